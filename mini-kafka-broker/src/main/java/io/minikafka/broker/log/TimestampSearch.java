@@ -72,7 +72,7 @@ final class TimestampSearch {
 
     private Optional<TimestampOffset> firstIn(BatchWalker batch, long timestamp, long fromOffset, InflateBudget budget)
             throws IOException {
-        try (RecordCursor records = batch.read().records(budget)) {
+        try (RecordCursor records = batch.read().recordsWithoutContent(budget)) {
             while (records.next()) {
                 if (records.timestamp() >= timestamp && records.offset() >= fromOffset) {
                     return Optional.of(new TimestampOffset(records.timestamp(), records.offset()));
@@ -107,7 +107,7 @@ final class TimestampSearch {
             return maxFrom(startOffset, upToOffset);
         }
         long max = maxFrom(first.get().lastOffset() + 1, upToOffset);
-        try (RecordCursor records = first.get().read().records(budget)) { // some of them were deleted
+        try (RecordCursor records = first.get().read().recordsWithoutContent(budget)) { // some of them were deleted
             while (records.next()) {
                 max = records.offset() < fromOffset ? max : Math.max(max, records.timestamp());
             }

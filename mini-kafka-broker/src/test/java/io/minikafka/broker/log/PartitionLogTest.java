@@ -9,14 +9,19 @@ import static io.minikafka.broker.log.Batches.values;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
 import io.minikafka.broker.log.Batches.Read;
 import io.minikafka.broker.log.LogLoader.LastStop;
 import io.minikafka.broker.stats.DiskStats;
 import io.minikafka.broker.storage.OpenFiles;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.record.Compression;
+import io.minikafka.common.record.RecordBatch;
+import io.minikafka.common.record.RecordBatchBuilder;
 import io.minikafka.common.record.TimestampType;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -293,6 +298,25 @@ final class PartitionLogTest {
             assertThat(test.log.offsetForTimestamp(-5, 900)).contains(new TimestampOffset(0, 0));
             assertThat(test.log.offsetForTimestamp(29_903, 900)).isEmpty();
             assertThat(test.log.offsetForTimestamp(29_900, 897)).isEmpty();
+        }
+    }
+
+    /** Otherwise each search would make the garbage collector stop all threads. */
+    @Test
+    void findsALargeRecordByItsTimeWithoutKeepingItInMemory() {
+        RecordBatchBuilder builder = new RecordBatchBuilder(new byte[1024], Compression.GZIP);
+        builder.append(5, null, new byte[20_000_000], List.of());
+        ThreadMXBean thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        try (TestLog test =
+                TestLog.opened(data, new LogConfig(1 << 20, 60_000, 512, 1 << 20, TimestampType.CREATE_TIME))) {
+            test.log.append(
+                    builder.build(RecordBatch.NO_PRODUCER_ID, RecordBatch.NO_PRODUCER_EPOCH, RecordBatch.NO_SEQUENCE),
+                    0);
+            long before = thread.getCurrentThreadAllocatedBytes();
+
+            assertThat(test.log.offsetForTimestamp(1, 1)).contains(new TimestampOffset(5, 0));
+
+            assertThat(thread.getCurrentThreadAllocatedBytes() - before).isLessThan(2_000_000);
         }
     }
 

@@ -273,6 +273,11 @@ public final class RecordBatch {
         return RecordCursor.reading(this, budget);
     }
 
+    /** The same for offsets and timestamps only. This cursor holds a few KiB, however large a record is. */
+    public RecordCursor recordsWithoutContent(InflateBudget budget) {
+        return RecordCursor.walking(this, budget);
+    }
+
     /** Returns a new buffer over the bytes of the header. */
     ByteBuffer header() {
         return range(0, HEADER_BYTES);

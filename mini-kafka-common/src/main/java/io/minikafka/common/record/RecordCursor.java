@@ -52,10 +52,7 @@ public final class RecordCursor implements AutoCloseable {
         return new RecordCursor(batch, new RecordInput(batch, budget, true));
     }
 
-    /**
-     * Returns a cursor for validation only. It holds a few KiB, whatever the size of a record, and cannot return keys,
-     * values or headers.
-     */
+    /** Returns a cursor that holds a few KiB, whatever the size of a record. It cannot return keys, values or headers. */
     static RecordCursor walking(RecordBatch batch, InflateBudget budget) {
         return new RecordCursor(batch, new RecordInput(batch, budget, false));
     }
