@@ -129,6 +129,15 @@ final class LogReader {
         return now.lastStableOffset(highWatermark);
     }
 
+    /** Where a region that names aborted transactions has to end, so that there are not too many. */
+    private static long endOfFewAborted(LogView now, long from, long upTo) throws IOException {
+        List<AbortedEntry> first =
+                TransactionIndex.find(now, from, upTo, LogRegion.MANY_ABORTED).orElseThrow(StaleViewException::new);
+        return first.size() < LogRegion.MANY_ABORTED
+                ? upTo
+                : first.get(first.size() - 1).lastOffset() + 1;
+    }
+
     private LogRegion readSegment(LogView now, int index, long offset, int maxBytes, long endOffset, Naming naming) {
         Segment segment = retained(now.segment(index));
         boolean handedOver = false;
@@ -157,6 +166,13 @@ final class LogReader {
             }
             segment.requireBytes(end);
             long from = Math.max(offset, segment.baseOffset());
+            long earlierEnd = naming == NAMES_NONE ? Long.MAX_VALUE : endOfFewAborted(now, from, readEnd.offset());
+            if (earlierEnd < readEnd.offset()) {
+                LogRegion shorter = readSegment(now, index, offset, maxBytes, earlierEnd, naming);
+                if (!shorter.isEmpty()) { // compaction may have removed all batches before that end
+                    return shorter;
+                }
+            }
             LogRegion region = new LogRegion(
                     segment,
                     segment.channel(),

@@ -17,6 +17,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * <p>Threads: one owner at a time, any thread.
  */
 public final class LogRegion implements AutoCloseable {
+    /**
+     * A region that names aborted transactions ends after the markers of so many. A megabyte can have thousands, and the answer needs
+     * memory for each.
+     */
+    public static final int MANY_ABORTED = 1000;
+
     private static final LogRegion EMPTY = new LogRegion(null, null, 0, 0, 0, Transactions.NONE);
 
     private final Segment segment; // null in the empty region only

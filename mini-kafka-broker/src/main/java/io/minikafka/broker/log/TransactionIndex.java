@@ -111,6 +111,11 @@ final class TransactionIndex {
      * segments. Empty if a segment was deleted or closed meanwhile.
      */
     static Optional<List<AbortedEntry>> find(LogView view, long from, long upTo) throws IOException {
+        return find(view, from, upTo, Integer.MAX_VALUE);
+    }
+
+    /** The first {@code limit} of them, in the order of their markers. */
+    static Optional<List<AbortedEntry>> find(LogView view, long from, long upTo, int limit) throws IOException {
         List<AbortedEntry> found = new ArrayList<>();
         boolean more = true;
         for (int i = view.indexOf(from); more && i < view.segmentCount(); i++) {
@@ -120,7 +125,7 @@ final class TransactionIndex {
                     return Optional.empty();
                 }
                 try {
-                    more = segment.transactionIndex().collect(from, upTo, found);
+                    more = segment.transactionIndex().collect(from, upTo, limit, found);
                 } finally {
                     segment.release();
                 }
@@ -130,7 +135,7 @@ final class TransactionIndex {
     }
 
     /** Returns whether later segments may have more. */
-    private boolean collect(long from, long upTo, List<AbortedEntry> found) throws IOException {
+    private boolean collect(long from, long upTo, int limit, List<AbortedEntry> found) throws IOException {
         int next = entries.countUpTo(BY_LAST_OFFSET, from - 1);
         for (ByteBuffer some = entries.entriesFrom(next); some.hasRemaining(); some = entries.entriesFrom(next)) {
             for (; some.hasRemaining(); next++) {
@@ -139,7 +144,7 @@ final class TransactionIndex {
                 if (entry.firstOffset() < upTo) {
                     found.add(entry);
                 }
-                if (entry.lastStableOffset() >= upTo) {
+                if (entry.lastStableOffset() >= upTo || found.size() == limit) {
                     return false;
                 }
             }

@@ -79,10 +79,11 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
             return;
         }
         fetched.close();
+        boolean hasBatches = fetched.isEnough(1); // the rest of it would take memory while the request waits
         exchange.holdAnswers();
         slowWork.readRecords(exchange, fetched.bytes(), () -> {
             FetchedRecords json = readAsJson(exchange.client(), request);
-            if (json.isEnough(1) || !fetched.isEnough(1)) {
+            if (json.isEnough(1) || !hasBatches) {
                 json.replyTo(exchange);
             } else {
                 int waitMs = Math.min(request.maxWaitMs, MIN_WAIT_MS);

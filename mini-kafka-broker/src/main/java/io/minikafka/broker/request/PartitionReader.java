@@ -20,6 +20,7 @@ public final class PartitionReader implements AutoCloseable {
     private final int maxBytes;
     private final List<Part> parts = new ArrayList<>();
     private long bytes;
+    private int abortedTransactions;
 
     private record Part(Partition partition, LogRegion region) {}
 
@@ -45,12 +46,13 @@ public final class PartitionReader implements AutoCloseable {
         }
         parts.add(new Part(partition, region));
         bytes += region.sizeInBytes();
+        abortedTransactions += region.abortedTransactions().size();
         return region;
     }
 
-    /** Whether there are records of as many partitions as one answer may have. */
+    /** Whether there are records of as many partitions, or aborted transactions, as one answer may have. */
     public boolean isFull() {
-        return parts.size() == MAX_PARTITIONS;
+        return parts.size() == MAX_PARTITIONS || abortedTransactions >= LogRegion.MANY_ABORTED;
     }
 
     /** What was read so far. */

@@ -9,6 +9,7 @@ import io.minikafka.broker.log.LogLoader.LastStop;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.TimestampType;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -87,6 +88,25 @@ final class LogTransactionsTest {
         assertThat(committedFrom(0)).containsExactly("a", "plain", "b", "c");
         assertThat(test.log.transactions().open()).isEmpty();
         assertThat(test.log.view().open()).isSameAs(OpenTransactions.NONE);
+    }
+
+    @Test
+    void aRegionEndsAfterAThousandAbortedTransactionsAndTheNextOneHasTheRest(@TempDir Path other) {
+        test.close();
+        test = TestLog.opened(other, new LogConfig(1 << 20, 600_000, 100, 1 << 20, TimestampType.CREATE_TIME));
+        write(8, 0, 0, "aborted last");
+        for (int i = 0; i < 2500; i++) {
+            write(7, i, 0, "aborted");
+            test.end(7, i + 1, false);
+            test.log.append(batch(5, "plain"), 0);
+        }
+        test.end(8, 1, false);
+
+        try (LogRegion first = test.log.read(0, 1 << 20, test.log.logEndOffset(), IsolationLevel.READ_COMMITTED)) {
+            assertThat(first.offsetCount()).isEqualTo(3000);
+            assertThat(first.abortedTransactions()).hasSize(1001);
+        }
+        assertThat(TestLog.readCommitted(test.log, 0, 1 << 20)).hasSize(2500).noneMatch(RecordBatch::isTransactional);
     }
 
     @Test
