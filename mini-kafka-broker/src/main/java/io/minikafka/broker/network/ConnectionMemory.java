@@ -46,7 +46,7 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
     private static final long NOT_SEEN = Long.MIN_VALUE;
 
     /** Thousands of connections may have a few requests that wait, in a small buffer. */
-    private static final int MAX_UNCOUNTED_BYTES = 4 << 10;
+    static final int MAX_UNCOUNTED_BYTES = 4 << 10;
 
     private final Channel channel;
     private final Peer peer;
@@ -58,6 +58,7 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
     private long fromShort; // of the request that has begun
     private long fromLong;
     private long unreadAnswers; // with those that wait for an earlier one
+    private long unreadSinceNanos;
     private long waitingAnswers;
     private long waitingRequests; // that are complete, and wait for their turn
     private long encrypted; // bytes that have to wait
@@ -310,7 +311,7 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
         }
     }
 
-    /** Netty tells when more than 64 KiB wait to be read by the peer, and when most of them are gone. */
+    /** Netty tells when more bytes wait for the peer than {@link SendBuffers} allows, and when half of them are gone. */
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext ctx) {
         countAnswers();
@@ -328,18 +329,35 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
         ChannelOutboundBuffer out = channel.unsafe().outboundBuffer();
         long unread = waitingAnswers + (out == null || channel.isWritable() ? 0 : out.totalPendingWriteBytes());
         MemoryPool pool = budget.answers();
-        if (unread > unreadAnswers) {
-            pool.takeAnyway(this, unread - unreadAnswers);
-            pool.add(this);
-            pool.watch(this);
-        } else if (unread < unreadAnswers) {
-            pool.free(this, unreadAnswers - unread);
+        long before = unreadAnswers;
+        unreadAnswers = unread;
+        if (unread > before) {
+            unreadSinceNanos = before == 0 ? nanoTime() : unreadSinceNanos;
+            pool.takeForAnswers(this, unread - before);
+        } else if (unread < before) {
+            pool.free(this, before - unread);
         }
-        if (unread == 0 && unreadAnswers > 0) {
+        if (unread == 0 && before > 0) {
             pool.remove(this);
             movedAtLook = NOT_SEEN;
         }
-        unreadAnswers = unread;
+    }
+
+    long unreadSinceNanos() {
+        return unreadSinceNanos;
+    }
+
+    /** Other brokers ask for many clients, and for the replicas of all topics. */
+    boolean mayLoseAnswers() {
+        return !peer.isBroker();
+    }
+
+    /** Closes the connection, and frees the memory of its answers at once. */
+    void dropAnswers() {
+        closing("it did not read " + unreadAnswers
+                + " bytes of answers, and others need the memory (queued.max.request.bytes)");
+        SocketState.reset(channel);
+        answersWait(0);
     }
 
     /** Whether one of its requests is complete and still has its memory. On any thread. */
@@ -399,9 +417,7 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
 
     private void end() {
         if (unreadAnswers > 0) {
-            closing("it did not read " + unreadAnswers
-                    + " bytes of answers, and others need the memory (queued.max.request.bytes)");
-            channel.close();
+            dropAnswers();
         } else {
             String reason = fromShort + fromLong + encrypted > 0
                     ? "the request came too slowly"

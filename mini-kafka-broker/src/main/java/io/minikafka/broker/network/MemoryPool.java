@@ -1,8 +1,10 @@
 package io.minikafka.broker.network;
 
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -130,6 +132,35 @@ final class MemoryPool {
     void takeAnyway(ConnectionMemory connection, long bytes) {
         held.addAndGet(bytes);
         countFor(connection, bytes);
+    }
+
+    /**
+     * The same for answers, whose size is known only when they are made. An event loop can make them faster than the checks close
+     * clients that do not read. So answers may also use half of the memory that requests leave. Above that, such clients
+     * are closed at once: of the address that holds the most, those that have held their answers for the longest time. On the event loop of {@code connection}.
+     */
+    void takeForAnswers(ConnectionMemory connection, long bytes) {
+        takeAnyway(connection, bytes);
+        add(connection);
+        while (held.get() > limit && held.get() > limit + leftByRequests() / 2) {
+            Optional<ConnectionMemory> worst = holders.stream()
+                    .filter(holder ->
+                            holder != connection && holder.loop() == connection.loop() && holder.mayLoseAnswers())
+                    .max(Comparator.comparingLong(
+                                    (ConnectionMemory holder) -> heldBy.getOrDefault(holder.address(), 0L))
+                            .thenComparingLong(holder -> -holder.unreadSinceNanos()));
+            if (worst.isEmpty()) {
+                break;
+            }
+            worst.get().dropAnswers();
+        }
+        watch(connection);
+    }
+
+    private long leftByRequests() {
+        return requests.stream()
+                .mapToLong(pool -> Math.max(0, pool.limit - pool.held()))
+                .sum();
     }
 
     /** A request is complete, and frees its memory with {@link #endServing}. */

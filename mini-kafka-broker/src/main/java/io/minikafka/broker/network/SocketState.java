@@ -3,6 +3,7 @@ package io.minikafka.broker.network;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelException;
 import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.socket.SocketChannel;
 
 /**
  * What the operating system knows of a peer, whatever the broker has not read yet. Only epoll tells; with others, the peer always seems
@@ -22,6 +23,14 @@ final class SocketState {
     static boolean hasHungUp(Channel channel) {
         int state = of(channel);
         return state == CLOSED || state == CLOSED_BY_PEER;
+    }
+
+    /** Closes the connection now, also with TLS, and lets the operating system drop what the peer has not read. On its event loop. */
+    static void reset(Channel channel) {
+        if (channel instanceof SocketChannel socket && channel.isOpen()) {
+            socket.config().setSoLinger(0);
+        }
+        channel.unsafe().close(channel.voidPromise());
     }
 
     private static int of(Channel channel) {

@@ -1,6 +1,7 @@
 package io.minikafka.broker.request;
 
 import io.minikafka.broker.log.LogRegion;
+import io.minikafka.broker.network.SendBuffers;
 import io.minikafka.broker.turns.EncryptedOutbox;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -16,6 +17,8 @@ final class AnswerParts {
     /** The limit for the copies of one answer, which take memory until the peer has read them. */
     private static final int MAX_COPIED_BYTES = 1 << 20;
 
+    private final Channel channel;
+    private final int maxCopiedBytes;
     private final ByteBuf frame;
     private final List<Object> parts = new ArrayList<>();
     private ByteBuf copy; // the last part; null after a region of a file
@@ -23,7 +26,9 @@ final class AnswerParts {
     private int copiedBytes;
 
     /** Borrows {@code frame}, which is read to its end. */
-    AnswerParts(ByteBuf frame, long recordBytes) {
+    AnswerParts(Channel channel, ByteBuf frame, long recordBytes) {
+        this.channel = channel;
+        this.maxCopiedBytes = SendBuffers.share(channel, MAX_COPIED_BYTES);
         this.frame = frame;
         this.recordBytesLeft = recordBytes;
     }
@@ -34,13 +39,13 @@ final class AnswerParts {
     void add(int cut, LogRegion region) {
         int length = cut - frame.readerIndex();
         int size = region.sizeInBytes();
-        if (size > AnswerWriter.COPY_UP_TO_BYTES || copiedBytes + size > MAX_COPIED_BYTES) {
+        if (size > AnswerWriter.COPY_UP_TO_BYTES || copiedBytes + size > maxCopiedBytes) {
             addBytes(length);
             copy = null;
             parts.add(region);
         } else {
             if (copy == null) {
-                int room = (int) Math.min(recordBytesLeft, MAX_COPIED_BYTES - copiedBytes);
+                int room = (int) Math.min(recordBytesLeft, maxCopiedBytes - copiedBytes);
                 copy = frame.alloc().buffer(frame.readableBytes() + room);
                 parts.add(copy);
             }
@@ -65,12 +70,12 @@ final class AnswerParts {
         addBytes(frame.readableBytes());
     }
 
-    void write(Channel channel) {
+    void write() {
         EncryptedOutbox outbox = channel.pipeline().get(EncryptedOutbox.class); // null without TLS
         for (Object part : parts) {
             Object message = part;
             if (part instanceof LogRegion region) {
-                message = outbox == null ? new LogFileRegion(region) : LogChunks.of(region, outbox);
+                message = outbox == null ? new LogFileRegion(region) : LogChunks.of(region, outbox, channel);
             }
             channel.write(message, channel.voidPromise());
         }

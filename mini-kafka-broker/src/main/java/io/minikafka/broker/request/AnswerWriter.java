@@ -94,7 +94,7 @@ public final class AnswerWriter {
     }
 
     private static void writeInParts(Channel channel, Frame frame, List<LogRegion> regions, long recordBytes) {
-        AnswerParts parts = new AnswerParts(frame.bytes(), recordBytes);
+        AnswerParts parts = new AnswerParts(channel, frame.bytes(), recordBytes);
         try {
             for (int i = 0; i < regions.size(); i++) {
                 parts.add(frame.cuts().applyAsInt(i), regions.get(i));
@@ -104,6 +104,6 @@ public final class AnswerWriter {
             parts.discard();
             throw e;
         }
-        parts.write(channel);
+        parts.write();
     }
 }

@@ -1,9 +1,11 @@
 package io.minikafka.broker.request;
 
 import io.minikafka.broker.log.LogRegion;
+import io.minikafka.broker.network.SendBuffers;
 import io.minikafka.broker.turns.EncryptedOutbox;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.Channel;
 import io.netty.handler.stream.ChunkedNioFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,15 +17,15 @@ final class LogChunks extends ChunkedNioFile {
     private final LogRegion region;
     private final EncryptedOutbox outbox;
 
-    private LogChunks(LogRegion region, EncryptedOutbox outbox) throws IOException {
-        super(region.channel(), region.position(), region.sizeInBytes(), CHUNK_BYTES);
+    private LogChunks(LogRegion region, EncryptedOutbox outbox, int chunkBytes) throws IOException {
+        super(region.channel(), region.position(), region.sizeInBytes(), chunkBytes);
         this.region = region;
         this.outbox = outbox;
     }
 
-    static LogChunks of(LogRegion region, EncryptedOutbox outbox) {
+    static LogChunks of(LogRegion region, EncryptedOutbox outbox, Channel channel) {
         try {
-            return new LogChunks(region, outbox);
+            return new LogChunks(region, outbox, SendBuffers.share(channel, CHUNK_BYTES));
         } catch (IOException e) { // the file is closed, which a borrowed region prevents
             throw new UncheckedIOException(e);
         }

@@ -3,6 +3,7 @@ package io.minikafka.it.attacks;
 import static io.minikafka.it.attacks.AttackedBroker.repeated;
 import static io.minikafka.it.attacks.AttackedBroker.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.common.record.Compression;
@@ -12,8 +13,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -107,6 +110,37 @@ final class WorkAttacksTest {
         broker.create("bombs");
         byte[] write = produce("bombs", Bystanders.batch(Compression.ZSTD, new byte[60_000_000], List.of()));
         broker.assertOthersGoOn(4, repeated(500, i -> write), Answers.READ);
+    }
+
+    /** If all sockets of a machine hold too much, Linux drops packets of everybody. Each would take about 4 MB. */
+    @Test
+    @SuppressWarnings("try") // the attackers only have to be there
+    void recordsThatAreNotReadTakeLittleMemoryInTheSockets() throws Exception {
+        broker.create("unread");
+        for (int i = 0; i < 10; i++) {
+            broker.produce("unread", Compression.NONE, new byte[900_000], List.of());
+        }
+        byte[] fetch = rpc("fetch", "{partitions:[{topic:'unread',partition:0,offset:0,maxBytes:50000000}]}");
+
+        try (Attackers ignored = Attackers.start(broker.address(), "127.0.0.3", 200, fetch, Answers.IGNORED)) {
+            await().until(() -> unsentBytes().count() >= 200);
+
+            assertThat(unsentBytes().sum()).isLessThan(250 << 20);
+        }
+    }
+
+    /** Of those sockets of the broker that have some. */
+    private LongStream unsentBytes() throws IOException {
+        String port = String.format(":%04X", broker.address().getPort());
+        List<String> sockets = new ArrayList<>(Files.readAllLines(Path.of("/proc/net/tcp")));
+        if (Files.exists(Path.of("/proc/net/tcp6"))) {
+            sockets.addAll(Files.readAllLines(Path.of("/proc/net/tcp6")));
+        }
+        return sockets.stream()
+                .map(line -> line.strip().split(" +", -1))
+                .filter(fields -> fields[1].endsWith(port))
+                .mapToLong(fields -> Long.parseLong(fields[4].substring(0, 8), 16))
+                .filter(bytes -> bytes > 0);
     }
 
     private static byte[] produce(String topic, byte[] batch) throws IOException {
