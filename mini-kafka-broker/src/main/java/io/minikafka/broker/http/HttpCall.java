@@ -211,7 +211,7 @@ final class HttpCall {
 
     /** Sends the response. Later responses are ignored. Takes ownership of the body. */
     void answer(HttpAnswer answer) {
-        connection.onLoop(() -> connection.answer(this, answer));
+        connection.onLoop(answer.body().readableBytes(), () -> connection.answer(this, answer));
     }
 
     /**

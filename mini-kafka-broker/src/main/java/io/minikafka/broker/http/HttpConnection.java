@@ -405,12 +405,17 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Serve
     }
 
     void onLoop(Runnable task) {
+        onLoop(0, task);
+    }
+
+    /** The same for a task that sends so many bytes. Thousands of clients may get the same long answer together. */
+    void onLoop(int bytes, Runnable task) {
         if (channel.eventLoop().inEventLoop()) {
             task.run();
             return;
         }
         try {
-            channel.eventLoop().execute(() -> turns.run(task));
+            channel.eventLoop().execute(() -> turns.run(bytes, task));
         } catch (RejectedExecutionException e) {
             LOG.debug("The network has ended before an answer to {}", channel.remoteAddress());
         }

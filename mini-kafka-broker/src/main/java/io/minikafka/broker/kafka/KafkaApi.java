@@ -1,5 +1,6 @@
 package io.minikafka.broker.kafka;
 
+import io.minikafka.broker.request.RequestKind;
 import io.minikafka.wire.ApiSpec;
 import io.minikafka.wire.message.ApiSpecs;
 import java.util.EnumSet;
@@ -118,9 +119,26 @@ enum KafkaApi {
         return isFlexible(version) && this != API_VERSIONS;
     }
 
-    /** Whether it may wait for records, the disk or other members. Then the next request of the client is served before the answer. */
-    boolean canWait() {
-        return this == PRODUCE || this == FETCH || OF_MEMBERS.contains(this);
+    RequestKind kind() {
+        return switch (this) {
+            case PRODUCE, FETCH, JOIN_GROUP, SYNC_GROUP, HEARTBEAT -> RequestKind.WAITING;
+            case OFFSET_FETCH,
+                    LIST_GROUPS,
+                    DESCRIBE_GROUPS,
+                    CONSUMER_GROUP_DESCRIBE,
+                    DESCRIBE_CONFIGS,
+                    LIST_CONFIG_RESOURCES,
+                    DESCRIBE_LOG_DIRS,
+                    DESCRIBE_TOPIC_PARTITIONS,
+                    LIST_PARTITION_REASSIGNMENTS,
+                    LIST_TRANSACTIONS,
+                    DESCRIBE_TRANSACTIONS,
+                    DESCRIBE_PRODUCERS,
+                    DESCRIBE_USER_SCRAM_CREDENTIALS,
+                    DESCRIBE_ACLS,
+                    DESCRIBE_CLIENT_QUOTAS -> RequestKind.LISTING;
+            default -> RequestKind.OTHER;
+        };
     }
 
     /** Whether clients may use it before they have logged in. */

@@ -121,7 +121,7 @@ final class KafkaCall<R> implements Responder<R> {
                         sender,
                         request,
                         served,
-                        handler.api().canWait(),
+                        handler.api().kind(),
                         by -> handler.handler().handle(request, by == served ? this : answering(by)));
     }
 
@@ -213,9 +213,9 @@ final class KafkaCall<R> implements Responder<R> {
         }
     }
 
-    /** The same if the answer may be long: {@code translation} runs where it does not delay others. */
+    /** The same if the answer may be long: it is made and written where that does not delay others. */
     <T> void replySlowlyWith(CompletableFuture<T> future, Function<T, R> translation) {
-        connection.dispatcher().slowWork().replyWith(exchange, future, translation);
+        connection.dispatcher().slowWork().replyWith(exchange, future, translation.andThen(this::written));
     }
 
     void fail(BrokerException failure) {

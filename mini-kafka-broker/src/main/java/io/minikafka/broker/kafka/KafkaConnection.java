@@ -9,6 +9,7 @@ import io.minikafka.broker.request.ClientLogin;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.FrameService;
 import io.minikafka.broker.request.RequestFlow;
+import io.minikafka.broker.request.RequestKind;
 import io.minikafka.broker.turns.ClientTurns;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -33,6 +34,9 @@ final class KafkaConnection implements FrameService<ByteBuf> {
     private static final Logger LOG = LoggerFactory.getLogger(KafkaConnection.class);
 
     private static final ByteBufAllocator HEAP = new UnpooledByteBufAllocator(false, true);
+
+    /** The answer to a listing can need as much of the heap as a request of this size. */
+    private static final int LISTING_BYTES = 64 << 10;
 
     private final Channel channel;
     private final Client client;
@@ -156,7 +160,8 @@ final class KafkaConnection implements FrameService<ByteBuf> {
 
     /** Has another thread read the request. */
     private <Q, R> void serveLarge(ApiHandler<Q, R> handler, RequestHead head, AnswerQueue.Turn turn, ByteBuf frame) {
-        dispatcher().slowWork().read(client, frame.readableBytes(), () -> {
+        int leastBytes = handler.api().kind() == RequestKind.LISTING ? LISTING_BYTES : 0;
+        dispatcher().slowWork().read(client, Math.max(frame.readableBytes(), leastBytes), () -> {
             if (!client.isOpen() && !outlivesSender(frame)) {
                 return () -> {
                     frame.release();

@@ -206,6 +206,18 @@ public final class Client implements MemberConnection {
         }
     }
 
+    /**
+     * The same for sending an answer that is made already. It does not wait for the client's turn: it holds memory, and thousands of
+     * such answers could wait.
+     */
+    void onLoopNow(Runnable task) {
+        if (channel.eventLoop().inEventLoop()) {
+            task.run();
+        } else {
+            execute(() -> turns.runNow(task));
+        }
+    }
+
     /** Runs {@code task} on the event loop, after the task that runs there now, and when it is this client's turn. */
     public void later(Runnable task) {
         execute(() -> turns.run(task));
@@ -268,8 +280,13 @@ public final class Client implements MemberConnection {
 
     /** The same after some time. */
     Future<?> later(Runnable task, long delayNanos) {
+        return schedule(() -> turns.run(task), delayNanos);
+    }
+
+    /** The same without waiting for the client's turn. On any thread. */
+    Future<?> schedule(Runnable task, long delayNanos) {
         try {
-            return channel.eventLoop().schedule(() -> turns.run(task), delayNanos, TimeUnit.NANOSECONDS);
+            return channel.eventLoop().schedule(task, delayNanos, TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException e) {
             return channel.eventLoop().newFailedFuture(e); // the network has ended
         }
@@ -423,6 +440,11 @@ public final class Client implements MemberConnection {
     @Override
     public boolean isOpen() {
         return channel.isActive();
+    }
+
+    /** Whether it has sent more than the broker reads now. Then the broker does not notice if it disconnects. On any thread. */
+    boolean mayHaveGone() {
+        return !channel.config().isAutoRead();
     }
 
     @Override

@@ -11,10 +11,8 @@ import io.minikafka.common.error.ErrorCode;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.Map;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 
@@ -56,14 +54,11 @@ public final class Dispatcher {
             Map.entry(ApiMethod.WRITE_TXN_MARKERS, AclOperation.CLUSTER_ACTION),
             Map.entry(ApiMethod.FIND_TRANSACTION, AclOperation.CLUSTER_ACTION)));
 
-    /** They may wait for records, for the disk or for a change. So the next request of the client is served before the answer. */
-    private static final Set<ApiMethod> CAN_WAIT =
-            EnumSet.of(ApiMethod.FETCH, ApiMethod.PRODUCE, ApiMethod.FOLLOW_METADATA);
-
     private final RequestStats requests;
     private final SlowWork slowWork;
     private final WaitingRequests waiting;
     private final HandlerFailures failures = new HandlerFailures();
+    private final Listings listings = new Listings();
     private RequestHook hook; // null in production
     private ChangeAudit changes; // null without logins and ACLs
     private volatile Quotas quotas; // null while a broker of a cluster starts
@@ -163,7 +158,7 @@ public final class Dispatcher {
                 checkEmpty(attachment, method);
                 exchange.releaseAttachment(); // even an empty one keeps the buffer into which it was read
             }
-            run(client.id(), request, exchange, CAN_WAIT.contains(method), served -> handle(method, request, served));
+            run(client.id(), request, exchange, RequestKind.of(method), served -> handle(method, request, served));
         });
     }
 
@@ -178,12 +173,10 @@ public final class Dispatcher {
             requireLogin(client, method);
             checkEmpty(attachment, method);
             exchange.releaseAttachment();
-            Runnable asking = () -> {
-                if (!CAN_WAIT.contains(method)) {
-                    exchange.holdRequests();
-                }
-                exchange.replyWith(request.ask(client));
-            };
+            exchange.forwarded();
+            // One write at a time, or each connection could have a thousand wait for the other broker.
+            RequestKind kind = method == ApiMethod.PRODUCE ? RequestKind.OTHER : RequestKind.of(method);
+            Runnable asking = () -> serveAs(kind, exchange, () -> exchange.replyWith(request.ask(client)));
             if (hasQuotas(client)) {
                 throttle(client.id(), exchange, asking);
             } else {
@@ -218,23 +211,29 @@ public final class Dispatcher {
         }
     }
 
-    /**
-     * Has {@code handler} serve a request that was read, in whatever protocol, unless a hook decides otherwise.
-     *
-     * @param canWait whether the next request of the client is served before this one is answered
-     */
+    /** Has {@code handler} serve a request that was read, in whatever protocol, unless a hook decides otherwise. */
     public <R> void run(
-            String clientId, Object request, Exchange<R> exchange, boolean canWait, Consumer<Exchange<R>> handler) {
-        Consumer<Exchange<R>> serving = canWait
-                ? handler
-                : served -> {
-                    served.holdRequests();
-                    handler.accept(served);
-                };
+            String clientId, Object request, Exchange<R> exchange, RequestKind kind, Consumer<Exchange<R>> handler) {
+        Consumer<Exchange<R>> serving =
+                kind == RequestKind.WAITING ? handler : served -> serveAs(kind, served, () -> handler.accept(served));
         if (hasQuotas(exchange.client())) {
             throttle(clientId, exchange, () -> runNow(clientId, request, exchange, serving));
         } else {
             runNow(clientId, request, exchange, serving);
+        }
+    }
+
+    /** A large request has waited for its memory already, and the requests of another broker have waited there. */
+    private void serveAs(RequestKind kind, Exchange<?> exchange, Runnable serving) {
+        Client client = exchange.client();
+        boolean hasMemory = client.serving().hasLargeRequest() || client.isBroker();
+        if (kind != RequestKind.WAITING) {
+            exchange.holdRequests();
+        }
+        if (kind == RequestKind.LISTING && !hasMemory) {
+            listings.serve(exchange, () -> serveAfterWait(exchange, serving));
+        } else {
+            serving.run();
         }
     }
 
@@ -245,18 +244,19 @@ public final class Dispatcher {
 
     /** Runs {@code serving} when the quotas of the client allow it. */
     private void throttle(String clientId, Exchange<?> exchange, Runnable serving) {
-        exchange.throttledBy(quotas, clientId, () -> {
-            try {
-                if (exchange.client().mustLogIn()) {
-                    throw BrokerException.ofElement(
-                            ErrorCode.ILLEGAL_SASL_STATE,
-                            "the login ended before the request was served; log in again");
-                }
-                serving.run();
-            } catch (Throwable t) {
-                failures.answer(exchange, t);
+        exchange.throttledBy(quotas, clientId, () -> serveAfterWait(exchange, serving));
+    }
+
+    private void serveAfterWait(Exchange<?> exchange, Runnable serving) {
+        try {
+            if (exchange.client().mustLogIn()) {
+                throw BrokerException.ofElement(
+                        ErrorCode.ILLEGAL_SASL_STATE, "the login ended before the request was served; log in again");
             }
-        });
+            serving.run();
+        } catch (Throwable t) {
+            failures.answer(exchange, t);
+        }
     }
 
     /**

@@ -10,6 +10,7 @@ import io.netty.buffer.Unpooled;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
@@ -21,6 +22,9 @@ import java.util.function.ToIntFunction;
  * everything else is for the client's event loop.
  */
 public final class Exchange<R> {
+    /** For how long a request waits for its turns if nobody knows whether its client is still there. */
+    private static final int MAX_WAIT_SECONDS = 5;
+
     private final Client client;
     private final Responder<R> responder;
     private final RequestStats.OfMethod stats;
@@ -31,9 +35,12 @@ public final class Exchange<R> {
     private boolean isTranslated;
     private boolean holdsRequests;
     private boolean holdsAnswers;
+    private boolean isForwarded;
     private boolean completed;
     private WaitingRequests waiting; // null unless the request waits for its answer
     private long heapBytes;
+    private long inLineNanos; // since when it waits for its turn
+    private long waitedNanos; // for all its turns until then
     private ToIntFunction<List<LogRegion>> quotas; // null unless there are some; counts the answer
 
     /**
@@ -61,6 +68,40 @@ public final class Exchange<R> {
         elsewhere = true;
     }
 
+    /** Other brokers serve the request. */
+    void forwarded() {
+        isForwarded = true;
+    }
+
+    /** The request begins to wait for its turn behind those of other clients. On the thread that has served it until now. */
+    void beginWaiting() {
+        inLineNanos = client.loop().ticker().nanoTime();
+    }
+
+    /**
+     * It is the turn of the request. Returns false, and ends the request, if it is not to be served. On the thread that would serve it.
+     *
+     * <p>If a client has sent more than the broker reads, the end of its connection waits behind these bytes. Only an answer shows
+     * whether it has gone, because its machine then resets the connection. So after a long wait the request gets an error, which costs
+     * nothing. Otherwise the broker would serve a slow request of each connection, for minutes after hundreds of them have gone.
+     */
+    boolean endWaiting() {
+        if (!client.isOpen()) {
+            client.onLoop(this::abandon);
+            return false;
+        }
+        waitedNanos += client.loop().ticker().nanoTime() - inLineNanos;
+        if (waitedNanos > TimeUnit.SECONDS.toNanos(MAX_WAIT_SECONDS) && client.mayHaveGone()) {
+            fail(BrokerException.ofElement(
+                    ErrorCode.COORDINATOR_NOT_AVAILABLE,
+                    "the request has waited for " + TimeUnit.NANOSECONDS.toMillis(waitedNanos)
+                            + " ms behind slow requests; allowed while the client sends further ones: "
+                            + MAX_WAIT_SECONDS + " s; try again later"));
+            return false;
+        }
+        return true;
+    }
+
     /** The next request of the client has to wait until this one is answered. Another broker asks for many clients together. */
     void holdRequests() {
         if (!client.isBroker()) {
@@ -71,10 +112,8 @@ public final class Exchange<R> {
 
     /** Another thread makes a long answer: until it is there, the client gets no others. */
     void holdAnswers() {
-        if (!client.isBroker()) {
-            client.serving().beginLongAnswer();
-            holdsAnswers = true;
-        }
+        client.serving().beginLongAnswer();
+        holdsAnswers = true;
     }
 
     /** The method of the request, by its name in the statistics: {@code produce}, in whatever protocol it came. */
@@ -132,18 +171,24 @@ public final class Exchange<R> {
             responder.result(result, regions); // makes the answer of the whole exchange, which may be large
             return;
         }
-        client.onLoop(() -> {
-            if (complete()) {
-                try {
-                    count(regions);
-                    stats.answered(responder.result(result, regions), startNanos);
-                } finally {
-                    endHolds();
-                }
-            } else {
-                regions.forEach(LogRegion::close);
+        if (holdsRequests || holdsAnswers || isForwarded) { // these may be long, and one client has only few of them
+            client.onLoopNow(() -> send(result, regions));
+        } else {
+            client.onLoop(() -> send(result, regions));
+        }
+    }
+
+    private void send(R result, List<LogRegion> regions) {
+        if (complete()) {
+            try {
+                count(regions);
+                stats.answered(responder.result(result, regions), startNanos);
+            } finally {
+                endHolds();
             }
-        });
+        } else {
+            regions.forEach(LogRegion::close);
+        }
     }
 
     /** Answers with the result, or the failure, of {@code future}. */

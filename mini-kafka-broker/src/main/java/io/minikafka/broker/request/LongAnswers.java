@@ -47,7 +47,7 @@ public final class LongAnswers {
         Runnable task = () -> {
             Supplier<ByteBuf> written =
                     client.isOpen() ? written(writing, Integer.MAX_VALUE) : () -> Unpooled.EMPTY_BUFFER;
-            client.onLoop(() -> {
+            client.onLoopNow(() -> {
                 try {
                     sending.accept(written);
                 } finally {

@@ -44,10 +44,10 @@ public final class ProducerHandlers implements HandlerSet {
                         groups.openTransactions(access),
                         inOffsets -> describe(access, request.partitions, inOffsets));
             } else {
-                exchange.reply(describe(access, request.partitions, Map.of()));
+                slowWork.run(exchange, () -> exchange.reply(describe(access, request.partitions, Map.of())));
             }
         };
-        dispatcher.with(ApiMethod.DESCRIBE_PRODUCERS, slowWork.ifMany(request -> request.partitions.size(), describe));
+        dispatcher.with(ApiMethod.DESCRIBE_PRODUCERS, describe);
     }
 
     private static boolean hasOffsets(TopicPartition partition) {

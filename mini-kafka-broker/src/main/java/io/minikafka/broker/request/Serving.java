@@ -17,6 +17,7 @@ public final class Serving {
     private final Runnable next;
     private final Deque<Runnable> waiting = new ArrayDeque<>(); // for room
     private int requests; // that hold up the next one
+    private boolean hasLargeRequest;
     private int longAnswers; // that another thread makes
     private CompletableFuture<Void> end = NOTHING; // of all that
 
@@ -44,6 +45,15 @@ public final class Serving {
     void endRequest() {
         requests--;
         endIfOver();
+    }
+
+    /** Whether the request that begins now was read by {@link SlowWork#read}, which has reserved memory for it and its answer. */
+    boolean hasLargeRequest() {
+        return hasLargeRequest;
+    }
+
+    void hasLargeRequest(boolean begins) {
+        hasLargeRequest = begins;
     }
 
     /** Another thread makes a long answer. */

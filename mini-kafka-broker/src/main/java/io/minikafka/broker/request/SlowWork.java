@@ -117,6 +117,7 @@ public final class SlowWork {
     }
 
     private void submit(Exchange<?> exchange, Runnable work) {
+        exchange.beginWaiting();
         try {
             worker.of(exchange.client().turns()).execute(() -> serve(exchange, work));
         } catch (RejectedExecutionException e) {
@@ -128,8 +129,7 @@ public final class SlowWork {
     }
 
     private void serve(Exchange<?> exchange, Runnable work) {
-        if (!exchange.client().isOpen()) {
-            exchange.client().onLoop(exchange::abandon);
+        if (!exchange.endWaiting()) {
             return;
         }
         exchange.servedElsewhere();
@@ -182,8 +182,10 @@ public final class SlowWork {
                         worker.orHere(client.turns()))
                 .thenAccept(request -> client.onLoop(() -> {
                     try {
+                        client.serving().hasLargeRequest(true);
                         request.run();
                     } finally {
+                        client.serving().hasLargeRequest(false);
                         CompletableFuture<Void> end = client.serving().end();
                         client.serving().endRequest();
                         end.thenRun(

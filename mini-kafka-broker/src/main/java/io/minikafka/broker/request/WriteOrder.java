@@ -130,6 +130,7 @@ public final class WriteOrder {
     }
 
     private void goOnLater(Exchange<?> exchange, Writes writes, WriteTurn turn, CompletableFuture<Void> written) {
+        exchange.beginWaiting();
         try {
             slowWriter.of(exchange.client().turns()).execute(() -> goOn(exchange, writes, turn, written));
         } catch (RejectedExecutionException e) {
@@ -142,7 +143,7 @@ public final class WriteOrder {
         Runnable answer;
         try {
             turn.begin();
-            answer = isUnwanted(exchange, writes) ? exchange::abandon : writes.write(turn);
+            answer = writes.outliveClient() || exchange.endWaiting() ? writes.write(turn) : () -> {};
         } catch (SlowWriteException e) {
             goOnLater(exchange, writes, turn, written);
             return;

@@ -28,6 +28,9 @@ public final class ClientTurns {
     /** Longer requests, apart from records, may need much time. A thousand new clients may send one at the same time. */
     public static final int MAX_QUICK_BYTES = 4 << 10;
 
+    /** To copy a longer answer into the socket takes more than a tenth of a millisecond. */
+    private static final int MAX_QUICK_ANSWER_BYTES = 256 << 10;
+
     private static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /** What it takes to read as much as is read at once, if the client sends at full speed. */
@@ -234,13 +237,31 @@ public final class ClientTurns {
 
     /** Runs {@code task} now, or when it is the client's turn. */
     public void run(Runnable task) {
+        run(0, task);
+    }
+
+    /** The same for a task that sends so many bytes. */
+    public void run(int bytes, Runnable task) {
         begin();
         try {
+            if (bytes > MAX_QUICK_ANSWER_BYTES) {
+                expectMuch();
+            }
             if (mayBegin()) {
                 task.run();
             } else {
                 tasks.add(task);
             }
+        } finally {
+            end();
+        }
+    }
+
+    /** Runs {@code task} even if it is not the client's turn. The time counts. */
+    public void runNow(Runnable task) {
+        begin();
+        try {
+            task.run();
         } finally {
             end();
         }

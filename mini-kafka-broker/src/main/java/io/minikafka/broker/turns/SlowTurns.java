@@ -19,6 +19,9 @@ public final class SlowTurns {
     /** Each may need some megabytes of the heap until it is written. */
     private static final int FEW_ANSWERS = 4;
 
+    /** Event loops can find results faster than this thread writes them. Above so many, they write them themselves, and so slow down. */
+    private static final int MAX_ANSWERS = 16;
+
     private final SharedThread thread;
     private final SharedThread longThread;
     private final Function<ClientTurns, SlowNeed> needs;
@@ -74,6 +77,10 @@ public final class SlowTurns {
      */
     public Executor writing(ClientTurns client) {
         return orHere(task -> {
+            if (waitingAnswers.get() >= MAX_ANSWERS) {
+                task.run();
+                return;
+            }
             boolean isFirst = waitingAnswers.get() > FEW_ANSWERS;
             run(client, isFirst ? 0 : needs.apply(client).nanos() / 2, () -> {
                 waitingAnswers.decrementAndGet();

@@ -20,6 +20,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Otherwise one client could fill the queues of the threads that serve all others. */
 final class OneRequestAtATimeTest {
@@ -57,6 +59,7 @@ final class OneRequestAtATimeTest {
 
     private void listGroups() {
         dispatcher.dispatch(client, ApiMethod.LIST_GROUPS, new ListGroups.Request(), Unpooled.EMPTY_BUFFER, responder);
+        channel.runPendingTasks();
     }
 
     @Test
@@ -69,9 +72,11 @@ final class OneRequestAtATimeTest {
         assertThat(client.serving().isOver()).isTrue();
     }
 
-    @Test
-    void theSameIfOtherBrokersServeThem() {
-        dispatcher.forward(client, ApiMethod.LIST_GROUPS, of -> groups, Unpooled.EMPTY_BUFFER, responder);
+    @ParameterizedTest
+    @EnumSource(names = {"LIST_GROUPS", "PRODUCE"})
+    void theSameIfOtherBrokersServeThem(ApiMethod method) {
+        dispatcher.forward(client, method, of -> groups, Unpooled.EMPTY_BUFFER, responder);
+        channel.runPendingTasks();
         assertThat(client.serving().isOver()).isFalse();
 
         groups.complete(new ListGroups.Result(List.of()));

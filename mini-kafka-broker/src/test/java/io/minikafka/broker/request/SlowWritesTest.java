@@ -17,6 +17,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Writes that take long: the memory of the requests that wait is limited. */
@@ -30,7 +31,7 @@ final class SlowWritesTest {
     private final RequestStats stats = new RequestStats(System::nanoTime);
     private final List<Object> answers = new ArrayList<>();
 
-    private void writeSlowly(int bytes) {
+    private EmbeddedChannel writeSlowly(int bytes) {
         EmbeddedChannel channel = new EmbeddedChannel();
         Peer peer = TestPeer.of(channel);
         Exchange<String> exchange = new Exchange<>(
@@ -58,6 +59,7 @@ final class SlowWritesTest {
                 return () -> exchange.reply("written");
             }
         });
+        return channel;
     }
 
     private final class Answers implements Responder<String> {
@@ -88,6 +90,20 @@ final class SlowWritesTest {
 
         assertThat(answers).containsExactly("written");
         assertThat(writer).hasSize(1);
+    }
+
+    /** The broker would not notice if the client of the first one had gone. */
+    @Test
+    void aWriteThatHasWaitedForLongIsRefusedIfItsClientIsNotRead() {
+        EmbeddedChannel unread = writeSlowly(1);
+        unread.config().setAutoRead(false);
+        unread.advanceTimeBy(6, TimeUnit.SECONDS);
+        writeSlowly(1).advanceTimeBy(6, TimeUnit.SECONDS);
+
+        writer.remove().run();
+        writer.remove().run();
+
+        assertThat(answers).containsExactly(ErrorCode.COORDINATOR_NOT_AVAILABLE, "written");
     }
 
     @Test

@@ -62,6 +62,7 @@ final class TransactionHandlersTest {
                 new ListTransactions.Request(-1),
                 Unpooled.EMPTY_BUFFER,
                 responder);
+        channel.runPendingTasks();
 
         assertThat(answered).isZero();
         worker.remove().run();

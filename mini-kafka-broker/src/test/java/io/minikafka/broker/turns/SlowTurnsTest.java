@@ -89,6 +89,16 @@ final class SlowTurnsTest {
     }
 
     @Test
+    void whoFindsResultsFasterThanTheyAreWrittenWritesThemItself() {
+        for (int i = 1; i <= 18; i++) {
+            String answer = "answer " + i;
+            turns.writing(client(20)).execute(() -> ran.add(answer));
+        }
+
+        assertThat(ran).containsExactly("answer 17", "answer 18");
+    }
+
+    @Test
     void nobodyWaitsForTheEndOfAVeryLongTask() {
         add(client(500), "very much");
         add(client(20), "much");

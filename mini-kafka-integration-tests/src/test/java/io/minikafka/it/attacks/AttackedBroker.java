@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /** A broker with a heap of 256 MB that is attacked for a while, and measured by others. */
 final class AttackedBroker implements AutoCloseable {
-    private static final Duration LENGTH = Duration.ofSeconds(1);
+    private static final Duration LENGTH = Duration.ofSeconds(Integer.getInteger("minikafka.attack.seconds", 1));
 
     /** How many answers each of the others gets at least, and within which time even on a busy machine. */
     private static final int ANSWERS = 10;
@@ -95,10 +95,13 @@ final class AttackedBroker implements AutoCloseable {
 
     /** Writes one record. */
     void produce(String topic, Compression compression, byte[] value, List<Header> headers) throws IOException {
-        byte[] batch = Bystanders.batch(compression, value, headers);
+        produce(topic, Bystanders.batch(compression, value, headers));
+    }
+
+    void produce(String topic, byte[] batches) throws IOException {
         try (RawClient client = process.connect()) {
-            String params = "{partitions:[{topic:'" + topic + "',partition:0,size:" + batch.length + "}]}";
-            assertThat(client.call("produce", params, batch).result().at("/partitions/0/error"))
+            String params = "{partitions:[{topic:'" + topic + "',partition:0,size:" + batches.length + "}]}";
+            assertThat(client.call("produce", params, batches).result().at("/partitions/0/error"))
                     .isEmpty();
         }
     }

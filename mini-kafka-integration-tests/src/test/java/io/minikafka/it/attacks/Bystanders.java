@@ -16,6 +16,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
+import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
  * Clients that behave while others do not. Each notes how long it takes until the broker has done what it asks for; one whose
@@ -91,6 +95,14 @@ final class Bystanders implements AutoCloseable {
                 "commits an offset",
                 RawClient::new,
                 client -> client.call("offsetCommit", COMMIT).result());
+        start(
+                "asks for its offsets",
+                RawClient::new,
+                client -> client.call("offsetFetch", "{groupId:'bystanders'}").result());
+        start("reads in Kafka's protocol", RawClient::new, client -> {
+            client.write(KAFKA_FETCH);
+            client.readFrame();
+        });
         start("reads over HTTP", RawHttp::new, http -> http.rpc("listOffsets", LIST_OFFSETS));
         start(
                 "reads a record in JSON",
@@ -127,6 +139,16 @@ final class Bystanders implements AutoCloseable {
 
     private static final String FETCH =
             "{format:'json',maxWaitMs:0,partitions:[{topic:'bystanders',partition:0,offset:0,maxBytes:1}]}";
+
+    private static final byte[] KAFKA_FETCH = KafkaRequests.kafka(
+            ApiKeys.FETCH,
+            11,
+            "bystander",
+            new FetchRequestData()
+                    .setReplicaId(-1)
+                    .setTopics(List.of(new FetchTopic()
+                            .setTopic("bystanders")
+                            .setPartitions(List.of(new FetchPartition().setPartitionMaxBytes(500_000))))));
 
     /** Clients ask for the broker's versions first. */
     private static RawClient greeted(InetSocketAddress broker) throws IOException {

@@ -2,6 +2,7 @@ package io.minikafka.it.attacks;
 
 import static io.minikafka.it.attacks.AttackedBroker.repeated;
 import static io.minikafka.it.attacks.AttackedBroker.rpc;
+import static io.minikafka.it.attacks.KafkaRequests.kafka;
 import static org.awaitility.Awaitility.await;
 
 import io.minikafka.it.attacks.Attackers.Answers;
@@ -35,9 +36,6 @@ import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.MessageUtil;
-import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.utils.ByteUtils;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -69,30 +67,6 @@ final class ProtocolAttacksTest {
     @AfterAll
     void stopBroker() {
         broker.close();
-    }
-
-    private static byte[] kafka(ApiKeys api, int version, String clientId, ApiMessage request) {
-        return kafka(
-                api,
-                version,
-                clientId,
-                MessageUtil.toByteBufferAccessor(request, (short) version).buffer());
-    }
-
-    private static byte[] kafka(ApiKeys api, int version, String clientId, ByteBuffer body) {
-        RequestHeader header = new RequestHeader(api, (short) version, clientId, 1);
-        ByteBuffer head = MessageUtil.toByteBufferAccessor(header.data(), header.headerVersion())
-                .buffer();
-        int length = head.remaining() + body.remaining();
-        return ByteBuffer.allocate(4 + length)
-                .putInt(length)
-                .put(head)
-                .put(body)
-                .array();
-    }
-
-    private static byte[] kafka(ApiKeys api, int version, ApiMessage request) {
-        return kafka(api, version, "attacker", request);
     }
 
     private static byte[] subscription(String groupId, String regex) {
