@@ -2,6 +2,7 @@ package io.minikafka.broker.cluster;
 
 import io.minikafka.broker.replica.BrokerConnections;
 import io.minikafka.broker.security.Access;
+import io.minikafka.broker.security.Networks;
 import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.ApiRequest;
 import io.minikafka.common.error.BrokerException;
@@ -22,7 +23,7 @@ import java.util.function.IntFunction;
 
 /**
  * Connections to the other brokers for one purpose: one to each, opened with the first request and again after it was closed. There
- * are further ones for requests of users, one for each user and broker.
+ * are further ones for requests of clients, so that these do not hold up each other: one for each user, address and broker.
  *
  * <p>Threads: any. The event loop owns the connections and completes the futures.
  */
@@ -33,16 +34,22 @@ public final class Peers implements AutoCloseable {
     /** Beyond this number, the connection closes that was not used for the longest time. */
     private static final int MAX_CONNECTIONS = 100;
 
+    /** Without logins, the addresses of clients are spread over so many connections to each broker. */
+    private static final int LANES = 32;
+
     private final BrokerConnections opener;
     private final EventLoop loop;
     private final IntFunction<Optional<InetSocketAddress>> addresses;
     private final Consumer<InetSocketAddress> onClosed;
     private final Map<Target, Link> links = new LinkedHashMap<>(16, 0.75f, true); // the one used last is at the end
 
-    /** @param user for whom this broker asks the other one; empty for itself */
-    private record Target(InetSocketAddress address, Optional<User> user) {}
+    /** @param line is the same for all requests that share a connection */
+    private record Target(InetSocketAddress address, String line) {}
 
-    private record User(String principal, String host) {}
+    /** @param user whose permissions the other broker checks; empty if it does not */
+    private record Sender(String line, Optional<Access> user) {
+        static final Sender SELF = new Sender("", Optional.empty());
+    }
 
     private static final class Link {
         final CompletableFuture<Connection> opened;
@@ -92,20 +99,27 @@ public final class Peers implements AutoCloseable {
      *     ErrorCode#REQUEST_TIMED_OUT}, and then the broker may have served the request
      */
     public <R extends ApiMessage> CompletableFuture<R> ask(int brokerId, ApiRequest<R> request, Duration timeout) {
-        return ask(brokerId, Optional.empty(), request, timeout);
+        return ask(brokerId, Sender.SELF, request, timeout);
     }
 
     /** The same for a user: the other broker serves the request only if he may send it. */
     public <R extends ApiMessage> CompletableFuture<R> askFor(
             Access user, int brokerId, ApiRequest<R> request, Duration timeout) {
-        return ask(brokerId, Optional.of(user), request, timeout);
+        return ask(brokerId, new Sender(user.host() + " " + user.principal(), Optional.of(user)), request, timeout);
+    }
+
+    /** The same for a client of a cluster without logins. */
+    public <R extends ApiMessage> CompletableFuture<R> askForHost(
+            String host, int brokerId, ApiRequest<R> request, Duration timeout) {
+        int lane = Math.floorMod(Networks.networkOf(host).hashCode(), LANES);
+        return ask(brokerId, new Sender(Integer.toString(lane), Optional.empty()), request, timeout);
     }
 
     private <R extends ApiMessage> CompletableFuture<R> ask(
-            int brokerId, Optional<Access> user, ApiRequest<R> request, Duration timeout) {
+            int brokerId, Sender sender, ApiRequest<R> request, Duration timeout) {
         return addresses
                 .apply(brokerId)
-                .map(address -> ask(address, user, request, timeout))
+                .map(address -> ask(address, sender, request, timeout))
                 .orElseGet(() -> CompletableFuture.failedFuture(new BrokerException(
                         ErrorCode.NETWORK_EXCEPTION, "broker " + brokerId + " is not in the metadata")));
     }
@@ -113,15 +127,15 @@ public final class Peers implements AutoCloseable {
     /** For a broker of which only the address is known. */
     public <R extends ApiMessage> CompletableFuture<R> ask(
             InetSocketAddress address, ApiRequest<R> request, Duration timeout) {
-        return ask(address, Optional.empty(), request, timeout);
+        return ask(address, Sender.SELF, request, timeout);
     }
 
     private <R extends ApiMessage> CompletableFuture<R> ask(
-            InetSocketAddress address, Optional<Access> user, ApiRequest<R> request, Duration timeout) {
+            InetSocketAddress address, Sender sender, ApiRequest<R> request, Duration timeout) {
         CompletableFuture<R> answer = new CompletableFuture<>();
         try {
             loop.execute(() -> {
-                Link link = link(address, user, timeout);
+                Link link = link(address, sender, timeout);
                 link.unanswered++;
                 link.opened
                         .thenCompose(connection -> connection.call(request, Unpooled.EMPTY_BUFFER, timeout))
@@ -142,16 +156,16 @@ public final class Peers implements AutoCloseable {
         return answer;
     }
 
-    private Link link(InetSocketAddress address, Optional<Access> user, Duration timeout) {
-        Target target = new Target(address, user.map(access -> new User(access.principal(), access.host())));
+    private Link link(InetSocketAddress address, Sender sender, Duration timeout) {
+        Target target = new Target(address, sender.line());
         Link known = links.get(target);
         if (known != null && known.isUsable()) {
             return known;
         }
         closeUnused();
         Link link = new Link(
-                user.isPresent()
-                        ? opener.openFor(user.get(), loop, address, timeout, MAX_ANSWER_BYTES)
+                sender.user().isPresent()
+                        ? opener.openFor(sender.user().get(), loop, address, timeout, MAX_ANSWER_BYTES)
                         : opener.open(loop, address, timeout, MAX_ANSWER_BYTES));
         link.opened.thenAccept(connection -> connection.closeFuture().addListener(closed -> onClosed.accept(address)));
         links.put(target, link);

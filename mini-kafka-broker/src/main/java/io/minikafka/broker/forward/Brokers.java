@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 
 /**
  * Asks brokers of the cluster, this one too, in JSON.
@@ -31,7 +32,8 @@ import java.util.function.IntPredicate;
  * @param self the id of this broker
  * @param hasLogins whether the other brokers check what the client may do
  */
-record Brokers(int self, MetadataStore metadata, Dispatcher dispatcher, Peers peers, boolean hasLogins) {
+record Brokers(
+        int self, MetadataStore metadata, Dispatcher dispatcher, Peers peers, OpenFetches fetches, boolean hasLogins) {
     /** What a broker needs to answer, besides the time for which the request lets it wait. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -108,9 +110,10 @@ record Brokers(int self, MetadataStore metadata, Dispatcher dispatcher, Peers pe
                             + " bytes of this request; allowed in a cluster: that many. Send fewer records at once"));
         }
         Duration timeout = TIMEOUT.plusMillis(waitMs);
-        return (hasLogins
-                        ? peers.askFor(client.access(), broker, request, timeout)
-                        : peers.ask(broker, request, timeout))
+        Supplier<CompletableFuture<JsonResult>> asking = () -> hasLogins
+                ? peers.askFor(client.access(), broker, request, timeout)
+                : peers.askForHost(client.host(), broker, request, timeout);
+        return (method == ApiMethod.FETCH ? fetches.ask(client.host(), broker, asking) : asking.get())
                 .thenApply(JsonResult::json);
     }
 

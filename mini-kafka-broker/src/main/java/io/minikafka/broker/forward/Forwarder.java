@@ -55,7 +55,7 @@ public final class Forwarder implements Forwarding {
     public Forwarder(
             PartitionLeaders leaders, MetadataStore metadata, Dispatcher dispatcher, Peers peers, boolean hasLogins) {
         this.leaders = leaders;
-        this.brokers = new Brokers(leaders.brokerId(), metadata, dispatcher, peers, hasLogins);
+        this.brokers = new Brokers(leaders.brokerId(), metadata, dispatcher, peers, new OpenFetches(), hasLogins);
         this.produce = new JsonProduce(leaders);
         metadata.onChange(brokers::metadataChanged);
     }

@@ -11,18 +11,50 @@ record JsonFetch(JsonObject params, Function<JsonObject, Split<JsonObject>> spli
     /** Another broker's answer is in memory as a whole. */
     private static final int MAX_BYTES = 16 << 20;
 
+    /** A leader does not know when the client has gone. So it waits only for a short time, and is then asked again. */
+    private static final int MAX_WAIT_MS = 500;
+
+    /** On the client's event loop. */
     CompletableFuture<JsonObject> ask(Brokers brokers, Client client) {
+        boolean mayWait = params.int32("minBytes", 0, Integer.MAX_VALUE, 1) > 0;
         int waitMs = params.int32("maxWaitMs", 0, Integer.MAX_VALUE, 500);
+        CompletableFuture<JsonObject> answer = new CompletableFuture<>();
+        askUntil(answer, brokers, client, mayWait ? waitMs : 0);
+        return answer;
+    }
+
+    private void askUntil(CompletableFuture<JsonObject> answer, Brokers brokers, Client client, int leftMs) {
+        int waitMs = Math.min(leftMs, MAX_WAIT_MS);
+        askOnce(brokers, client, waitMs)
+                .thenAccept(result -> {
+                    if (waitMs == leftMs || hasNews(result.list("partitions", element -> element))) {
+                        answer.complete(result);
+                    } else {
+                        client.later(() -> {
+                            if (client.isOpen() && !client.isDraining() && !client.mustLogIn()) {
+                                askUntil(answer, brokers, client, leftMs - waitMs);
+                            } else {
+                                answer.complete(result);
+                            }
+                        });
+                    }
+                })
+                .exceptionally(failure -> {
+                    answer.completeExceptionally(failure);
+                    return null;
+                });
+    }
+
+    private CompletableFuture<JsonObject> askOnce(Brokers brokers, Client client, int waitMs) {
         int maxBytes = Math.min(MAX_BYTES, params.int32("maxBytes", 0, Integer.MAX_VALUE, MAX_BYTES));
-        JsonObject limited = params.with("maxBytes", (long) maxBytes);
+        JsonObject limited = params.with("maxBytes", (long) maxBytes).with("maxWaitMs", (long) waitMs);
         Split<JsonObject> waiting = split.apply(limited);
         if (waiting.brokerCount() == 1) {
             return waiting.askAll(brokers, client, waitMs);
         }
         CompletableFuture<JsonObject> now =
                 split.apply(limited.with("maxWaitMs", 0L)).askAll(brokers, client, 0);
-        boolean mayWait = waitMs > 0 && params.int32("minBytes", 0, Integer.MAX_VALUE, 1) > 0;
-        return mayWait
+        return waitMs > 0
                 ? now.thenCompose(result -> hasNews(result.list("partitions", element -> element))
                         ? CompletableFuture.completedFuture(result)
                         : firstNews(result, waiting, brokers, client, waitMs))

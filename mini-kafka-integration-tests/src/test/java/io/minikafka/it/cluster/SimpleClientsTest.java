@@ -10,7 +10,9 @@ import io.minikafka.doubles.RawClient;
 import io.minikafka.doubles.RawHttp;
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -139,6 +141,42 @@ final class SimpleClientsTest {
             http(3, "produce", "{'partitions':[{'topic':'waiting','partition':4,'records':[{'value':'late'}]}]}");
             assertThat(values(client.await(id).result())).containsExactly("late");
         }
+    }
+
+    @Test
+    void aFetchWaitsLongerThanTheLeadersDoAtOnce() throws IOException {
+        createTopic("silent");
+        long startNanos = System.nanoTime();
+
+        JsonNode fetched = http(1, "fetch", "{'format':'json','maxWaitMs':1100," + all("silent", ",'offset':0") + "}");
+
+        assertThat(values(fetched)).isEmpty();
+        assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isGreaterThanOrEqualTo(Duration.ofMillis(1100));
+    }
+
+    /** A leader reads no further request of a connection that has a thousand unanswered ones. */
+    @Test
+    void fetchesThatWaitForWeeksHoldUpNoOtherAddressAndEndWithTheirClients() throws IOException {
+        createTopic("weeks");
+        String partitions = all("weeks", ",'offset':0");
+        String waiting = "{'format':'json','maxWaitMs':2000000000," + partitions + "}";
+        String quick = "{'format':'json','maxWaitMs':0," + partitions + "}";
+        InetSocketAddress broker = cluster.broker(1).address();
+        try (RawClient first = new RawClient(broker);
+                RawClient second = new RawClient(broker);
+                RawHttp other = new RawHttp(broker, new InetSocketAddress("127.0.0.2", 0))) {
+            for (int i = 0; i < 600; i++) {
+                first.send("fetch", waiting);
+                second.send("fetch", waiting);
+            }
+            await().until(() -> first.hasUnread() || second.hasUnread());
+            assertThat((first.hasUnread() ? first : second).read().result().toString())
+                    .contains("too many fetches from 127.0.0.1", "allowed: 500");
+
+            assertThat(values(other.rpc("fetch", quick).get("result"))).isEmpty();
+        }
+
+        await().untilAsserted(() -> assertThat(values(http(1, "fetch", quick))).isEmpty());
     }
 
     @Test
