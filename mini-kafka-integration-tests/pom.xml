@@ -13,6 +13,10 @@
     <name>Mini Kafka: integration-tests</name>
     <description>Tests across modules: real sockets, real processes, crashes.</description>
 
+    <properties>
+        <minikafka.forks>3</minikafka.forks>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.minikafka</groupId>
@@ -226,7 +230,7 @@
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
                     <!-- They wait more than others, for processes of their own. -->
-                    <forkCount>3</forkCount>
+                    <forkCount>${minikafka.forks}</forkCount>
                 </configuration>
             </plugin>
             <plugin>
