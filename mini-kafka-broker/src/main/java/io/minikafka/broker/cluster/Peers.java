@@ -35,7 +35,7 @@ public final class Peers implements AutoCloseable {
     private static final int MAX_CONNECTIONS = 100;
 
     /** Without logins, the addresses of clients are spread over so many connections to each broker. */
-    private static final int LANES = 32;
+    private static final int CONNECTIONS_OF_CLIENTS = 32;
 
     private final BrokerConnections opener;
     private final EventLoop loop;
@@ -43,11 +43,11 @@ public final class Peers implements AutoCloseable {
     private final Consumer<InetSocketAddress> onClosed;
     private final Map<Target, Link> links = new LinkedHashMap<>(16, 0.75f, true); // the one used last is at the end
 
-    /** @param line is the same for all requests that share a connection */
-    private record Target(InetSocketAddress address, String line) {}
+    /** @param key is the same for all requests that share a connection */
+    private record Target(InetSocketAddress address, String key) {}
 
     /** @param user whose permissions the other broker checks; empty if it does not */
-    private record Sender(String line, Optional<Access> user) {
+    private record Sender(String key, Optional<Access> user) {
         static final Sender SELF = new Sender("", Optional.empty());
     }
 
@@ -111,8 +111,8 @@ public final class Peers implements AutoCloseable {
     /** The same for a client of a cluster without logins. */
     public <R extends ApiMessage> CompletableFuture<R> askForHost(
             String host, int brokerId, ApiRequest<R> request, Duration timeout) {
-        int lane = Math.floorMod(Networks.networkOf(host).hashCode(), LANES);
-        return ask(brokerId, new Sender(Integer.toString(lane), Optional.empty()), request, timeout);
+        int key = Math.floorMod(Networks.networkOf(host).hashCode(), CONNECTIONS_OF_CLIENTS);
+        return ask(brokerId, new Sender(Integer.toString(key), Optional.empty()), request, timeout);
     }
 
     private <R extends ApiMessage> CompletableFuture<R> ask(
@@ -157,7 +157,7 @@ public final class Peers implements AutoCloseable {
     }
 
     private Link link(InetSocketAddress address, Sender sender, Duration timeout) {
-        Target target = new Target(address, sender.line());
+        Target target = new Target(address, sender.key());
         Link known = links.get(target);
         if (known != null && known.isUsable()) {
             return known;

@@ -4,6 +4,7 @@ import io.minikafka.broker.request.Client;
 import io.minikafka.common.rpc.JsonObject;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** {@code fetch} of JSON records from the leaders. Ends as soon as one of them has records. Threads: any. */
@@ -18,31 +19,45 @@ record JsonFetch(JsonObject params, Function<JsonObject, Split<JsonObject>> spli
     CompletableFuture<JsonObject> ask(Brokers brokers, Client client) {
         boolean mayWait = params.int32("minBytes", 0, Integer.MAX_VALUE, 1) > 0;
         int waitMs = params.int32("maxWaitMs", 0, Integer.MAX_VALUE, 500);
-        CompletableFuture<JsonObject> answer = new CompletableFuture<>();
-        askUntil(answer, brokers, client, mayWait ? waitMs : 0);
-        return answer;
+        Rounds rounds = new Rounds(this, brokers, client, new CompletableFuture<>(), new CompletableFuture<>());
+        client.waitFor(rounds.end);
+        rounds.ask(mayWait ? waitMs : 0);
+        return rounds.answer.whenComplete((result, failure) -> rounds.end.complete(null));
     }
 
-    private void askUntil(CompletableFuture<JsonObject> answer, Brokers brokers, Client client, int leftMs) {
-        int waitMs = Math.min(leftMs, MAX_WAIT_MS);
-        askOnce(brokers, client, waitMs)
-                .thenAccept(result -> {
-                    if (waitMs == leftMs || hasNews(result.list("partitions", element -> element))) {
-                        answer.complete(result);
-                    } else {
-                        client.later(() -> {
-                            if (client.isOpen() && !client.isDraining() && !client.mustLogIn()) {
-                                askUntil(answer, brokers, client, leftMs - waitMs);
-                            } else {
-                                answer.complete(result);
-                            }
-                        });
-                    }
-                })
-                .exceptionally(failure -> {
-                    answer.completeExceptionally(failure);
-                    return null;
-                });
+    /** @param end completes when the fetch may wait no longer, for example because the client has gone */
+    private record Rounds(
+            JsonFetch fetch,
+            Brokers brokers,
+            Client client,
+            CompletableFuture<Void> end,
+            CompletableFuture<JsonObject> answer) {
+        void ask(long leftMs) {
+            int waitMs = (int) Math.min(leftMs, MAX_WAIT_MS);
+            long startNanos = System.nanoTime();
+            fetch.askOnce(brokers, client, waitMs)
+                    .thenAccept(result -> {
+                        long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+                        // A leader that answers early has a reason, such as a lack of memory.
+                        if (tookMs < waitMs || tookMs >= leftMs || hasNews(result.list("partitions", one -> one))) {
+                            answer.complete(result);
+                        } else {
+                            client.later(() -> goOn(result, leftMs - tookMs));
+                        }
+                    })
+                    .exceptionally(failure -> {
+                        answer.completeExceptionally(failure);
+                        return null;
+                    });
+        }
+
+        private void goOn(JsonObject nothing, long leftMs) {
+            if (end.isDone() || !client.isOpen() || client.isDraining()) {
+                answer.complete(nothing);
+            } else {
+                ask(leftMs);
+            }
+        }
     }
 
     private CompletableFuture<JsonObject> askOnce(Brokers brokers, Client client, int waitMs) {
@@ -77,6 +92,8 @@ record JsonFetch(JsonObject params, Function<JsonObject, Split<JsonObject>> spli
     private static boolean hasNews(List<JsonObject> partitions) {
         return partitions.stream()
                 .anyMatch(partition -> partition.has("error")
+                        || partition.has("diverging")
+                        || partition.has("preferredReplica")
                         || !partition.listOrEmpty("records", record -> record).isEmpty());
     }
 }

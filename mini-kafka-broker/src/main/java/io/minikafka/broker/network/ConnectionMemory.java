@@ -93,6 +93,7 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
         readWanted = wanted;
         boolean read = wanted && readAllowed && wait == null;
         if (channel.config().isAutoRead() != read) {
+            peer.setAhead(!read && buffers.wasFilled());
             channel.config().setAutoRead(read);
         }
     }
@@ -341,6 +342,10 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
             pool.remove(this);
             movedAtLook = NOT_SEEN;
         }
+    }
+
+    long unreadAnswers() {
+        return unreadAnswers;
     }
 
     long unreadSinceNanos() {

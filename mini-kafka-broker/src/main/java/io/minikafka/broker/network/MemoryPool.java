@@ -113,7 +113,7 @@ final class MemoryPool {
 
     /** How much all may hold for this connection to get so many bytes. */
     long limitFor(ConnectionMemory connection, long bytes) {
-        boolean hasLittle = heldBy.getOrDefault(connection.address(), 0L) + bytes <= limit / SMALL_PART;
+        boolean hasLittle = heldByAddressOf(connection) + bytes <= limit / SMALL_PART;
         return hasLittle ? limit / 4 * 5 : connection.isNewcomer() ? newcomersLimit : limit;
     }
 
@@ -135,26 +135,40 @@ final class MemoryPool {
     }
 
     /**
-     * The same for answers, whose size is known only when they are made. An event loop can make them faster than the checks close
-     * clients that do not read. So answers may also use half of the memory that requests leave. Above that, such clients
-     * are closed at once: of the address that holds the most, those that have held their answers for the longest time. On the event loop of {@code connection}.
+     * Counts answers, whose size is known only when they are made. An event loop can make them faster than the checks close clients that
+     * do not read. So there is a hard limit, too: answers may also use half of the memory that requests do not use. Above it,
+     * connections are closed at once. On the event loop of {@code connection}.
      */
     void takeForAnswers(ConnectionMemory connection, long bytes) {
         takeAnyway(connection, bytes);
         add(connection);
         while (held.get() > limit && held.get() > limit + leftByRequests() / 2) {
-            Optional<ConnectionMemory> worst = holders.stream()
-                    .filter(holder ->
-                            holder != connection && holder.loop() == connection.loop() && holder.mayLoseAnswers())
-                    .max(Comparator.comparingLong(
-                                    (ConnectionMemory holder) -> heldBy.getOrDefault(holder.address(), 0L))
-                            .thenComparingLong(holder -> -holder.unreadSinceNanos()));
+            Optional<ConnectionMemory> worst = worstHolder(connection, connection.unreadAnswers() - bytes > limit);
             if (worst.isEmpty()) {
                 break;
             }
             worst.get().dropAnswers();
         }
         watch(connection);
+    }
+
+    /**
+     * Of the address that holds the most, the connection that has held its answers for the longest time. Only one on the event loop of
+     * {@code latest} frees its memory at once. If that address has none there, an address that holds far less loses nothing.
+     *
+     * @param hadTooMuch whether {@code latest} held too much before its new answer; otherwise it may send that
+     */
+    private Optional<ConnectionMemory> worstHolder(ConnectionMemory latest, boolean hadTooMuch) {
+        long most = heldBy.values().stream().mapToLong(Long::longValue).max().orElse(0);
+        return holders.stream()
+                .filter(holder -> holder.loop() == latest.loop() && (holder != latest || hadTooMuch))
+                .filter(holder -> holder.mayLoseAnswers() && heldByAddressOf(holder) > most / 2)
+                .max(Comparator.comparingLong(this::heldByAddressOf)
+                        .thenComparingLong(holder -> -holder.unreadSinceNanos()));
+    }
+
+    private long heldByAddressOf(ConnectionMemory connection) {
+        return heldBy.getOrDefault(connection.address(), 0L);
     }
 
     private long leftByRequests() {

@@ -186,7 +186,7 @@ public final class NetworkServer implements AutoCloseable {
 
     private void serve(Channel channel) {
         Peer peer = open.add(channel.remoteAddress());
-        SendBuffers.limit(channel, open.count());
+        SendBuffers.limit(channel, peer, open::count);
         ConnectionMemory memory = new ConnectionMemory(channel, peer, open.memory());
         ProtocolDetector connection = new ProtocolDetector(channel, peer, memory, protocols, encryption, foreign);
         connections.put(channel, connection);

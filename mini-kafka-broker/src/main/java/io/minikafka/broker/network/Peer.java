@@ -35,6 +35,7 @@ public final class Peer {
     private volatile Access initial; // written by the event loop
     private boolean mustLogIn; // only the event loop uses it
     private volatile Protocol protocol = Protocol.UNKNOWN;
+    private volatile boolean isAhead;
     private volatile String principal;
     private volatile ClientName client = ClientName.UNKNOWN;
 
@@ -120,6 +121,15 @@ public final class Peer {
     /** The broker closes the connection. */
     public void closing(String reason) {
         closings.closing(client.name().map(name -> address + ", " + name).orElse(String.valueOf(address)), reason);
+    }
+
+    /** Whether it has sent more than the broker reads now. If it disconnects, that news waits behind these bytes. */
+    public boolean isAhead() {
+        return isAhead;
+    }
+
+    void setAhead(boolean ahead) {
+        isAhead = ahead;
     }
 
     /** Counts a request. */

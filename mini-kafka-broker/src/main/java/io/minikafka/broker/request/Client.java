@@ -45,6 +45,7 @@ public final class Client implements MemberConnection {
     }
 
     private final Channel channel;
+    private final Peer peer;
     private final Consumer<ClientName> named;
     private final boolean keptOpen;
     private final boolean provedBroker;
@@ -79,6 +80,7 @@ public final class Client implements MemberConnection {
             Notifier notifier,
             ClientTurns turns) {
         this.channel = channel;
+        this.peer = peer;
         this.serving = new Serving(channel, this::resume);
         this.access = peer.initialAccess();
         this.mustLogIn = peer.mustLogIn();
@@ -207,7 +209,7 @@ public final class Client implements MemberConnection {
     }
 
     /**
-     * The same for sending an answer that is made already. It does not wait for the client's turn: it holds memory, and thousands of
+     * Runs a task on the event loop that sends a finished answer. It does not wait for the client's turn: it holds memory, and thousands of
      * such answers could wait.
      */
     void onLoopNow(Runnable task) {
@@ -283,7 +285,7 @@ public final class Client implements MemberConnection {
         return schedule(() -> turns.run(task), delayNanos);
     }
 
-    /** The same without waiting for the client's turn. On any thread. */
+    /** Runs {@code task} on the event loop after some time, even if it is not the client's turn. On any thread. */
     Future<?> schedule(Runnable task, long delayNanos) {
         try {
             return channel.eventLoop().schedule(task, delayNanos, TimeUnit.NANOSECONDS);
@@ -442,9 +444,16 @@ public final class Client implements MemberConnection {
         return channel.isActive();
     }
 
-    /** Whether it has sent more than the broker reads now. Then the broker does not notice if it disconnects. On any thread. */
+    /** Whether the broker would not notice now if the client had disconnected. On any thread. */
     boolean mayHaveGone() {
-        return !channel.config().isAutoRead();
+        return peer.isAhead() && !isBroker();
+    }
+
+    /** Closes the connection at once, also with TLS. So no later request of it is served. */
+    void disconnect(String reason) {
+        assertOnLoop();
+        peer.closing(reason);
+        channel.unsafe().close(channel.voidPromise());
     }
 
     @Override

@@ -223,14 +223,14 @@ public final class Dispatcher {
         }
     }
 
-    /** A large request has waited for its memory already, and the requests of another broker have waited there. */
+    /** Large requests have their memory already. Requests that another broker forwards have waited in line at that broker. */
     private void serveAs(RequestKind kind, Exchange<?> exchange, Runnable serving) {
         Client client = exchange.client();
-        boolean hasMemory = client.serving().hasLargeRequest() || client.isBroker();
+        boolean skipsLine = client.serving().hasLargeRequest() || client.isBroker();
         if (kind != RequestKind.WAITING) {
             exchange.holdRequests();
         }
-        if (kind == RequestKind.LISTING && !hasMemory) {
+        if (kind == RequestKind.LISTING && !skipsLine) {
             listings.serve(exchange, () -> serveAfterWait(exchange, serving));
         } else {
             serving.run();

@@ -81,9 +81,9 @@ public final class Exchange<R> {
     /**
      * It is the turn of the request. Returns false, and ends the request, if it is not to be served. On the thread that would serve it.
      *
-     * <p>If a client has sent more than the broker reads, the end of its connection waits behind these bytes. Only an answer shows
-     * whether it has gone, because its machine then resets the connection. So after a long wait the request gets an error, which costs
-     * nothing. Otherwise the broker would serve a slow request of each connection, for minutes after hundreds of them have gone.
+     * <p>If a client has sent more than the broker reads, the broker does not see when it disconnects. So after a long wait it closes the
+     * connection. Otherwise it would serve a slow request of each one, for minutes after hundreds of clients have gone. An error would not
+     * do: some answers of Kafka's protocol cannot carry one, and later writes would overtake the one that has failed.
      */
     boolean endWaiting() {
         if (!client.isOpen()) {
@@ -92,11 +92,12 @@ public final class Exchange<R> {
         }
         waitedNanos += client.loop().ticker().nanoTime() - inLineNanos;
         if (waitedNanos > TimeUnit.SECONDS.toNanos(MAX_WAIT_SECONDS) && client.mayHaveGone()) {
-            fail(BrokerException.ofElement(
-                    ErrorCode.COORDINATOR_NOT_AVAILABLE,
-                    "the request has waited for " + TimeUnit.NANOSECONDS.toMillis(waitedNanos)
-                            + " ms behind slow requests; allowed while the client sends further ones: "
-                            + MAX_WAIT_SECONDS + " s; try again later"));
+            client.onLoop(() -> {
+                client.disconnect("its " + method() + " has waited for " + TimeUnit.NANOSECONDS.toMillis(waitedNanos)
+                        + " ms behind slow requests; allowed for a client that sends more than the broker reads: "
+                        + MAX_WAIT_SECONDS + " s");
+                abandon();
+            });
             return false;
         }
         return true;
@@ -171,7 +172,8 @@ public final class Exchange<R> {
             responder.result(result, regions); // makes the answer of the whole exchange, which may be large
             return;
         }
-        if (holdsRequests || holdsAnswers || isForwarded) { // these may be long, and one client has only few of them
+        // These answers may be long. They come no faster than another thread, or another broker, makes them.
+        if (holdsRequests || holdsAnswers || isForwarded) {
             client.onLoopNow(() -> send(result, regions));
         } else {
             client.onLoop(() -> send(result, regions));

@@ -79,7 +79,7 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
             return;
         }
         fetched.close();
-        boolean hasBatches = fetched.isEnough(1); // the rest of it would take memory while the request waits
+        boolean hasBatches = fetched.isEnough(1); // so the task does not keep all of fetched while it waits
         exchange.holdAnswers();
         slowWork.readRecords(exchange, fetched.bytes(), () -> {
             FetchedRecords json = readAsJson(exchange.client(), request);

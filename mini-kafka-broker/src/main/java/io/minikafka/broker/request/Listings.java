@@ -26,8 +26,7 @@ final class Listings {
      */
     void serve(Exchange<?> exchange, Runnable serving) {
         Client client = exchange.client();
-        // Requests that a client repeats have the same size. So other requests from its address do not wait behind all
-        // of them.
+        // Repeated requests have the same size, so others from that address need not wait behind them.
         String kind = exchange.method() + " " + client.requestBytes();
         exchange.beginWaiting();
         places.take(client.turns().address(), kind, place -> {

@@ -52,8 +52,14 @@ public final class Serving {
         return hasLargeRequest;
     }
 
-    void hasLargeRequest(boolean begins) {
-        hasLargeRequest = begins;
+    /** Lets such a request begin. */
+    void beginLarge(Runnable request) {
+        hasLargeRequest = true;
+        try {
+            request.run();
+        } finally {
+            hasLargeRequest = false;
+        }
     }
 
     /** Another thread makes a long answer. */

@@ -182,10 +182,8 @@ public final class SlowWork {
                         worker.orHere(client.turns()))
                 .thenAccept(request -> client.onLoop(() -> {
                     try {
-                        client.serving().hasLargeRequest(true);
-                        request.run();
+                        client.serving().beginLarge(request);
                     } finally {
-                        client.serving().hasLargeRequest(false);
                         CompletableFuture<Void> end = client.serving().end();
                         client.serving().endRequest();
                         end.thenRun(

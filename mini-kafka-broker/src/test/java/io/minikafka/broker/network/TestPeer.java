@@ -13,6 +13,13 @@ public final class TestPeer {
         return of(channel, LoginPolicy.OPEN);
     }
 
+    /** It has sent more than the broker reads. */
+    public static Peer ahead(Channel channel) {
+        Peer peer = of(channel);
+        peer.setAhead(true);
+        return peer;
+    }
+
     public static Peer of(Channel channel, LoginPolicy logins) {
         return new Peer(1, channel.remoteAddress(), 0, new ConnectionStats(), logins, new ClosingLog(System::nanoTime));
     }

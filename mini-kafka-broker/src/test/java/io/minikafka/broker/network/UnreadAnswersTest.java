@@ -22,8 +22,9 @@ final class UnreadAnswersTest {
 
     private final EmbeddedChannel ownerOfLoop = new EmbeddedChannel();
     private final List<EmbeddedChannel> channels = new ArrayList<>();
+    private int connections = 1;
 
-    private EmbeddedChannel answer(String host, int connections, int bytes) {
+    private EmbeddedChannel answer(String host, int bytes) {
         EmbeddedChannel channel = new EmbeddedChannel() {
             @Override
             protected SocketAddress remoteAddress0() {
@@ -36,8 +37,9 @@ final class UnreadAnswersTest {
             }
         };
         channels.add(channel);
-        SendBuffers.limit(channel, connections);
-        channel.pipeline().addLast(new ConnectionMemory(channel, TestPeer.of(channel), budget));
+        Peer peer = TestPeer.of(channel);
+        SendBuffers.limit(channel, peer, () -> connections);
+        channel.pipeline().addLast(new ConnectionMemory(channel, peer, budget));
         ownerOfLoop.freezeTime();
         ownerOfLoop.advanceTimeBy(1, TimeUnit.MILLISECONDS);
         channel.write(Unpooled.wrappedBuffer(new byte[bytes]));
@@ -53,10 +55,10 @@ final class UnreadAnswersTest {
 
     @Test
     void theOldestOfTheAddressThatHoldsTheMostLoseTheirConnectionsAtOnce() {
-        EmbeddedChannel other = answer("10.0.0.2", 1, 100 * KB);
+        EmbeddedChannel other = answer("10.0.0.2", 100 * KB);
 
         for (int i = 0; i < 20; i++) {
-            answer("10.0.0.1", 1, 100 * KB);
+            answer("10.0.0.1", 100 * KB);
             assertThat(budget.held()).isLessThanOrEqualTo(576 * KB);
         }
 
@@ -67,16 +69,42 @@ final class UnreadAnswersTest {
     }
 
     @Test
-    void aSingleAnswerMayBeLargerThanTheLimit() {
-        assertThat(answer("10.0.0.1", 1, 2000 * KB).isOpen()).isTrue();
+    void oneAnswerMayBeLargerThanTheLimitAndCostsOtherAddressesNothing() {
+        answer("10.0.0.2", 100 * KB);
+        answer("10.0.0.1", 2000 * KB);
+
+        assertThat(channels).allMatch(EmbeddedChannel::isOpen);
+    }
+
+    @Test
+    void aSingleConnectionCannotGetEverMore() {
+        EmbeddedChannel channel = answer("10.0.0.1", 500 * KB);
+
+        channel.write(Unpooled.wrappedBuffer(new byte[500 * KB]));
+        channel.pipeline().get(ConnectionMemory.class).countAnswers();
+
+        assertThat(channel.isOpen()).isFalse();
+    }
+
+    @Test
+    void aConnectionGetsItsFullBuffersWhenTheOthersHaveLeft() {
+        connections = 1000;
+        EmbeddedChannel channel = answer("10.0.0.1", 1);
+        assertThat(SendBuffers.share(channel, 256 * KB)).isEqualTo(16 * KB);
+
+        connections = 10;
+        channel.pipeline().fireChannelReadComplete();
+
+        assertThat(SendBuffers.share(channel, 256 * KB)).isEqualTo(256 * KB);
     }
 
     @Test
     void amongThousandsOfConnectionsShortAnswersCountToo() {
-        answer("10.0.0.1", 10, 10 * KB);
+        answer("10.0.0.1", 10 * KB);
         assertThat(budget.held()).isZero();
 
-        answer("10.0.0.1", 1000, 10 * KB);
+        connections = 1000;
+        answer("10.0.0.1", 10 * KB);
 
         assertThat(budget.held()).isGreaterThanOrEqualTo(10 * KB);
     }

@@ -3,6 +3,7 @@ package io.minikafka.broker.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.log.LogRegion;
+import io.minikafka.broker.network.Peer;
 import io.minikafka.broker.network.TestPeer;
 import io.minikafka.broker.stats.RequestStats;
 import io.minikafka.common.api.ApiMessage;
@@ -11,11 +12,13 @@ import io.minikafka.common.api.ListGroups;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** Requests with long answers wait for each other. All clients have the same address. */
@@ -31,8 +34,11 @@ final class ListingsTest {
 
     private final class Asking implements Responder<ApiMessage> {
         final EmbeddedChannel channel = new EmbeddedChannel();
-        final Client client = Client.ofConnection(channel, TestPeer.of(channel), Client.Notifier.NONE);
-        BrokerException failure;
+        final Client client;
+
+        Asking(Function<Channel, Peer> peer) {
+            client = Client.ofConnection(channel, peer.apply(channel), Client.Notifier.NONE);
+        }
 
         void ask() {
             dispatcher.dispatch(client, ApiMethod.LIST_GROUPS, new ListGroups.Request(), Unpooled.EMPTY_BUFFER, this);
@@ -45,15 +51,15 @@ final class ListingsTest {
 
         @Override
         public void error(BrokerException error) {
-            failure = error;
+            throw error;
         }
 
         @Override
         public void none() {}
     }
 
-    private Asking newClient() {
-        Asking client = new Asking();
+    private Asking newClient(Function<Channel, Peer> peer) {
+        Asking client = new Asking(peer);
         client.channel.freezeTime();
         clients.add(client);
         return client;
@@ -61,7 +67,7 @@ final class ListingsTest {
 
     private void ask(int count) {
         for (int i = 0; i < count; i++) {
-            newClient().ask();
+            newClient(TestPeer::of).ask();
         }
         runTasks();
     }
@@ -113,15 +119,15 @@ final class ListingsTest {
 
     @Test
     void afterALongWaitOnlyThoseAreServedWhoseClientsAreKnownToBeThere() {
-        ask(4);
-        Asking unread = clients.get(2);
-        unread.channel.config().setAutoRead(false);
+        ask(2);
+        Asking ahead = newClient(TestPeer::ahead);
+        ahead.ask();
+        ask(1);
         clients.subList(2, 4).forEach(client -> client.channel.advanceTimeBy(6, TimeUnit.SECONDS));
 
         answer(0);
 
-        assertThat(unread.failure.retriable()).isTrue();
-        assertThat(unread.failure).hasMessageContaining("waited for 6000 ms").hasMessageContaining("5 s");
+        assertThat(ahead.channel.isOpen()).isFalse();
         assertThat(served).hasSize(3);
         assertThat(served.get(2).client()).isSameAs(clients.get(3).client);
     }
@@ -130,7 +136,7 @@ final class ListingsTest {
     @Test
     void aLargeRequestDoesNotWaitTwice() {
         ask(10);
-        Asking large = newClient();
+        Asking large = newClient(TestPeer::of);
 
         dispatcher.slowWork().read(large.client, 100_000, () -> large::ask);
 

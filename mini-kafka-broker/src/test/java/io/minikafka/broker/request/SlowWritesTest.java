@@ -33,7 +33,10 @@ final class SlowWritesTest {
 
     private EmbeddedChannel writeSlowly(int bytes) {
         EmbeddedChannel channel = new EmbeddedChannel();
-        Peer peer = TestPeer.of(channel);
+        return writeSlowly(channel, TestPeer.of(channel), bytes);
+    }
+
+    private EmbeddedChannel writeSlowly(EmbeddedChannel channel, Peer peer, int bytes) {
         Exchange<String> exchange = new Exchange<>(
                 Client.ofConnection(channel, peer, Client.Notifier.NONE),
                 new Answers(),
@@ -94,16 +97,16 @@ final class SlowWritesTest {
 
     /** The broker would not notice if the client of the first one had gone. */
     @Test
-    void aWriteThatHasWaitedForLongIsRefusedIfItsClientIsNotRead() {
-        EmbeddedChannel unread = writeSlowly(1);
-        unread.config().setAutoRead(false);
-        unread.advanceTimeBy(6, TimeUnit.SECONDS);
+    void aWriteThatHasWaitedForLongIsDroppedWithItsConnectionIfTheClientIsNotRead() {
+        EmbeddedChannel ahead = new EmbeddedChannel();
+        writeSlowly(ahead, TestPeer.ahead(ahead), 1).advanceTimeBy(6, TimeUnit.SECONDS);
         writeSlowly(1).advanceTimeBy(6, TimeUnit.SECONDS);
 
         writer.remove().run();
         writer.remove().run();
 
-        assertThat(answers).containsExactly(ErrorCode.COORDINATOR_NOT_AVAILABLE, "written");
+        assertThat(ahead.isOpen()).isFalse();
+        assertThat(answers).containsExactly("written");
     }
 
     @Test

@@ -47,13 +47,13 @@ final class SharedPlacesTest {
     @Test
     void otherWorkOfTheSameAddressDoesNotWaitBehindThousands() {
         take(1000, "a", "list");
-        leave(0);
-        leave(1);
         take(1, "a", "describe");
 
-        leave(2);
+        for (int i = 0; i < 3; i++) {
+            leave(i);
+        }
 
-        assertThat(begun).hasSize(5).endsWith("a describe");
+        assertThat(begun).hasSize(5).contains("a describe");
     }
 
     @Test

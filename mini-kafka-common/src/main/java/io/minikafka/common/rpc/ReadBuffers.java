@@ -28,6 +28,7 @@ public final class ReadBuffers {
     private FrameBody frame; // null while no protocol has asked for its frames to be read directly
     private boolean copies;
     private long bytesRead;
+    private boolean wasFilled;
     private long keptBytes; // of Netty's buffers, since all requests in them were served
     private int latestBytes; // of the latest one
 
@@ -58,6 +59,11 @@ public final class ReadBuffers {
     /** What the channel has read so far. */
     public long bytesRead() {
         return bytesRead;
+    }
+
+    /** Whether the latest read has filled its buffer. Then the socket probably has more. */
+    public boolean wasFilled() {
+        return wasFilled;
     }
 
     /** The size of the buffers that hold requests which were read and are not served yet, if there are any. */
@@ -115,6 +121,7 @@ public final class ReadBuffers {
         @Override
         public void lastBytesRead(int bytes) {
             super.lastBytesRead(bytes);
+            wasFilled = bytes == attemptedBytesRead();
             bytesRead += Math.max(0, bytes); // -1 says that the peer has ended the stream
         }
     }

@@ -143,15 +143,34 @@ final class SimpleClientsTest {
         }
     }
 
+    /** The leaders wait for half a second, and are then asked again. */
     @Test
-    void aFetchWaitsLongerThanTheLeadersDoAtOnce() throws IOException {
+    void aFetchWaitsAsLongAsItsClientWants() throws IOException {
         createTopic("silent");
-        long startNanos = System.nanoTime();
+        String partitions = all("silent", ",'offset':0");
+        try (RawClient patient = new RawClient(cluster.broker(1).address())) {
+            long id = patient.send("fetch", "{'format':'json','maxWaitMs':60000," + partitions + "}");
+            long startNanos = System.nanoTime();
 
-        JsonNode fetched = http(1, "fetch", "{'format':'json','maxWaitMs':1100," + all("silent", ",'offset':0") + "}");
+            assertThat(values(http(1, "fetch", "{'format':'json','maxWaitMs':1100," + partitions + "}")))
+                    .isEmpty();
 
-        assertThat(values(fetched)).isEmpty();
-        assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isGreaterThanOrEqualTo(Duration.ofMillis(1100));
+            assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
+                    .isGreaterThanOrEqualTo(Duration.ofMillis(1100));
+            http(3, "produce", "{'partitions':[{'topic':'silent','partition':4,'records':[{'value':'late'}]}]}");
+            assertThat(values(patient.await(id).result())).containsExactly("late");
+        }
+    }
+
+    @Test
+    void aFetchDoesNotWaitIfALeaderSaysThatTheClientHasReadLostRecords() throws IOException {
+        createTopic("diverged");
+        http(1, "produce", "{" + all("diverged", ",'records':[{'value':'v'}]") + "}");
+        String partitions = all("diverged", ",'offset':5,'lastEpoch':0");
+
+        JsonNode fetched = http(1, "fetch", "{'format':'json','maxWaitMs':2000000000," + partitions + "}");
+
+        assertThat(fetched.get("partitions")).allMatch(partition -> partition.has("diverging"));
     }
 
     /** A leader reads no further request of a connection that has a thousand unanswered ones. */
