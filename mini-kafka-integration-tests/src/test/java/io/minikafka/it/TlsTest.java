@@ -2,6 +2,7 @@ package io.minikafka.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchIOException;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Logger;
@@ -216,6 +217,35 @@ final class TlsTest {
             socket.startHandshake();
 
             assertThat(endOf(socket)).isNotInstanceOf(SocketTimeoutException.class);
+        }
+    }
+
+    /** With TLS 1.3, {@code startHandshake} on a connection that has had one changes the keys. */
+    @Test
+    void aClientMayChangeItsKeysButNotAgainAndAgain() throws IOException, GeneralSecurityException {
+        start();
+        try (SSLSocket socket = (SSLSocket) trusting(null)
+                .getSocketFactory()
+                .createSocket("localhost", broker.address().getPort())) {
+            socket.setSoTimeout(30_000);
+            socket.setEnabledProtocols(new String[] {"TLSv1.3"});
+            for (int i = 0; i < 20; i++) {
+                socket.startHandshake();
+            }
+            socket.getOutputStream()
+                    .write("GET /health/live HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            assertThat(socket.getInputStream().read()).isEqualTo('H');
+
+            IOException failure = catchIOException(() -> {
+                for (int i = 0; i < 20; i++) {
+                    socket.startHandshake();
+                }
+                socket.getInputStream().readAllBytes();
+            });
+
+            assertThat(failure instanceof SocketTimeoutException)
+                    .as("still open")
+                    .isFalse();
         }
     }
 

@@ -4,6 +4,7 @@ import io.minikafka.broker.security.Audit;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.tls.TlsRecords;
 import io.netty.channel.Channel;
+import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.OpenSslContext;
 import io.netty.handler.ssl.SslContext;
@@ -79,7 +80,11 @@ public final class Certificates {
 
     /** The first handler of a connection. */
     public SslHandler handler(Channel channel) {
-        return TlsRecords.fill(loaded.context.newHandler(channel.alloc(), handshakes.of(channel)));
+        SslContext context = loaded.context;
+        return TlsRecords.fill(
+                context instanceof JdkSslContext
+                        ? new KeyUpdateLimit(context.newEngine(channel.alloc()), handshakes.of(channel))
+                        : context.newHandler(channel.alloc(), handshakes.of(channel)));
     }
 
     /** The user whose certificate the client has shown; empty if it has none. After the handshake. */

@@ -33,6 +33,9 @@ public final class EncryptedInbox extends ChannelDuplexHandler {
     /** A buffer may have so many unused bytes. */
     private static final int MAX_UNUSED_BYTES = 4 << 10;
 
+    /** When a client has hung up, its last records cannot wait for its turn. So there is a limit of about 4,000 records. */
+    private static final int MAX_LAST_PARTS = 64;
+
     private final ConnectionMemory memory;
     private final Future<Channel> handshake;
     private ChannelHandlerContext context;
@@ -160,11 +163,11 @@ public final class EncryptedInbox extends ChannelDuplexHandler {
         ctx.fireChannelReadComplete();
     }
 
-    /** What the client has sent before it hung up still counts, and that is little. */
+    /** What the client has sent before it hung up still counts. */
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
-        for (int bytes = nextBytes(); bytes > 0; bytes = nextBytes()) {
-            ctx.fireChannelRead(encrypted.readRetainedSlice(bytes));
+        for (int part = 0; part < MAX_LAST_PARTS && nextBytes() > 0; part++) {
+            ctx.fireChannelRead(encrypted.readRetainedSlice(nextBytes()));
         }
         ctx.fireChannelInactive();
     }

@@ -100,6 +100,16 @@ final class EncryptedInboxTest {
     }
 
     @Test
+    void onlySomeThousandRecordsOfAClientThatHasHungUpAreDecrypted() throws NoSuchAlgorithmException {
+        Connection connection = new Connection(TimeUnit.MILLISECONDS.toNanos(1));
+        connection.channel.writeInbound(records(10_000, 1));
+
+        connection.channel.pipeline().fireChannelInactive();
+
+        assertThat(connection.decrypted).isBetween(4096 * 6, 9000 * 6);
+    }
+
+    @Test
     void longHandshakesWaitForMemory() throws NoSuchAlgorithmException {
         ByteBuf begun = records(1, 10 * KB).writerIndex(4 * KB);
         Connection first = new Connection(0);
