@@ -270,7 +270,9 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
         if (stopWaiting()) {
             read(readWanted);
         }
+        budget.shortRequests().received(this);
         if (fromLong > 0) {
+            budget.longRequests().received(this);
             budget.longRequests().remove(this);
         }
         fromShort = 0;

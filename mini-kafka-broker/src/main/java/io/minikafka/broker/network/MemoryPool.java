@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Memory that all connections share. A connection that needs more than is left has to wait. As long as one waits, the
@@ -56,6 +57,7 @@ final class MemoryPool {
     private final Set<Wait> waiting = new LinkedHashSet<>(); // each is equal only to itself
     private final Set<Wait> newcomers = new LinkedHashSet<>();
     private final AtomicBoolean watching = new AtomicBoolean();
+    private final AtomicReference<ConnectionMemory> aboveLimit = new AtomicReference<>(); // see mayExceed
     private volatile boolean anyWaits; // written with that monitor
 
     /** A request that continues when there is memory for more of it. */
@@ -206,6 +208,11 @@ final class MemoryPool {
 
     /** Calls {@link ConnectionMemory#granted} when it has taken the bytes. */
     void add(Wait wait) {
+        if (aboveLimit.get() == wait.connection) {
+            takeAnyway(wait.connection, wait.bytes);
+            wait.connection.granted(wait);
+            return;
+        }
         synchronized (waiting) {
             (wait.connection.isNewcomer() ? newcomers : waiting).add(wait);
             anyWaits = true;
@@ -241,7 +248,7 @@ final class MemoryPool {
         while (passedOver < Math.min(maxPassedOver, queue.size())) {
             Wait next = queue.iterator().next();
             if (!take(next.connection, next.bytes)) {
-                if (isStuck(next)) {
+                if (mayExceed(next)) {
                     takeAnyway(next.connection, next.bytes);
                 } else if (leavesRoom(next.connection, held.get())) {
                     return false;
@@ -258,11 +265,22 @@ final class MemoryPool {
         return true;
     }
 
-    /** Whether all who hold a part of the memory wait for more of it, so that one has to get on. */
-    private boolean isStuck(Wait first) {
+    /**
+     * If all who hold a part of the memory wait for more of it, one has to get on. It gets all that its request needs, and nobody else
+     * exceeds the limit until then. If they took turns, each would get a little more, and no request would be complete.
+     */
+    private boolean mayExceed(Wait first) {
         return served.get() < limit / 2
                 && waiting.size() + newcomers.size() >= holders.size()
-                && holders.contains(first.connection);
+                && holders.contains(first.connection)
+                && aboveLimit.compareAndSet(null, first.connection);
+    }
+
+    /** The connection has got all of its request, or never will. */
+    void received(ConnectionMemory connection) {
+        if (aboveLimit.get() == connection) {
+            aboveLimit.set(null);
+        }
     }
 
     /** Whether its requests wait until it reads. Those that also receive one now are checked by the pool for that. */

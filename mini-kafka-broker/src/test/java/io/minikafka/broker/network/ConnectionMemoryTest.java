@@ -108,6 +108,29 @@ final class ConnectionMemoryTest {
         assertThat(budget.held()).isZero();
     }
 
+    /** If each got a little more in turn, thousands would use up the memory before any request is complete. */
+    @Test
+    void ifAllWaitForMoreOneGetsAllThatItNeeds() {
+        List<Connection> connections = new ArrayList<>();
+        List<GrowingBuffer> requests = new ArrayList<>();
+        for (int i = 0; i < 16; i++) {
+            connections.add(new Connection().answered());
+            requests.add(connections.get(i).receive(200 * KB, KB)); // each has room for 16 KB
+        }
+
+        for (int round = 0; round < 5; round++) {
+            for (int i = 0; i < 16; i++) {
+                connections.get(i).runTasks();
+                int room = requests.get(i).bytes().writableBytes();
+                connections.get(i).receive(requests.get(i), room);
+            }
+        }
+
+        assertThat(requests.get(0).bytes().readableBytes()).isEqualTo(200 * KB);
+        assertThat(budget.held()).isEqualTo((15 * 16 + 200) * KB);
+        requests.forEach(GrowingBuffer::close);
+    }
+
     @Test
     void whoHasNotGotAnAnswerYetLeavesRoomForOthers() {
         Connection newcomer = new Connection();
