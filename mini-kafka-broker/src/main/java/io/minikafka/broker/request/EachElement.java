@@ -25,33 +25,40 @@ public final class EachElement {
      * @param action returns futures that do not fail
      */
     public static <T, R> CompletableFuture<List<R>> all(List<T> elements, Function<T, CompletableFuture<R>> action) {
-        return from(0, elements, () -> true, action, new ArrayList<>());
+        return from(0, AT_ONCE, elements, () -> true, action, new ArrayList<>());
     }
 
     /** The same, but fails before the next hundred if {@code client} has gone. Others need the thread that serves them. */
     public static <T, R> CompletableFuture<List<R>> all(
             Client client, List<T> elements, Function<T, CompletableFuture<R>> action) {
-        return from(0, elements, client::isOpen, action, new ArrayList<>());
+        return from(0, AT_ONCE, elements, client::isOpen, action, new ArrayList<>());
+    }
+
+    /** The same for elements of which each takes milliseconds of that thread. */
+    static <T, R> CompletableFuture<List<R>> oneByOne(
+            Client client, List<T> elements, Function<T, CompletableFuture<R>> action) {
+        return from(0, 1, elements, client::isOpen, action, new ArrayList<>());
     }
 
     private static <T, R> CompletableFuture<List<R>> from(
             int first,
+            int atOnce,
             List<T> elements,
             BooleanSupplier isWanted,
             Function<T, CompletableFuture<R>> action,
             List<R> results) {
-        for (int begin = first; begin < elements.size(); begin += AT_ONCE) {
+        for (int begin = first; begin < elements.size(); begin += atOnce) {
             if (!isWanted.getAsBoolean()) {
                 return CompletableFuture.failedFuture(
                         new BrokerException(ErrorCode.COORDINATOR_NOT_AVAILABLE, "the client has gone"));
             }
-            int end = Math.min(begin + AT_ONCE, elements.size());
+            int end = Math.min(begin + atOnce, elements.size());
             List<CompletableFuture<R>> started =
                     elements.subList(begin, end).stream().map(action).toList();
             CompletableFuture<Void> done = CompletableFuture.allOf(started.toArray(new CompletableFuture<?>[0]))
                     .thenRun(() -> started.forEach(one -> results.add(one.join())));
             if (!done.isDone() || done.isCompletedExceptionally()) {
-                return done.thenCompose(added -> from(end, elements, isWanted, action, results));
+                return done.thenCompose(added -> from(end, atOnce, elements, isWanted, action, results));
             }
         }
         return CompletableFuture.completedFuture(results);

@@ -22,6 +22,9 @@ public final class QuotaHandlers implements HandlerSet {
     private static final List<String> NAMES =
             List.of(QuotaEntity.PRODUCER_BYTE_RATE, QuotaEntity.CONSUMER_BYTE_RATE, QuotaEntity.REQUEST_PERCENTAGE);
 
+    /** Each change writes all of them. */
+    private static final int MAX_ENTITIES = 10_000;
+
     private final Supplier<SecurityImage> image;
     private final Function<SecurityChange, CompletableFuture<?>> store;
 
@@ -52,16 +55,25 @@ public final class QuotaHandlers implements HandlerSet {
     }
 
     private void alter(AlterQuotas.Request request, Exchange<AlterQuotas.Result> exchange) {
-        exchange.replyWith(EachElement.all(request.changes, change -> apply(change, request.validateOnly))
-                .thenApply(AlterQuotas.Result::new));
+        exchange.replyWith(
+                EachElement.oneByOne(exchange.client(), request.changes, change -> apply(change, request.validateOnly))
+                        .thenApply(AlterQuotas.Result::new));
     }
 
     private CompletableFuture<AlterQuotas.Outcome> apply(AlterQuotas.Change change, boolean validateOnly) {
         return TopicHandlers.errorOf(() -> {
                     SecurityChange valid = new SecurityChange.ChangeQuotas(entity(change), values(change));
+                    requireRoom(change);
                     return validateOnly ? CompletableFuture.completedFuture(null) : store.apply(valid);
                 })
                 .thenApply(AlterQuotas.Outcome::new);
+    }
+
+    private void requireRoom(AlterQuotas.Change change) {
+        Map<QuotaEntity, ?> all = image.get().quotas();
+        if (all.size() >= MAX_ENTITIES && !change.set.isEmpty() && !all.containsKey(entity(change))) {
+            throw wrong(all.size() + " users and client ids have quotas already; allowed: " + MAX_ENTITIES);
+        }
     }
 
     private static QuotaEntity entity(AlterQuotas.Change change) {

@@ -111,8 +111,8 @@ public final class UserHandlers implements HandlerSet {
     }
 
     private void alter(AlterScramCredentials.Request request, Exchange<AlterScramCredentials.Result> exchange) {
-        exchange.replyWith(
-                EachElement.all(request.users, this::alterUser).thenApply(AlterScramCredentials.Result::new));
+        exchange.replyWith(EachElement.oneByOne(exchange.client(), request.users, this::alterUser)
+                .thenApply(AlterScramCredentials.Result::new));
     }
 
     private CompletableFuture<NamedOutcome> alterUser(AlterScramCredentials.User user) {
