@@ -256,12 +256,22 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
 
     /** Makes a long answer of one element after the other. Other requests do not wait for all of them. */
     public <E, R> CompletableFuture<List<R>> callEach(Supplier<List<E>> elements, Function<E, R> step) {
+        return thread.call(() -> Answer.settled(inSteps(elements.get(), step)), () -> {});
+    }
+
+    /** The same for a request of a client. It begins in turn with those of others, and one element needs no further turn. */
+    public <E, R> CompletableFuture<List<R>> callEach(Access client, List<E> elements, Function<E, R> step) {
         return thread.call(
-                () -> {
-                    List<E> all = elements.get();
-                    return Answer.settled((all.size() > SHORT ? longAnswers : shortAnswers).make(all, step));
-                },
+                turns.of(Networks.networkOf(client.host()), ""),
+                () -> Answer.settled(
+                        elements.size() == 1
+                                ? CompletableFuture.completedFuture(List.of(step.apply(elements.get(0))))
+                                : inSteps(elements, step)),
                 () -> {});
+    }
+
+    private <E, R> CompletableFuture<List<R>> inSteps(List<E> elements, Function<E, R> step) {
+        return (elements.size() > SHORT ? longAnswers : shortAnswers).make(elements, step);
     }
 
     /** The shard of {@code key}. On the owner only. Throws a {@link BrokerException} if it is not loaded. */

@@ -57,6 +57,7 @@ public final class GroupCoordinator {
     private final LogEnds logEnds;
     private final TransactionEnds transactionEnds = new TransactionEnds();
     private volatile MatchedTopics topics = MatchedTopics.NONE; // written by the owner
+    private final OutdatedGroups outdated;
     private volatile boolean ready; // written by the owner only
 
     /** @param memberIds unique ids for members that have none */
@@ -75,6 +76,7 @@ public final class GroupCoordinator {
                 log -> new GroupShard(
                         new GroupContext(config, log, logEnds, clock, owner, memory, memberIds), () -> topics),
                 owner);
+        outdated = new OutdatedGroups(runtime);
     }
 
     /** Reads all groups, for the topics that exist now. To be called once, before anything else. */
@@ -116,10 +118,10 @@ public final class GroupCoordinator {
     /** Tells the groups that topics were created, deleted or have more partitions. */
     public CompletableFuture<Void> topicsChanged(GroupTopics newTopics) {
         return runtime.callForAll(() -> {
-            topics = topics.next(newTopics);
-            runtime.loadedShards().values().forEach(GroupShard::topicsChanged);
-            return null;
-        });
+                    topics = topics.next(newTopics);
+                    return outdated.topicsChanged();
+                })
+                .thenCompose(told -> told);
     }
 
     /**
@@ -155,7 +157,7 @@ public final class GroupCoordinator {
      */
     public void prepareSubscription(Access access, String groupId, String regex) {
         access.require(AclOperation.READ, ResourceType.GROUP, groupId);
-        topics.matching(regex);
+        MatchedTopics.prepare(regex, () -> topics);
     }
 
     private void notifyMembers(String groupId) {
@@ -426,7 +428,7 @@ public final class GroupCoordinator {
         Permitted<String> permitted =
                 access.permitted(AclOperation.DESCRIBE, ResourceType.GROUP, request.groups, groupId -> groupId);
         DescribedGroups describing = new DescribedGroups(access, this::find);
-        return runtime.callEach(permitted::elements, id -> describing.inJson(id, this::view))
+        return runtime.callEach(access, permitted.elements(), id -> describing.inJson(id, this::view))
                 .thenApply(groups -> new DescribeGroups.Result(
                         permitted.complete(groups, (groupId, error) -> GroupView.refused(groupId, error.exception()))));
     }
@@ -443,7 +445,7 @@ public final class GroupCoordinator {
                 ResourceType.GROUP,
                 groupIds.stream().distinct().toList(),
                 groupId -> groupId);
-        return runtime.callEach(permitted::elements, new DescribedGroups(access, this::find)::forKafka)
+        return runtime.callEach(access, permitted.elements(), new DescribedGroups(access, this::find)::forKafka)
                 .thenApply(groups -> permitted.complete(groups, GroupView::refusedForKafka));
     }
 

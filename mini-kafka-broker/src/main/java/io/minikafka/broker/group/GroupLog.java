@@ -17,6 +17,9 @@ import org.slf4j.LoggerFactory;
 final class GroupLog {
     private static final Logger LOG = LoggerFactory.getLogger(GroupLog.class);
 
+    /** A group may have thousands of topics, and a client may make thousands of groups. */
+    private static final int MAX_RANGES = 20;
+
     private final String groupId;
     private String lastFailure = ""; // already logged
 
@@ -78,6 +81,8 @@ final class GroupLog {
                 words.add(topic.getKey() + "-" + range[0] + (range[0] == range[1] ? "" : ".." + range[1]));
             }
         }
-        return String.join(", ", words);
+        return words.size() <= MAX_RANGES
+                ? String.join(", ", words)
+                : String.join(", ", words.subList(0, MAX_RANGES)) + " and " + (words.size() - MAX_RANGES) + " more";
     }
 }

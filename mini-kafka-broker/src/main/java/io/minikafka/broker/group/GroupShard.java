@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +40,7 @@ final class GroupShard implements CoordinatorShard {
     private final SortedMap<String, Group> groups = new TreeMap<>();
     private final Map<String, String> notLoaded = new HashMap<>();
     private final Map<Long, Set<String>> groupsInTransactions = new HashMap<>(); // by producer id
+    private final Set<String> outdated = new LinkedHashSet<>(); // groups that do not know the latest change of topics
     private final DeadlineTimer removal;
     private final OffsetsExpiry expiry;
 
@@ -68,6 +70,7 @@ final class GroupShard implements CoordinatorShard {
             removeObsolete();
         } else {
             topicsChanged();
+            List.copyOf(outdated).forEach(this::find);
         }
         expiry.start();
     }
@@ -93,8 +96,14 @@ final class GroupShard implements CoordinatorShard {
         return groups.values();
     }
 
+    /** The group with this id. It knows the topics that exist now. */
     Optional<Group> find(String groupId) {
-        return Optional.ofNullable(groups.get(groupId));
+        Group group = groups.get(groupId);
+        if (outdated.remove(groupId) && group != null) {
+            group.members().topicsChanged();
+            group.members().notifyMembers();
+        }
+        return Optional.ofNullable(group);
     }
 
     /** The group with this id. A new one is kept only by {@link #change}. */
@@ -185,10 +194,31 @@ final class GroupShard implements CoordinatorShard {
         find(groupId).ifPresent(group -> group.members().notifyMembers());
     }
 
+    /** {@link #updateNext} has to follow until no group is outdated. */
     void topicsChanged() {
-        groups.values().forEach(group -> group.members().topicsChanged());
+        groups.forEach((id, group) -> {
+            if (group.members().size() > 0) {
+                outdated.add(id);
+                // Now only the new topics have to be matched. After one more change, all would.
+                group.members().regexes().forEach(topics.get()::matching);
+            }
+        });
         removeObsolete();
-        groups.values().forEach(group -> group.members().notifyMembers());
+    }
+
+    boolean hasOutdated() {
+        return !outdated.isEmpty();
+    }
+
+    /** Tells the next group that topics have changed. Returns for how many members, topics and partitions the broker had to assign. */
+    int updateNext() {
+        return find(outdated.iterator().next())
+                .map(Group::members)
+                .filter(members -> members.type() == GroupType.CONSUMER)
+                .map(members -> members.size()
+                        + members.subscribedTopics().size()
+                        + members.owners().size())
+                .orElse(0);
     }
 
     private void removeObsolete() {

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 /**
  * The topics of one moment, and those that match regular expressions. Each expression is matched once, however many members
@@ -56,36 +57,44 @@ final class MatchedTopics implements GroupTopics {
     @Override
     public NavigableSet<String> matching(String regex) {
         NavigableSet<String> known = matches.get(regex);
-        if (known == null) {
-            known = find(regex);
-            if (remembered.addAndGet(regex.length() + known.size()) <= MAX_REMEMBERED) {
-                matches.put(regex, known);
-            }
+        if (known != null) {
+            return known;
         }
-        return known;
+        NavigableSet<String> before = matchesBefore.get(regex);
+        return before == null ? find(regex, new TreeSet<>(), names()) : find(regex, before, added());
     }
 
-    private NavigableSet<String> find(String regex) {
-        NavigableSet<String> matching = new TreeSet<>();
-        NavigableSet<String> before = matchesBefore.get(regex);
-        if (before == null) {
-            addMatching(regex, names(), matching);
-        } else {
-            for (String name : before) {
-                if (names().contains(name)) {
-                    matching.add(name);
-                }
-            }
-            addMatching(regex, added(), matching);
+    /** Matches an expression with the latest topics. That may take a second, in which they may change several times. */
+    static void prepare(String regex, Supplier<MatchedTopics> latest) {
+        MatchedTopics first = latest.get();
+        NavigableSet<String> matching = first.matching(regex);
+        MatchedTopics now = latest.get();
+        if (!now.matches.containsKey(regex)) {
+            now.find(regex, matching, now.namesOutside(first.names()));
         }
-        return Collections.unmodifiableNavigableSet(matching);
+    }
+
+    /** Remembers what is left of the names that have matched before, and the new names that match. */
+    private NavigableSet<String> find(String regex, NavigableSet<String> before, Collection<String> newNames) {
+        NavigableSet<String> matching = new TreeSet<>(before);
+        matching.retainAll(names());
+        addMatching(regex, newNames, matching);
+        NavigableSet<String> found = Collections.unmodifiableNavigableSet(matching);
+        if (remembered.addAndGet(regex.length() + found.size()) <= MAX_REMEMBERED) {
+            matches.put(regex, found);
+        }
+        return found;
     }
 
     private Collection<String> added() {
         if (added == null) {
-            added = names().stream().filter(name -> !namesBefore.contains(name)).toList();
+            added = namesOutside(namesBefore);
         }
         return added;
+    }
+
+    private Collection<String> namesOutside(Set<String> others) {
+        return names().stream().filter(name -> !others.contains(name)).toList();
     }
 
     static void addMatching(String regex, Collection<String> names, Collection<String> matching) {

@@ -63,6 +63,11 @@ interface Members {
 
     void topicsChanged();
 
+    /** The regular expressions to which they subscribe. */
+    default List<String> regexes() {
+        return List.of();
+    }
+
     /** Takes all partitions from the members, and assigns them again. */
     void rebalance();
 

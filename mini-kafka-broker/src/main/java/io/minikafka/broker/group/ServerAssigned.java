@@ -257,6 +257,14 @@ final class ServerAssigned implements Members {
     }
 
     @Override
+    public List<String> regexes() {
+        return membership.members().stream()
+                .map(member -> member.subscription().regex().text())
+                .filter(regex -> !regex.isEmpty())
+                .toList();
+    }
+
+    @Override
     public void topicsChanged() {
         Membership now = membership;
         for (Member member : membership.members()) {

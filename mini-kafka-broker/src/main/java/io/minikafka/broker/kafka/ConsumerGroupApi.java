@@ -71,6 +71,7 @@ final class ConsumerGroupApi {
         if (request.subscribedTopicRegex == null || request.subscribedTopicRegex.isEmpty()) {
             serving.run();
         } else {
+            call.expectLongWork();
             call.slowly(() -> {
                 groups.prepareSubscription(call.client().access(), request.groupId, request.subscribedTopicRegex);
                 serving.run();

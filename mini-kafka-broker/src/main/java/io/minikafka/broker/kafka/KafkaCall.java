@@ -227,7 +227,12 @@ final class KafkaCall<R> implements Responder<R> {
         connection.dispatcher().slowWork().run(exchange, work);
     }
 
-    /** The same, but only if the request names many topics. */
+    /** The request has a regular expression, which may take a millisecond for each of thousands of names. */
+    void expectLongWork() {
+        connection.dispatcher().slowWork().expectLong(client());
+    }
+
+    /** As {@link #slowly}, but only if the request names many topics. */
     void slowlyIfMany(List<?> topics, Runnable work) {
         connection.dispatcher().slowWork().runIfMany(exchange, topics.size(), work);
     }

@@ -76,6 +76,7 @@ final class TransactionAdminApi {
         Optional<Pattern> pattern = Optional.ofNullable(request.transactionalIdPattern)
                 .filter(text -> !text.isEmpty())
                 .map(ClientRegex::compile);
+        pattern.ifPresent(any -> call.expectLongWork());
         call.replySlowlyWith(coordinator.listElsewhere(call.client().access(), request.durationFilter), listed -> {
             ListTransactionsResponse answer = new ListTransactionsResponse();
             answer.unknownStateFilters = request.stateFilters.stream()

@@ -72,7 +72,12 @@ public final class SlowWork {
         }
     }
 
-    /** The same if the work is for many topics; otherwise runs it at once. */
+    /** The next work of this client may take a second, so it has to run on the thread for long work. */
+    public void expectLong(Client client) {
+        client.turns().slowReads().becameLong();
+    }
+
+    /** As {@link #run} if the work is for many topics; otherwise runs it at once. */
     public void runIfMany(Exchange<?> exchange, int topics, Runnable work) {
         if (topics > MAX_TOPICS_ON_LOOP) {
             run(exchange, work);

@@ -220,6 +220,21 @@ final class CoordinatorRuntimeTest {
     }
 
     @Test
+    void anAnswerOfOneElementWaitsForNoOtherAnswer() {
+        AtomicInteger steps = new AtomicInteger();
+        CompletableFuture<Void> asked = new CompletableFuture<>();
+        CompletableFuture<?> other = runtime.callEach(() -> Collections.nCopies(10, 0), element -> {
+            asked.join();
+            return steps.incrementAndGet();
+        });
+        CompletableFuture<List<Integer>> single = runtime.callEach(Access.BROKER, List.of(0), element -> steps.get());
+        asked.complete(null);
+
+        assertThat(single.join()).containsExactly(1);
+        other.join();
+    }
+
+    @Test
     void aShortAnswerDoesNotWaitForTheEndOfALongOne() {
         List<Integer> many = Collections.nCopies(1000, 0);
         AtomicInteger steps = new AtomicInteger();

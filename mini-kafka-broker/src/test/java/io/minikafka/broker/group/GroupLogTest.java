@@ -44,6 +44,16 @@ final class GroupLogTest {
     }
 
     @Test
+    void namesOnlySomeOfHundredsOfTopics() {
+        TreeSet<TopicPartition> partitions = new TreeSet<>();
+        for (int i = 100; i < 400; i++) {
+            partitions.add(new TopicPartition("t" + i, 0));
+        }
+
+        assertThat(GroupLog.ranges(partitions)).startsWith("t100-0, ").endsWith("t119-0 and 280 more");
+    }
+
+    @Test
     void saysWhoJoinedAndWhatCameOfIt() {
         TestMember a = harness.joined("a").beat();
 

@@ -64,6 +64,24 @@ final class GroupShardTest {
     }
 
     @Test
+    void aGroupLearnsOfChangedTopicsInItsStepOrWithItsNextRequest() {
+        harness.joined("a").beat();
+        runtime.load(PARTITION, 0).join();
+        GroupShard shard = runtime.shard(GROUP);
+        Members members = group().members();
+        harness.deleteTopic("orders");
+        topics = harness.topics();
+
+        shard.topicsChanged();
+        GroupState untold = members.state();
+        Group asked = group();
+
+        assertThat(untold).isEqualTo(GroupState.STABLE);
+        assertThat(asked.members().state()).isEqualTo(GroupState.RECONCILING);
+        assertThat(shard.hasOutdated()).isFalse();
+    }
+
+    @Test
     void aTopicThatIsCreatedWhileTheGroupIsLoadedHasAnOwnerToo() {
         MemberHeartbeat.Subscription all = new MemberHeartbeat.Subscription(
                 Optional.empty(), Optional.of("order.*"), Optional.empty(), Optional.empty(), Optional.empty());

@@ -51,6 +51,18 @@ final class MatchedTopicsTest {
     }
 
     @Test
+    void whatIsPreparedWhileTheTopicsChangeTwiceIsKnownAfterwards() {
+        MatchedTopics first = MatchedTopics.NONE.next(topics("orders", "old"));
+        MatchedTopics third = first.next(topics("orders")).next(topics("orders", "offers"));
+        MatchedTopics.prepare("o.*", List.of(first, third).iterator()::next);
+        asked.clear();
+
+        assertThat(third.matching("o.*")).containsExactly("offers", "orders");
+
+        assertThat(asked).isEmpty();
+    }
+
+    @Test
     void longExpressionsDoNotFillTheHeap() {
         MatchedTopics topics = MatchedTopics.NONE.next(topics("orders"));
         for (int i = 0; i < 300; i++) {
