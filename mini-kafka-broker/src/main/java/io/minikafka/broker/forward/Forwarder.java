@@ -100,22 +100,24 @@ public final class Forwarder implements Forwarding {
     private Optional<Forwarded> to(OptionalInt broker, ApiMethod method, JsonObject params) {
         return broker.isEmpty() || broker.getAsInt() == brokers.self()
                 ? Optional.empty()
-                : Optional.of(client ->
+                : Optional.of((client, waits) ->
                         brokers.ask(client, broker.getAsInt(), method, params).thenApply(JsonResult::new));
     }
 
     private Optional<Forwarded> split(Split<?> request) {
         return request.isOnlyFor(brokers.self())
                 ? Optional.empty()
-                : Optional.of(client -> request.askAll(brokers, client, 0).thenApply(JsonResult::new));
+                : Optional.of(
+                        (client, waits) -> request.askAll(brokers, client, 0).thenApply(JsonResult::new));
     }
 
     private Optional<Forwarded> fetch(JsonObject params) {
         boolean isJson = params.string("format", "batches").equals("json");
         return !isJson || byLeader(ApiMethod.FETCH, params).isOnlyFor(brokers.self())
                 ? Optional.empty()
-                : Optional.of(client -> new JsonFetch(params, changed -> byLeader(ApiMethod.FETCH, changed))
-                        .ask(brokers, client)
+                : Optional.of((client, waits) -> new JsonFetch(
+                                params, changed -> byLeader(ApiMethod.FETCH, changed), brokers, client)
+                        .ask(waits)
                         .thenApply(JsonResult::new));
     }
 
@@ -128,7 +130,7 @@ public final class Forwarder implements Forwarding {
             return Optional.empty();
         }
         int waitMs = params.int32("timeoutMs", 0, Integer.MAX_VALUE, 30_000);
-        return Optional.of(client -> produce.createMissing(params, brokers, client)
+        return Optional.of((client, waits) -> produce.createMissing(params, brokers, client)
                 .thenCompose(created -> new Split<>(
                                 ApiMethod.PRODUCE, params, PARTITIONS, produce.withPartitions(params), this::leaderOf)
                         .askAll(brokers, client, waitMs))
@@ -187,17 +189,18 @@ public final class Forwarder implements Forwarding {
     }
 
     private Optional<Forwarded> everywhere(ApiMethod method, JsonObject params, String list) {
-        return Optional.of(client -> brokers.askAll(client, method, params).thenApply(answers -> {
-            List<JsonObject> all = answers.values().stream()
-                    .flatMap(answer -> answer.list(list, element -> element).stream())
-                    .toList();
-            return new JsonResult(JsonObject.EMPTY.with(list, all));
-        }));
+        return Optional.of((client, waits) -> brokers.askAll(client, method, params)
+                .thenApply(answers -> {
+                    List<JsonObject> all = answers.values().stream()
+                            .flatMap(answer -> answer.list(list, element -> element).stream())
+                            .toList();
+                    return new JsonResult(JsonObject.EMPTY.with(list, all));
+                }));
     }
 
     private Optional<Forwarded> logDirs(JsonObject params) {
         ClusterLogDirs dirs = new ClusterLogDirs(leaders, brokers.self());
-        return Optional.of(client -> brokers.askReachable(client, ApiMethod.DESCRIBE_LOG_DIRS, params)
+        return Optional.of((client, waits) -> brokers.askReachable(client, ApiMethod.DESCRIBE_LOG_DIRS, params)
                 .thenApply(answers -> new JsonResult(dirs.merged(answers))));
     }
 }

@@ -5,87 +5,89 @@ import io.minikafka.common.rpc.JsonObject;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** {@code fetch} of JSON records from the leaders. Ends as soon as one of them has records. Threads: any. */
-record JsonFetch(JsonObject params, Function<JsonObject, Split<JsonObject>> split) {
+/**
+ * One {@code fetch} of JSON records from the leaders. It first reads what all of them have. If that is nothing, it waits until one of them
+ * has records.
+ *
+ * <p>Threads: the client's event loop asks; any may answer.
+ */
+final class JsonFetch {
     /** Another broker's answer is in memory as a whole. */
     private static final int MAX_BYTES = 16 << 20;
 
     /** A leader does not know when the client has gone. So it waits only for a short time, and is then asked again. */
     private static final int MAX_WAIT_MS = 500;
 
-    /** On the client's event loop. */
-    CompletableFuture<JsonObject> ask(Brokers brokers, Client client) {
-        boolean mayWait = params.int32("minBytes", 0, Integer.MAX_VALUE, 1) > 0;
-        int waitMs = params.int32("maxWaitMs", 0, Integer.MAX_VALUE, 500);
-        Rounds rounds = new Rounds(this, brokers, client, new CompletableFuture<>(), new CompletableFuture<>());
-        client.waitFor(rounds.end);
-        rounds.ask(mayWait ? waitMs : 0);
-        return rounds.answer.whenComplete((result, failure) -> rounds.end.complete(null));
+    private final JsonObject params;
+    private final Function<JsonObject, Split<JsonObject>> split;
+    private final Brokers brokers;
+    private final Client client;
+    private final CompletableFuture<Void> end = new CompletableFuture<>(); // of waiting, as when the client has gone
+    private final CompletableFuture<JsonObject> answer = new CompletableFuture<>();
+
+    JsonFetch(JsonObject params, Function<JsonObject, Split<JsonObject>> split, Brokers brokers, Client client) {
+        this.params = params;
+        this.split = split;
+        this.brokers = brokers;
+        this.client = client;
     }
 
-    /** @param end completes when the fetch may wait no longer, for example because the client has gone */
-    private record Rounds(
-            JsonFetch fetch,
-            Brokers brokers,
-            Client client,
-            CompletableFuture<Void> end,
-            CompletableFuture<JsonObject> answer) {
-        void ask(long leftMs) {
-            int waitMs = (int) Math.min(leftMs, MAX_WAIT_MS);
-            long startNanos = System.nanoTime();
-            fetch.askOnce(brokers, client, waitMs)
-                    .thenAccept(result -> {
-                        long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
-                        // A leader that answers early has a reason, such as a lack of memory.
-                        if (tookMs < waitMs || tookMs >= leftMs || hasNews(result.list("partitions", one -> one))) {
-                            answer.complete(result);
-                        } else {
-                            client.later(() -> goOn(result, leftMs - tookMs));
-                        }
-                    })
-                    .exceptionally(failure -> {
-                        answer.completeExceptionally(failure);
-                        return null;
-                    });
-        }
-
-        private void goOn(JsonObject nothing, long leftMs) {
-            if (end.isDone() || !client.isOpen() || client.isDraining()) {
-                answer.complete(nothing);
-            } else {
-                ask(leftMs);
-            }
-        }
+    /** @param waits is run on the event loop if there are no records yet */
+    CompletableFuture<JsonObject> ask(Runnable waits) {
+        boolean wantsRecords = params.int32("minBytes", 0, Integer.MAX_VALUE, 1) > 0;
+        int maxWaitMs = params.int32("maxWaitMs", 0, Integer.MAX_VALUE, 500);
+        client.waitFor(end);
+        CompletableFuture<JsonObject> now = parts(0).askAll(brokers, client, 0);
+        whenAnswered(now, wantsRecords && maxWaitMs > 0, nothing -> {
+            waits.run();
+            await(nothing, maxWaitMs);
+        });
+        return answer.whenComplete((result, failure) -> end.complete(null));
     }
 
-    private CompletableFuture<JsonObject> askOnce(Brokers brokers, Client client, int waitMs) {
+    private Split<JsonObject> parts(int waitMs) {
         int maxBytes = Math.min(MAX_BYTES, params.int32("maxBytes", 0, Integer.MAX_VALUE, MAX_BYTES));
-        JsonObject limited = params.with("maxBytes", (long) maxBytes).with("maxWaitMs", (long) waitMs);
-        Split<JsonObject> waiting = split.apply(limited);
-        if (waiting.brokerCount() == 1) {
-            return waiting.askAll(brokers, client, waitMs);
-        }
-        CompletableFuture<JsonObject> now =
-                split.apply(limited.with("maxWaitMs", 0L)).askAll(brokers, client, 0);
-        return waitMs > 0
-                ? now.thenCompose(result -> hasNews(result.list("partitions", element -> element))
-                        ? CompletableFuture.completedFuture(result)
-                        : firstNews(result, waiting, brokers, client, waitMs))
-                : now;
+        return split.apply(params.with("maxBytes", (long) maxBytes).with("maxWaitMs", (long) waitMs));
     }
 
-    private static CompletableFuture<JsonObject> firstNews(
-            JsonObject nothing, Split<JsonObject> waiting, Brokers brokers, Client client, int waitMs) {
+    /** Answers with the result, unless it has no news and the fetch may wait. Then runs {@code goOn} on the event loop. */
+    private void whenAnswered(CompletableFuture<JsonObject> asked, boolean mayWait, Consumer<JsonObject> goOn) {
+        asked.thenCompose(result -> !mayWait || hasNews(result.list("partitions", element -> element))
+                        ? CompletableFuture.runAsync(() -> answer.complete(result), Runnable::run)
+                        : CompletableFuture.runAsync(() -> goOn.accept(result), client::later))
+                .exceptionally(failure -> {
+                    answer.completeExceptionally(failure);
+                    return null;
+                });
+    }
+
+    private void await(JsonObject nothing, long leftMs) {
+        if (leftMs <= 0 || end.isDone() || !client.isOpen() || client.isDraining()) {
+            answer.complete(nothing);
+            return;
+        }
+        int waitMs = (int) Math.min(leftMs, MAX_WAIT_MS);
+        long startNanos = System.nanoTime();
+        whenAnswered(firstNews(nothing, waitMs), true, again -> {
+            long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+            await(again, tookMs < waitMs ? 0 : leftMs - tookMs); // leaders answer early if they lack memory
+        });
+    }
+
+    private CompletableFuture<JsonObject> firstNews(JsonObject nothing, int waitMs) {
         CompletableFuture<JsonObject> first = new CompletableFuture<>();
-        List<CompletableFuture<Split.Part>> parts = waiting.ask(brokers, client, waitMs);
-        parts.forEach(part -> part.thenAccept(answered -> {
-            if (hasNews(answered.answers())) {
-                first.complete(waiting.replaced(nothing, answered));
-            }
-        }));
-        CompletableFuture.allOf(parts.toArray(new CompletableFuture<?>[0])).thenRun(() -> first.complete(nothing));
+        Split<JsonObject> waiting = parts(waitMs);
+        CompletableFuture<?>[] parts = waiting.ask(brokers, client, waitMs).stream()
+                .map(part -> part.thenAccept(answered -> {
+                    if (hasNews(answered.answers())) {
+                        first.complete(waiting.replaced(nothing, answered));
+                    }
+                }))
+                .toArray(CompletableFuture<?>[]::new);
+        CompletableFuture.allOf(parts).whenComplete((done, failure) -> first.complete(nothing));
         return first;
     }
 

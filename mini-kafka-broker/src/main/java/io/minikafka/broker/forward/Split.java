@@ -52,10 +52,6 @@ final class Split<E> {
         return places.keySet().stream().allMatch(id -> id == broker);
     }
 
-    int brokerCount() {
-        return places.size();
-    }
-
     /** The elements of a result, with the places that they have in the whole result. */
     record Part(List<Integer> places, List<JsonObject> answers) {}
 

@@ -174,9 +174,10 @@ public final class Dispatcher {
             checkEmpty(attachment, method);
             exchange.releaseAttachment();
             exchange.forwarded();
-            // One write at a time, or each connection could have a thousand wait for the other broker.
-            RequestKind kind = method == ApiMethod.PRODUCE ? RequestKind.OTHER : RequestKind.of(method);
-            Runnable asking = () -> serveAs(kind, exchange, () -> exchange.replyWith(request.ask(client)));
+            Runnable asking = () -> serveAs(
+                    RequestKind.ofForwarded(method),
+                    exchange,
+                    () -> exchange.replyWith(request.ask(client, exchange::endHolds)));
             if (hasQuotas(client)) {
                 throttle(client.id(), exchange, asking);
             } else {

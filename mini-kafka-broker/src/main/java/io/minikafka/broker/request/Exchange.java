@@ -273,14 +273,16 @@ public final class Exchange<R> {
         }
     }
 
-    /** After the answer, since the next one must not overtake it. */
-    private void endHolds() {
+    /** Lets the next request be served. After the answer if the next one must not overtake it. */
+    void endHolds() {
         try {
             if (holdsAnswers) {
+                holdsAnswers = false;
                 client.serving().endLongAnswer();
             }
         } finally {
             if (holdsRequests) {
+                holdsRequests = false;
                 client.serving().endRequest();
             }
         }

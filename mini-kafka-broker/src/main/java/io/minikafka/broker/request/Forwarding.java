@@ -30,7 +30,8 @@ public interface Forwarding {
     /** Has a request served. On the client's event loop. */
     @FunctionalInterface
     interface Forwarded {
-        CompletableFuture<? extends ApiMessage> ask(Client client);
+        /** Runs {@code waits} on the event loop if the request begins to wait for records. Then the next one is served. */
+        CompletableFuture<? extends ApiMessage> ask(Client client, Runnable waits);
     }
 
     /** Returns how to serve a request of which at least a part is for another broker; empty if this broker serves all of it. */

@@ -13,6 +13,18 @@ public enum RequestKind {
     /** It is served at once, and the next request after it. */
     OTHER;
 
+    /**
+     * Otherwise each connection could have a thousand wait for other brokers. The records of a fetch stay in the heap until the last
+     * leader has answered.
+     */
+    static RequestKind ofForwarded(ApiMethod method) {
+        return switch (method) {
+            case FETCH -> LISTING;
+            case PRODUCE -> OTHER;
+            default -> of(method);
+        };
+    }
+
     static RequestKind of(ApiMethod method) {
         return switch (method) {
             case FETCH, PRODUCE, FOLLOW_METADATA -> WAITING;

@@ -66,7 +66,7 @@ final class ForwardedQuotasTest {
         dispatcher.forward(
                 client,
                 ApiMethod.PRODUCE,
-                asked -> {
+                (asked, waits) -> {
                     served++;
                     return CompletableFuture.completedFuture(new TopicOutcomes(List.of()));
                 },

@@ -73,11 +73,26 @@ final class OneRequestAtATimeTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"LIST_GROUPS", "PRODUCE"})
+    @EnumSource(names = {"LIST_GROUPS", "PRODUCE", "FETCH"})
     void theSameIfOtherBrokersServeThem(ApiMethod method) {
-        dispatcher.forward(client, method, of -> groups, Unpooled.EMPTY_BUFFER, responder);
+        dispatcher.forward(client, method, (of, waits) -> groups, Unpooled.EMPTY_BUFFER, responder);
         channel.runPendingTasks();
         assertThat(client.serving().isOver()).isFalse();
+
+        groups.complete(new ListGroups.Result(List.of()));
+
+        assertThat(client.serving().isOver()).isTrue();
+    }
+
+    @Test
+    void nobodyWaitsForAForwardedFetchThatHasFoundNoRecords() {
+        Forwarding.Forwarded empty = (of, waits) -> {
+            waits.run();
+            return groups;
+        };
+        dispatcher.forward(client, ApiMethod.FETCH, empty, Unpooled.EMPTY_BUFFER, responder);
+        channel.runPendingTasks();
+        assertThat(client.serving().isOver()).isTrue();
 
         groups.complete(new ListGroups.Result(List.of()));
 
