@@ -2,6 +2,7 @@ package io.minikafka.broker.forward;
 
 import io.minikafka.broker.request.Client;
 import io.minikafka.common.rpc.JsonObject;
+import io.netty.util.concurrent.Future;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +26,7 @@ final class JsonFetch {
     private final Function<JsonObject, Split<JsonObject>> split;
     private final Brokers brokers;
     private final Client client;
-    private final CompletableFuture<Void> end = new CompletableFuture<>(); // of waiting, as when the client has gone
+    private final CompletableFuture<Void> end = new CompletableFuture<>(); // completes when it must not wait any more
     private final CompletableFuture<JsonObject> answer = new CompletableFuture<>();
 
     JsonFetch(JsonObject params, Function<JsonObject, Split<JsonObject>> split, Brokers brokers, Client client) {
@@ -35,12 +36,14 @@ final class JsonFetch {
         this.client = client;
     }
 
-    /** @param waits is run on the event loop if there are no records yet */
+    /** @param waits is run on the event loop if there are no records yet, or if a leader is slow */
     CompletableFuture<JsonObject> ask(Runnable waits) {
         boolean wantsRecords = params.int32("minBytes", 0, Integer.MAX_VALUE, 1) > 0;
         int maxWaitMs = params.int32("maxWaitMs", 0, Integer.MAX_VALUE, 500);
         client.waitFor(end);
         CompletableFuture<JsonObject> now = parts(0).askAll(brokers, client, 0);
+        Future<?> slow = client.channel().eventLoop().schedule(waits, MAX_WAIT_MS, TimeUnit.MILLISECONDS);
+        now.whenComplete((result, failure) -> slow.cancel(false));
         whenAnswered(now, wantsRecords && maxWaitMs > 0, nothing -> {
             waits.run();
             await(nothing, maxWaitMs);
@@ -80,14 +83,13 @@ final class JsonFetch {
     private CompletableFuture<JsonObject> firstNews(JsonObject nothing, int waitMs) {
         CompletableFuture<JsonObject> first = new CompletableFuture<>();
         Split<JsonObject> waiting = parts(waitMs);
-        CompletableFuture<?>[] parts = waiting.ask(brokers, client, waitMs).stream()
-                .map(part -> part.thenAccept(answered -> {
-                    if (hasNews(answered.answers())) {
-                        first.complete(waiting.replaced(nothing, answered));
-                    }
-                }))
-                .toArray(CompletableFuture<?>[]::new);
-        CompletableFuture.allOf(parts).whenComplete((done, failure) -> first.complete(nothing));
+        List<CompletableFuture<Split.Part>> parts = waiting.ask(brokers, client, waitMs);
+        parts.forEach(part -> part.thenAccept(answered -> {
+            if (hasNews(answered.answers())) {
+                first.complete(waiting.replaced(nothing, answered));
+            }
+        }));
+        waiting.whole(parts).whenComplete((all, failure) -> first.complete(failure == null ? all : nothing));
         return first;
     }
 

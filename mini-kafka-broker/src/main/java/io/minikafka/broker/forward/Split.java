@@ -81,7 +81,11 @@ final class Split<E> {
 
     /** The whole result, in the order of the request. */
     CompletableFuture<JsonObject> askAll(Brokers brokers, Client client, int waitMs) {
-        List<CompletableFuture<Part>> parts = ask(brokers, client, waitMs);
+        return whole(ask(brokers, client, waitMs));
+    }
+
+    /** The same from parts that were asked for. */
+    CompletableFuture<JsonObject> whole(List<CompletableFuture<Part>> parts) {
         return CompletableFuture.allOf(parts.toArray(new CompletableFuture<?>[0]))
                 .thenApply(done -> {
                     JsonObject[] all = new JsonObject[elements.size()];

@@ -3,6 +3,7 @@ package io.minikafka.broker.group;
 import io.minikafka.broker.coordinator.CoordinatorShard;
 import io.minikafka.broker.coordinator.DeadlineTimer;
 import io.minikafka.broker.group.classic.ClassicMembers;
+import io.minikafka.broker.health.OncePerMinute;
 import io.minikafka.broker.log.OpenTransaction;
 import io.minikafka.broker.log.TransactionMarker;
 import io.minikafka.common.api.OffsetCommit;
@@ -41,6 +42,7 @@ final class GroupShard implements CoordinatorShard {
     private final Map<String, String> notLoaded = new HashMap<>();
     private final Map<Long, Set<String>> groupsInTransactions = new HashMap<>(); // by producer id
     private final Set<String> outdated = new LinkedHashSet<>(); // groups that do not know the latest change of topics
+    private final OncePerMinute failures = new OncePerMinute();
     private final DeadlineTimer removal;
     private final OffsetsExpiry expiry;
 
@@ -100,10 +102,23 @@ final class GroupShard implements CoordinatorShard {
     Optional<Group> find(String groupId) {
         Group group = groups.get(groupId);
         if (outdated.remove(groupId) && group != null) {
-            group.members().topicsChanged();
-            group.members().notifyMembers();
+            update(groupId, group);
         }
         return Optional.ofNullable(group);
+    }
+
+    /** A failure concerns neither other groups nor the request that has come first. */
+    private void update(String groupId, Group group) {
+        try {
+            group.members().topicsChanged();
+            group.members().notifyMembers();
+        } catch (BrokerException e) {
+            failures.say(unsaid -> LOG.warn(
+                    "group {} keeps its assignment although topics have changed: {}{}",
+                    groupId,
+                    e.getMessage(),
+                    OncePerMinute.more(unsaid, "such groups")));
+        }
     }
 
     /** The group with this id. A new one is kept only by {@link #change}. */
@@ -199,7 +214,7 @@ final class GroupShard implements CoordinatorShard {
         groups.forEach((id, group) -> {
             if (group.members().size() > 0) {
                 outdated.add(id);
-                // Now only the new topics have to be matched. After one more change, all would.
+                // Match now: only the latest results are kept, so later all topics might have to be matched.
                 group.members().regexes().forEach(topics.get()::matching);
             }
         });
@@ -210,7 +225,7 @@ final class GroupShard implements CoordinatorShard {
         return !outdated.isEmpty();
     }
 
-    /** Tells the next group that topics have changed. Returns for how many members, topics and partitions the broker had to assign. */
+    /** Tells the next group that topics have changed. Returns its size: members, topics and partitions that the broker assigns. */
     int updateNext() {
         return find(outdated.iterator().next())
                 .map(Group::members)

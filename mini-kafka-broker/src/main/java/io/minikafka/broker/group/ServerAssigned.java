@@ -261,6 +261,7 @@ final class ServerAssigned implements Members {
         return membership.members().stream()
                 .map(member -> member.subscription().regex().text())
                 .filter(regex -> !regex.isEmpty())
+                .distinct()
                 .toList();
     }
 

@@ -17,8 +17,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Counts the memory that one connection takes from the {@link MemoryBudget}: for a request until it is served, and for
- * answers that the client does not read. Stops reading the socket while there is no memory for more. The first handler
- * of each pipeline.
+ * answers that the client does not read. Stops reading the socket while there is no memory for more. It stands
+ * before the handlers of the protocol.
  *
  * <p>Threads: the channel's event loop; {@link #granted} and {@link #look} are for any thread.
  */
@@ -218,6 +218,9 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
     public void await(int bytes, Runnable taken) {
         stopWaiting();
         MemoryPool pool = poolFor(bytes);
+        if (bytes >= MIN_LONG_BYTES) { // it needs no more of the other pool, where others may wait for it
+            budget.shortRequests().received(this);
+        }
         wait = new MemoryPool.Wait(this, pool, bytes, taken);
         read(readWanted);
         pool.add(wait);

@@ -144,7 +144,7 @@ final class MemoryPool {
     void takeForAnswers(ConnectionMemory connection, long bytes) {
         takeAnyway(connection, bytes);
         add(connection);
-        while (held.get() > limit && held.get() > limit + leftByRequests() / 2) {
+        while (held.get() > limit && held.get() > hardLimit()) {
             Optional<ConnectionMemory> worst = worstHolder(connection, connection.unreadAnswers() - bytes > limit);
             if (worst.isEmpty()) {
                 break;
@@ -158,13 +158,14 @@ final class MemoryPool {
      * Of the address that holds the most, the connection that has held its answers for the longest time. Only one on the event loop of
      * {@code latest} frees its memory at once. If that address has none there, an address that holds far less loses nothing.
      *
-     * @param hadTooMuch whether {@code latest} held too much before its new answer; otherwise it may send that
+     * @param hadTooMuch whether {@code latest} held too much before its new answer. Only then can it be chosen
      */
     private Optional<ConnectionMemory> worstHolder(ConnectionMemory latest, boolean hadTooMuch) {
         long most = heldBy.values().stream().mapToLong(Long::longValue).max().orElse(0);
+        long spared = held.get() - most > hardLimit() ? 0 : most / 2; // unless many addresses hold too much together
         return holders.stream()
                 .filter(holder -> holder.loop() == latest.loop() && (holder != latest || hadTooMuch))
-                .filter(holder -> holder.mayLoseAnswers() && heldByAddressOf(holder) > most / 2)
+                .filter(holder -> holder.mayLoseAnswers() && heldByAddressOf(holder) > spared)
                 .max(Comparator.comparingLong(this::heldByAddressOf)
                         .thenComparingLong(holder -> -holder.unreadSinceNanos()));
     }
@@ -173,10 +174,11 @@ final class MemoryPool {
         return heldBy.getOrDefault(connection.address(), 0L);
     }
 
-    private long leftByRequests() {
-        return requests.stream()
+    private long hardLimit() {
+        long free = requests.stream()
                 .mapToLong(pool -> Math.max(0, pool.limit - pool.held()))
                 .sum();
+        return limit + free / 2;
     }
 
     /** A request is complete, and frees its memory with {@link #endServing}. */

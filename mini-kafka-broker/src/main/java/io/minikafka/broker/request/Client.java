@@ -449,7 +449,7 @@ public final class Client implements MemberConnection {
         return peer.isAhead() && !isBroker();
     }
 
-    /** Closes the connection at once, also with TLS. So no later request of it is served. */
+    /** Closes the connection at once, also with TLS. The broker treats the client as one that has gone. */
     void disconnect(String reason) {
         assertOnLoop();
         peer.closing(reason);

@@ -59,6 +59,7 @@ public final class Dispatcher {
     private final WaitingRequests waiting;
     private final HandlerFailures failures = new HandlerFailures();
     private final Listings listings = new Listings();
+    private final Listings forwardedListings = new Listings(); // they may wait for a broker that does not answer
     private RequestHook hook; // null in production
     private ChangeAudit changes; // null without logins and ACLs
     private volatile Quotas quotas; // null while a broker of a cluster starts
@@ -232,7 +233,8 @@ public final class Dispatcher {
             exchange.holdRequests();
         }
         if (kind == RequestKind.LISTING && !skipsLine) {
-            listings.serve(exchange, () -> serveAfterWait(exchange, serving));
+            (exchange.isForwarded() ? forwardedListings : listings)
+                    .serve(exchange, () -> serveAfterWait(exchange, serving));
         } else {
             serving.run();
         }

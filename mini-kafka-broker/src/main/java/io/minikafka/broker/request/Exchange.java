@@ -73,6 +73,10 @@ public final class Exchange<R> {
         isForwarded = true;
     }
 
+    boolean isForwarded() {
+        return isForwarded;
+    }
+
     /** The request begins to wait for its turn behind those of other clients. On the thread that has served it until now. */
     void beginWaiting() {
         inLineNanos = client.loop().ticker().nanoTime();

@@ -79,7 +79,7 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
             return;
         }
         fetched.close();
-        boolean hasBatches = fetched.isEnough(1); // so the task does not keep all of fetched while it waits
+        boolean hasBatches = fetched.isEnough(1); // only this is kept while the request waits
         exchange.holdAnswers();
         slowWork.readRecords(exchange, fetched.bytes(), () -> {
             FetchedRecords json = readAsJson(exchange.client(), request);

@@ -22,7 +22,7 @@ public final class QuotaHandlers implements HandlerSet {
     private static final List<String> NAMES =
             List.of(QuotaEntity.PRODUCER_BYTE_RATE, QuotaEntity.CONSUMER_BYTE_RATE, QuotaEntity.REQUEST_PERCENTAGE);
 
-    /** Each change writes all of them. */
+    /** Users and client ids with quotas. The broker writes all of them for each change. */
     private static final int MAX_ENTITIES = 10_000;
 
     private final Supplier<SecurityImage> image;

@@ -14,8 +14,8 @@ public enum RequestKind {
     OTHER;
 
     /**
-     * Otherwise each connection could have a thousand wait for other brokers. The records of a fetch stay in the heap until the last
-     * leader has answered.
+     * The kind of a request that other brokers serve. Writes go one at a time, or each connection could have a thousand wait for them. A
+     * fetch counts as a listing, because its records stay in the heap until the last leader has answered.
      */
     static RequestKind ofForwarded(ApiMethod method) {
         return switch (method) {

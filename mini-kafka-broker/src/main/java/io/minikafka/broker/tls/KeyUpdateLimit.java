@@ -20,8 +20,11 @@ final class KeyUpdateLimit extends SslHandler {
     /** 20 to 40 updates. Clients in Java make one after 128 GiB. */
     private static final int MAX_EMPTY_BYTES = 1 << 10;
 
+    /** Long records with data allow further updates. */
+    private static final int DATA_BYTES_PER_EMPTY_BYTE = 8 << 10;
+
     private boolean hasData; // the latest record
-    private int emptyBytes; // of all records without data
+    private int emptyBytes; // of records without data
 
     KeyUpdateLimit(SSLEngine engine, Executor handshakes) {
         super(engine, handshakes);
@@ -49,7 +52,10 @@ final class KeyUpdateLimit extends SslHandler {
         int before = in.readableBytes();
         hasData = false;
         super.decode(ctx, in, out);
-        emptyBytes += counts && !hasData ? before - in.readableBytes() : 0;
+        int bytes = before - in.readableBytes();
+        if (counts) {
+            emptyBytes = hasData ? Math.max(0, emptyBytes - bytes / DATA_BYTES_PER_EMPTY_BYTE) : emptyBytes + bytes;
+        }
         if (emptyBytes > MAX_EMPTY_BYTES) {
             throw new SSLException("it has sent " + emptyBytes
                     + " bytes of TLS without data, such as key updates; allowed: " + MAX_EMPTY_BYTES);

@@ -106,7 +106,7 @@ final class EncryptedInboxTest {
 
         connection.channel.pipeline().fireChannelInactive();
 
-        assertThat(connection.decrypted).isBetween(4096 * 6, 9000 * 6);
+        assertThat(connection.decrypted).isBetween(4096 * 6, 7000 * 6);
     }
 
     @Test

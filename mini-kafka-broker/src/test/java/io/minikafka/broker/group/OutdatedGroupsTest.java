@@ -1,0 +1,51 @@
+package io.minikafka.broker.group;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minikafka.broker.group.classic.MemberIdentity;
+import io.minikafka.broker.security.Access;
+import io.minikafka.common.api.ListGroups;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Topics change, and the groups get no request. */
+final class OutdatedGroupsTest {
+    private final GroupHarness harness = new GroupHarness();
+
+    private void join(String groupId, String topic) {
+        MemberHeartbeat.Subscription subscription = new MemberHeartbeat.Subscription(
+                Optional.of(List.of(topic)), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+        MemberIdentity member = new MemberIdentity("a", Optional.empty(), "app", "host");
+        harness.coordinator
+                .heartbeat(
+                        groupId,
+                        MemberHeartbeat.ofKafka(member, 0, subscription, Optional.of(Set.of())),
+                        new TestConnection())
+                .join();
+    }
+
+    @Test
+    void allGroupsAreToldAlthoughEachNeedsAStepOfItsOwn() {
+        harness.setTopic("wide", 1000);
+        for (int i = 0; i < 5; i++) {
+            join("group-" + i, "wide");
+        }
+
+        harness.deleteTopic("wide");
+
+        ListGroups.Result listed = harness.coordinator.list(Access.BROKER).join();
+        assertThat(listed.groups).hasSize(5).allMatch(group -> group.state.equals("reconciling"));
+    }
+
+    @Test
+    void aGroupThatCannotWriteItsNewAssignmentStillAnswers() {
+        join(GroupHarness.GROUP, "orders");
+        harness.store.fail(true);
+
+        harness.setTopic("orders", 8);
+
+        assertThat(harness.described().members).hasSize(1);
+    }
+}
