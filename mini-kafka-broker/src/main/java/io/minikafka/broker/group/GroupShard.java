@@ -107,7 +107,7 @@ final class GroupShard implements CoordinatorShard {
         return Optional.ofNullable(group);
     }
 
-    /** A failure concerns neither other groups nor the request that has come first. */
+    /** Logs a failure, so that it stops neither the other groups nor the request that has caused this call. */
     private void update(String groupId, Group group) {
         try {
             group.members().topicsChanged();

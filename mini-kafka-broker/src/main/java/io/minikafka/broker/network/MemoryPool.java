@@ -155,8 +155,8 @@ final class MemoryPool {
     }
 
     /**
-     * Of the address that holds the most, the connection that has held its answers for the longest time. Only one on the event loop of
-     * {@code latest} frees its memory at once. If that address has none there, an address that holds far less loses nothing.
+     * Chooses the connection to close: the one with the oldest answers, of the address that holds the most. It must be on the event loop
+     * of {@code latest}, because only then is its memory free at once. Addresses that hold far less are spared.
      *
      * @param hadTooMuch whether {@code latest} held too much before its new answer. Only then can it be chosen
      */

@@ -123,7 +123,7 @@ public final class Peer {
         closings.closing(client.name().map(name -> address + ", " + name).orElse(String.valueOf(address)), reason);
     }
 
-    /** Whether it has sent more than the broker reads now. If it disconnects, that news waits behind these bytes. */
+    /** Whether it has sent more than the broker reads now. Then the broker does not notice if it disconnects. */
     public boolean isAhead() {
         return isAhead;
     }

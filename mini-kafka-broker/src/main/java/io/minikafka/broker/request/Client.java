@@ -209,8 +209,8 @@ public final class Client implements MemberConnection {
     }
 
     /**
-     * Runs a task on the event loop that sends a finished answer. It does not wait for the client's turn: it holds memory, and thousands of
-     * such answers could wait.
+     * Sends a finished answer with {@code task}, on the event loop. The task does not wait for the client's turn: thousands of waiting
+     * answers would fill the memory.
      */
     void onLoopNow(Runnable task) {
         if (channel.eventLoop().inEventLoop()) {

@@ -34,7 +34,7 @@ public final class EachElement {
         return from(0, AT_ONCE, elements, client::isOpen, action, new ArrayList<>());
     }
 
-    /** The same for elements of which each takes milliseconds of that thread. */
+    /** The same, but starts one element at a time. For elements that take milliseconds each. */
     static <T, R> CompletableFuture<List<R>> oneByOne(
             Client client, List<T> elements, Function<T, CompletableFuture<R>> action) {
         return from(0, 1, elements, client::isOpen, action, new ArrayList<>());

@@ -86,8 +86,8 @@ public final class Exchange<R> {
      * It is the turn of the request. Returns false, and ends the request, if it is not to be served. On the thread that would serve it.
      *
      * <p>If a client has sent more than the broker reads, the broker does not see when it disconnects. So after a long wait it closes the
-     * connection. Otherwise it would serve a slow request of each one, for minutes after hundreds of clients have gone. An error would not
-     * do: some answers of Kafka's protocol cannot carry one, and later writes would overtake the one that has failed.
+     * connection. Otherwise it would work for minutes after hundreds of clients have gone. It sends no error, for two
+     * reasons: some answers of Kafka's protocol cannot carry one, and later writes would overtake the one that has failed.
      */
     boolean endWaiting() {
         if (!client.isOpen()) {
@@ -277,7 +277,7 @@ public final class Exchange<R> {
         }
     }
 
-    /** Lets the next request be served. After the answer if the next one must not overtake it. */
+    /** Lets the next request be served. Call it after the answer is sent if the next answer must not overtake this one. */
     void endHolds() {
         try {
             if (holdsAnswers) {

@@ -30,7 +30,7 @@ public interface Forwarding {
     /** Has a request served. On the client's event loop. */
     @FunctionalInterface
     interface Forwarded {
-        /** Runs {@code waits} on the event loop if the request has to wait for long. Then the next one is served. */
+        /** Runs {@code waits} on the event loop if the request has to wait. That lets the client's next request begin. */
         CompletableFuture<? extends ApiMessage> ask(Client client, Runnable waits);
     }
 
