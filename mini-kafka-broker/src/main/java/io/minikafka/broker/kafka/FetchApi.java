@@ -34,7 +34,7 @@ final class FetchApi {
             call.exchange().abandon();
             return;
         }
-        call.fetchSession().update(request, this::newSessionId);
+        call.fetchSession().update(request, call.version(), this::newSessionId);
         Attempt attempt = new Attempt(request, call);
         if (request.maxWaitMs <= 0) {
             attempt.answer();
@@ -68,7 +68,9 @@ final class FetchApi {
     }
 
     private static boolean isOfSession(ErrorCode error) {
-        return error == ErrorCode.FETCH_SESSION_ID_NOT_FOUND || error == ErrorCode.INVALID_FETCH_SESSION_EPOCH;
+        return error == ErrorCode.FETCH_SESSION_ID_NOT_FOUND
+                || error == ErrorCode.INVALID_FETCH_SESSION_EPOCH
+                || error == ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR;
     }
 
     private static FetchableTopicResponse failed(FetchTopic topic, short code) {

@@ -34,6 +34,7 @@ final class FetchSession {
 
     private static final int OPENING_EPOCH = 0;
     private static final int FINAL_EPOCH = -1;
+    private static final int FIRST_VERSION_WITH_TOPIC_IDS = 13;
 
     private final SessionBudget budget;
     private final Map<PartitionKey, SessionPartition> partitions = new HashMap<>();
@@ -44,6 +45,7 @@ final class FetchSession {
     private String rack = ""; // of the consumer; empty if it reads only from leaders
     private int id = NO_ID;
     private int nextEpoch;
+    private boolean usesTopicIds;
     private long permissionsVersion;
     private int counted; // partitions, as the budget knows them
 
@@ -78,13 +80,16 @@ final class FetchSession {
      * Applies the changes that a fetch request contains.
      *
      * @param newId creates an id that no other session of the broker has
-     * @throws BrokerException if the request names another session, or an epoch that is not the next one
+     * @throws BrokerException if the request names another session or an epoch that is not the next one, or if it changes between
+     *     topic names and ids. Java clients do that after they have lost all brokers, and drop responses in the other form
      */
-    void update(FetchRequest request, IntSupplier newId) {
+    void update(FetchRequest request, int version, IntSupplier newId) {
+        boolean hasTopicIds = version >= FIRST_VERSION_WITH_TOPIC_IDS;
         if (request.sessionEpoch == OPENING_EPOCH || request.sessionEpoch == FINAL_EPOCH) {
             close();
             id = request.sessionEpoch == OPENING_EPOCH ? newId.getAsInt() : NO_ID;
             nextEpoch = OPENING_EPOCH;
+            usesTopicIds = hasTopicIds;
         } else if (id == NO_ID || request.sessionId != id) {
             throw new BrokerException(
                     ErrorCode.FETCH_SESSION_ID_NOT_FOUND,
@@ -93,6 +98,11 @@ final class FetchSession {
             throw new BrokerException(
                     ErrorCode.INVALID_FETCH_SESSION_EPOCH,
                     "epoch " + request.sessionEpoch + " of fetch session " + id + "; allowed: " + nextEpoch);
+        } else if (hasTopicIds != usesTopicIds) {
+            throw new BrokerException(
+                    ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR,
+                    "version " + version + " in fetch session " + id + ", which has topic "
+                            + (usesTopicIds ? "ids" : "names"));
         }
         readAt(isolation(request.isolationLevel));
         rack = request.rackId;

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class FetchSessionTest {
     private static final int MUCH = 1 << 20;
@@ -201,8 +203,20 @@ final class FetchSessionTest {
         fetch();
         assertError(ErrorCode.INVALID_FETCH_SESSION_EPOCH, session, 1, 1);
 
-        session.update(FetchRequests.of(1, -1, Map.of(), List.of(), MUCH), () -> 2); // the client has ended it
+        session.update(FetchRequests.of(1, -1, Map.of(), List.of(), MUCH), 13, () -> 2); // the client has ended it
         assertError(ErrorCode.FETCH_SESSION_ID_NOT_FOUND, session, 1, 2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"12, 13", "13, 12", "4, 18"})
+    void aSessionCannotChangeBetweenTopicNamesAndIds(int opening, int next) {
+        FetchSession session = client.session;
+        session.update(FetchRequests.of(0, 0, Map.of(), List.of(), MUCH), opening, () -> 1);
+
+        assertThatThrownBy(() -> session.update(FetchRequests.of(1, 1, Map.of(), List.of(), MUCH), next, () -> 2))
+                .isInstanceOfSatisfying(
+                        BrokerException.class,
+                        e -> assertThat(e.code()).isEqualTo(ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR));
     }
 
     @Test
@@ -215,17 +229,17 @@ final class FetchSessionTest {
             asked.put(new PartitionKey(new UUID(1, 1), "", i), 0L);
         }
 
-        session.update(FetchRequests.of(0, 0, asked, List.of(), MUCH), () -> 1);
+        session.update(FetchRequests.of(0, 0, asked, List.of(), MUCH), 13, () -> 1);
 
         assertThat(session.id()).isEqualTo(FetchSession.NO_ID);
         assertThat(session.due(0)).hasSize(asked.size());
         budget.resized(1, 0);
-        session.update(FetchRequests.of(0, 0, asked, List.of(), MUCH), () -> 2);
+        session.update(FetchRequests.of(0, 0, asked, List.of(), MUCH), 13, () -> 2);
         assertThat(session.id()).isEqualTo(2);
     }
 
     private static void assertError(ErrorCode expected, FetchSession session, int id, int epoch) {
-        assertThatThrownBy(() -> session.update(FetchRequests.of(id, epoch, Map.of(), List.of(), MUCH), () -> 2))
+        assertThatThrownBy(() -> session.update(FetchRequests.of(id, epoch, Map.of(), List.of(), MUCH), 13, () -> 2))
                 .isInstanceOfSatisfying(
                         BrokerException.class, e -> assertThat(e.code()).isEqualTo(expected));
     }

@@ -54,7 +54,7 @@ final class SessionClient {
         asked.clear();
         asked.putAll(offsets);
 
-        session.update(request, () -> ++lastSessionId);
+        session.update(request, 13, () -> ++lastSessionId);
         try (FetchedPartitions fetched = FetchedPartitions.of(session, topics.registry, Access.BROKER, maxBytes)) {
             FetchResponse response = fetched.response();
             assertThat(response.sessionId).isEqualTo(lastSessionId);
