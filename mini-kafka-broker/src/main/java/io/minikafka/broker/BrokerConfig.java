@@ -167,7 +167,7 @@ public record BrokerConfig(
             "num.flush.threads",
             "4",
             Parser.int32(1, 256),
-            "Threads that sync topics with flush policy interval or commit; they only start if there is such a topic");
+            "Threads that sync topics with flush.messages, flush.ms, or flush policy interval or commit; they only start if there is such a topic");
     static final Key<Long> RETENTION_CHECK_MS = new Key<>(
             "log.retention.check.interval.ms",
             "300000",

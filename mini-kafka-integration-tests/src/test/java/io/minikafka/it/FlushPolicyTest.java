@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * What clients notice of flush policies: which answers wait for the disk, and what happens to a partition whose disk
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.Test;
  */
 final class FlushPolicyTest extends BrokerTestBase {
     private static final String COMMIT = "{'flush.policy':'commit'}";
+    private static final String NO_CHECKPOINT = "log.flush.offset.checkpoint.interval.ms=3600000";
     private static final int STORAGE_ERROR = 56;
 
     private final FaultyDisk disk = new FaultyDisk();
@@ -85,6 +88,41 @@ final class FlushPolicyTest extends BrokerTestBase {
         // Nobody waits for the third, which may be left to a sync of its own.
         await().untilAsserted(() ->
                 assertThat(values(fetchJson(client, "orders", 0, 0))).containsExactly("a", "b", "c"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "flush.messages, log.flush.policy=os",
+        "flush.messages, log.flush.policy=interval",
+        "index.interval.bytes, log.flush.interval.messages=3"
+    })
+    void theWriteThatReachesFlushMessagesWaitsForTheDisk(String config, String setting) throws IOException {
+        startWithTopic("{}", setting, NO_CHECKPOINT);
+        client.call("alterConfigs", "{topics:[{name:'orders',set:{'" + config + "':'3'}}]}")
+                .result();
+        disk.holdForce(dataOf("orders-0"));
+        produce("orders", 0, "a");
+        produce("orders", 0, "b");
+
+        long third = sendProduce(1, "orders", 0, "c");
+
+        assertThat(values(fetchJson(client, "orders", 0, 0))).containsExactly("a", "b");
+        assertThat(client.isAnswered(third)).isFalse();
+        disk.holdForce(path -> false);
+        assertThat(answered(third).get("baseOffset").asInt()).isEqualTo(2);
+        assertThat(latestOffset(client, "orders", 0)).isEqualTo(3);
+    }
+
+    @Test
+    void aWaitingFetchGetsAWriteBelowFlushMessagesAtOnce() throws IOException {
+        startWithTopic("{'flush.messages':'3'}", NO_CHECKPOINT);
+        long waiting = client.send(
+                "fetch", "{maxWaitMs:600000,format:'json',partitions:[{topic:'orders',partition:0,offset:0}]}");
+        client.call("apiVersions", "{}"); // the fetch waits by now
+
+        produce("orders", 0, "a");
+
+        assertThat(values(answered(waiting))).containsExactly("a");
     }
 
     @Test
@@ -217,9 +255,18 @@ final class FlushPolicyTest extends BrokerTestBase {
         disk.failForce(path -> false);
     }
 
-    @Test
-    void withIntervalItIsTheDiskAfterThatTime() throws IOException {
-        startWithTopic("{'flush.policy':'interval','flush.ms':'30'}");
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "{'flush.policy':'interval','flush.ms':'30'} | log.flush.policy=os",
+                "{'flush.policy':'interval'} | log.flush.policy=os",
+                "{'flush.ms':'0'} | log.flush.policy=os",
+                "{} | log.flush.interval.ms=30"
+            })
+    void withIntervalItIsTheDiskAfterThatTime(String configs, String setting) throws IOException {
+        startWithTopic(configs, setting, NO_CHECKPOINT);
         disk.failForce(dataOf("orders-0"));
         assertThat(produce("orders", 0, "a").get("baseOffset").asInt()).isZero();
 

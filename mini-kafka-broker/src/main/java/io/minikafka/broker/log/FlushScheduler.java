@@ -14,13 +14,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fsyncs a log when its flush policy requires it, and completes the futures that wait for that. Appends go on during an
+ * Fsyncs a log when its {@link FlushConfig} requires it, and completes the futures that wait for that. Appends go on during an
  * fsync, and the next fsync covers all of them.
  *
  * <p>Threads: any. One flush thread at a time syncs. The monitor of {@code waiting} guards that queue and
@@ -29,6 +30,9 @@ import org.slf4j.LoggerFactory;
 final class FlushScheduler {
     private static final Logger LOG = LoggerFactory.getLogger(FlushScheduler.class);
     private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
+
+    /** The shortest pause after a failed sync. An interval of 0 would otherwise keep a thread busy. */
+    private static final long RETRY_MS = 10;
 
     private enum State {
         IDLE,
@@ -48,6 +52,7 @@ final class FlushScheduler {
     private final AtomicReference<State> state = new AtomicReference<>(State.IDLE);
     private final AtomicBoolean timed = new AtomicBoolean(); // whether a timer is set
     private final PriorityQueue<Waiting> waiting = new PriorityQueue<>(Comparator.comparingLong(Waiting::offset));
+    private final AtomicLong releasedOffset = new AtomicLong(); // see release
     private volatile Future<?> timer = DONE; // written by the thread that set timed
     private final FailureLog syncs = new FailureLog();
     private volatile boolean closed; // written under the monitor
@@ -82,17 +87,33 @@ final class FlushScheduler {
     /** Records up to {@code endOffset} were appended. */
     void appended(long endOffset) {
         FlushConfig now = config;
-        switch (now.policy()) {
-            case OS -> {} // checkpoints flush them
-            case COMMIT -> request();
-            case INTERVAL -> {
-                if (endOffset - segments.durableOffset() >= now.messages()) {
-                    request();
-                } else if (timed.compareAndSet(false, true)) {
-                    setTimer();
-                }
+        if (now.syncsCommits()) {
+            if (endOffset - segments.durableOffset() >= now.messages()) {
+                request();
+                return;
             }
+            release(endOffset);
         }
+        if (now.isTimed() && timed.compareAndSet(false, true)) {
+            setTimer(0);
+        }
+    }
+
+    /** The records below {@code offset} need not wait for an fsync: fewer of them are unsynced than the config allows. */
+    private void release(long offset) {
+        releasedOffset.accumulateAndGet(offset, Math::max);
+    }
+
+    /** See {@link PartitionLog#storedOffset}. */
+    long storedOffset() {
+        return config.syncsCommits()
+                ? Math.max(releasedOffset.get(), segments.durableOffset())
+                : view.get().logEndOffset();
+    }
+
+    /** See {@link PartitionLog#whenStored}. */
+    CompletableFuture<Void> whenStored(long offset) {
+        return whenDurable(offset - (config.messages() - 1)).thenRun(() -> release(offset));
     }
 
     /** See {@link PartitionLog#whenDurable}. */
@@ -108,7 +129,7 @@ final class FlushScheduler {
             waiting.add(new Waiting(offset, synced));
         }
         completeWaiting(); // the sync may have ended before the future was in the queue
-        if (config.policy() == FlushPolicy.COMMIT && state.get() == State.IDLE && !synced.isDone()) {
+        if (config.syncsCommits() && state.get() == State.IDLE && !synced.isDone()) {
             request(); // an earlier request failed
         }
         return synced;
@@ -177,8 +198,8 @@ final class FlushScheduler {
         }
         syncs.failed(() -> LOG.warn("{}: what was appended cannot be synced now", partition, failure));
         failWaiting(failure);
-        if (config.policy() == FlushPolicy.INTERVAL && timed.compareAndSet(false, true)) {
-            setTimer();
+        if (config.isTimed() && timed.compareAndSet(false, true)) {
+            setTimer(RETRY_MS);
         }
     }
 
@@ -201,13 +222,13 @@ final class FlushScheduler {
         }
     }
 
-    private void setTimer() {
+    private void setTimer(long atLeastMs) {
         try {
             FlushConfig by;
             Future<?> set;
             do {
                 by = config;
-                set = threads.schedule(this::onTimer, by.intervalMs());
+                set = threads.schedule(this::onTimer, Math.max(atLeastMs, by.intervalMs()));
                 timer = set;
             } while (!by.equals(config) && set.cancel(false)); // the interval was changed meanwhile
             if (closed) {

@@ -72,7 +72,7 @@ final class LogFlusher {
             flush();
             context.afterRollFlush().run();
         } catch (IOException e) {
-            if (sync.outOfService().isEmpty()) {
+            if (sync.outOfService().isEmpty() && !writer.isClosed()) {
                 LOG.warn(
                         "{}: fsync in {} failed, recovery would begin at {}",
                         partition,

@@ -220,8 +220,7 @@ final class LogWriter {
         if (highWatermark != null) {
             return producers.states().open(highWatermark.getAsLong());
         }
-        boolean syncsCommits = config.flush().policy() == FlushPolicy.COMMIT;
-        return producers.states().open(syncsCommits ? sync.durableOffset() : endOffset);
+        return producers.states().open(config.flush().syncsCommits() ? sync.durableOffset() : endOffset);
     }
 
     /** Begins a new segment. If that fails, the old one stays in use. */

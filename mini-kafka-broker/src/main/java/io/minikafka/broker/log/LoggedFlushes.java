@@ -26,7 +26,9 @@ final class LoggedFlushes {
             }
             return true;
         } catch (IOException e) {
-            if (failing.add(log.partition()) && log.outOfService().isEmpty()) {
+            if (log.isClosed()) { // deleted or truncated meanwhile
+                failing.remove(log.partition());
+            } else if (failing.add(log.partition()) && log.outOfService().isEmpty()) {
                 LOG.warn(
                         "{}: fsync in {} failed, recovery would begin at offset {}: {}",
                         log.partition(),

@@ -96,7 +96,7 @@ public final class PartitionLog implements AutoCloseable {
     private void start() throws IOException {
         writer.completeProducers();
         sync.onSync(scheduler::completeWaiting);
-        sync.opened(view(), config().flush().policy());
+        sync.opened(view(), config().flush());
         if (sync.durableOffset() < logEndOffset()) {
             scheduler.appended(logEndOffset()); // the flush policy applies to what recovery found, too
         }
@@ -176,6 +176,14 @@ public final class PartitionLog implements AutoCloseable {
     /** All records below this offset are on the disk. It may be higher than the recovery point. */
     public long durableOffset() {
         return sync.durableOffset();
+    }
+
+    /**
+     * The records below this offset are as safe as the {@link FlushConfig} demands, so they may be committed. It is the log's
+     * end, unless an append waits for its fsync.
+     */
+    public long storedOffset() {
+        return scheduler.storedOffset();
     }
 
     /** The offset at which recovery would begin after a crash. */
@@ -390,6 +398,11 @@ public final class PartitionLog implements AutoCloseable {
      */
     public CompletableFuture<Void> whenDurable(long offset) {
         return scheduler.whenDurable(offset);
+    }
+
+    /** The same, but completes when {@link #storedOffset} has reached {@code offset}, the end of an append. */
+    public CompletableFuture<Void> whenStored(long offset) {
+        return scheduler.whenStored(offset);
     }
 
     /** Runs {@code listener} after each sync, and when the log goes out of service. Set once, before the first append. */

@@ -78,12 +78,12 @@ final class SegmentSync {
 
     /**
      * Handles the records that recovery found after the recovery point, which may be in the page cache only. After a
-     * failed fsync they are written again. With flush policy {@code commit} they are synced before anybody can read
+     * failed fsync they are written again. With {@link FlushConfig#syncsCommits} they are synced before anybody can read
      * them.
      *
      * @throws IOException if they must be synced and a file could not be opened
      */
-    void opened(LogView view, FlushPolicy policy) throws IOException {
+    void opened(LogView view, FlushConfig flush) throws IOException {
         TailRewrite rewrite = new TailRewrite(files, folder);
         boolean again = durableOffset < view.logEndOffset() && rewrite.isAskedFor();
         try {
@@ -94,7 +94,7 @@ final class SegmentSync {
                         durableOffset);
                 rewrite.run(view, durableOffset);
             }
-            if (again || policy == FlushPolicy.COMMIT) {
+            if (again || flush.syncsCommits()) {
                 sync(view);
             }
             if (again) {

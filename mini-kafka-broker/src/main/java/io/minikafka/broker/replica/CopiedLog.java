@@ -18,7 +18,7 @@ record CopiedLog(Partition partition) implements ReplicaLog {
 
     @Override
     public long storedOffset() {
-        return partition.syncsCommits() ? partition.log().durableOffset() : endOffset();
+        return partition.log().storedOffset();
     }
 
     @Override

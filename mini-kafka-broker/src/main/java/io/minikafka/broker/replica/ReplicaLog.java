@@ -8,7 +8,7 @@ public interface ReplicaLog {
 
     long endOffset();
 
-    /** The end of what counts towards the high watermark. With {@code flush.policy=commit}, only what is on the disk does. */
+    /** The end of what counts towards the high watermark. An append that waits for its fsync does not. */
     default long storedOffset() {
         return endOffset();
     }

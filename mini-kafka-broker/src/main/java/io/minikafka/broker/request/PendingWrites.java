@@ -44,7 +44,7 @@ public final class PendingWrites {
         long endOffset = appended.lastOffset() + 1;
         replicated |= waitsForReplicas;
         writes.add(
-                new Write(index, waitsForReplicas ? role.whenCommitted(endOffset) : partition.whenDurable(endOffset)));
+                new Write(index, waitsForReplicas ? role.whenCommitted(endOffset) : partition.whenStored(endOffset)));
     }
 
     public boolean isEmpty() {

@@ -2,7 +2,6 @@ package io.minikafka.broker.topic;
 
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.log.AppendResult;
-import io.minikafka.broker.log.FlushPolicy;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.log.LogTransactions;
 import io.minikafka.broker.log.PartitionLog;
@@ -84,7 +83,7 @@ public final class Partition {
     }
 
     /**
-     * Applies new configs. If they change the flush policy to {@code commit}, consumers do not see records that are not yet
+     * Applies new configs. If they turn on {@link #syncsCommits}, consumers do not see records that are not yet
      * on disk until the sync that starts here has ended.
      */
     void reconfigure(TopicConfig next) {
@@ -175,7 +174,7 @@ public final class Partition {
 
     /**
      * The same, but {@code waker} runs the task that wakes the waiting fetches. If it runs later, they get several appends
-     * together. With {@link #syncsCommits}, they are woken after the sync instead.
+     * together. If the append waits for an fsync, they get it after that.
      */
     public AppendResult append(ByteBuffer batches, Executor waker) {
         return append(batches, waker, List.of());
@@ -206,9 +205,9 @@ public final class Partition {
         return endOffset;
     }
 
-    /** Whether records are committed only when they are on disk: flush policy {@code commit}. */
+    /** Whether all or some appends are committed only when they are on disk: flush policy {@code commit}, or {@code flush.messages}. */
     public boolean syncsCommits() {
-        return config.log().flush().policy() == FlushPolicy.COMMIT;
+        return config.log().flush().syncsCommits();
     }
 
     /** Whether there may be other replicas, which must have a record before it is committed. */
@@ -224,9 +223,9 @@ public final class Partition {
         return role;
     }
 
-    /** See {@link PartitionLog#whenDurable}. */
-    public CompletableFuture<Void> whenDurable(long offset) {
-        return log.whenDurable(offset);
+    /** See {@link PartitionLog#whenStored}. */
+    public CompletableFuture<Void> whenStored(long offset) {
+        return log.whenStored(offset);
     }
 
     /** Throws a {@link BrokerException} with KAFKA_STORAGE_ERROR if the partition {@link #isOutOfService}. */
@@ -282,9 +281,8 @@ public final class Partition {
     }
 
     /**
-     * Consumers read up to this offset. In a cluster, all replicas in sync have the records below it. Without one it is the log
-     * end offset, or with {@link #syncsCommits} the end of what is on disk, so that no consumer sees a record that a power cut
-     * could take back.
+     * Consumers read up to this offset. In a cluster, all replicas in sync have the records below it. Without one it is
+     * {@link PartitionLog#storedOffset}, so that no consumer sees a record that still waits for its fsync.
      */
     public long highWatermark() {
         return role.highWatermark();

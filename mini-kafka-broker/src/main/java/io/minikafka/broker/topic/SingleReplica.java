@@ -17,9 +17,7 @@ final class SingleReplica implements PartitionRole {
 
     @Override
     public long highWatermark() {
-        return partition.syncsCommits()
-                ? partition.log().durableOffset()
-                : partition.log().logEndOffset();
+        return partition.log().storedOffset();
     }
 
     @Override
@@ -32,7 +30,7 @@ final class SingleReplica implements PartitionRole {
 
     @Override
     public void appended(Executor waker) {
-        if (!readers.isEmpty() && !partition.syncsCommits()) {
+        if (!readers.isEmpty() && !partition.log().config().flush().syncsEachCommit()) {
             waker.execute(wakeReaders);
         }
     }
@@ -42,6 +40,6 @@ final class SingleReplica implements PartitionRole {
 
     @Override
     public CompletableFuture<Void> whenCommitted(long offset) {
-        return partition.syncsCommits() ? partition.whenDurable(offset) : CompletableFuture.completedFuture(null);
+        return partition.syncsCommits() ? partition.whenStored(offset) : CompletableFuture.completedFuture(null);
     }
 }

@@ -27,6 +27,9 @@ public record TopicConfig(
     private static final String DELETE = "delete";
     private static final String COMPACT = "compact";
 
+    /** The interval of flush policy {@code interval} if {@code flush.ms} has no limit. */
+    private static final long FLUSH_INTERVAL_MS = 1000;
+
     private static final TopicSetting<Integer> MAX_MESSAGE_BYTES = TopicSetting.of(
             "max.message.bytes",
             "message.max.bytes",
@@ -136,20 +139,21 @@ public record TopicConfig(
             "log.flush.policy",
             "os",
             Parser.oneOf("os", "interval", "commit"),
-            "When records are synced to disk: os with the next checkpoint, interval within flush.ms, commit before they are"
-                    + " acknowledged");
+            "When records are synced to disk at the latest: os with the next checkpoint, interval within flush.ms (a second"
+                    + " if that has no limit), commit before they are acknowledged");
     private static final TopicSetting<Long> FLUSH_MS = TopicSetting.of(
             "flush.ms",
             "log.flush.interval.ms",
-            "1000",
-            Parser.int64(1, Long.MAX_VALUE),
-            "With flush policy interval: how long a record waits for the sync at most, in ms");
+            "9223372036854775807",
+            Parser.int64(0, Long.MAX_VALUE),
+            "How long a record waits at most until its sync to disk begins, in ms; the response does not wait for it");
     private static final TopicSetting<Long> FLUSH_MESSAGES = TopicSetting.of(
             "flush.messages",
             "log.flush.interval.messages",
             "9223372036854775807",
             Parser.int64(1, Long.MAX_VALUE),
-            "With flush policy interval: how many records of a partition wait for the sync at most");
+            "A write that brings the unsynced records of a partition to this number is synced to disk before it is"
+                    + " acknowledged; 1 syncs each write");
 
     private static final List<TopicSetting<?>> SETTINGS = withClusterSettings(
             MAX_MESSAGE_BYTES,
@@ -286,10 +290,12 @@ public record TopicConfig(
     }
 
     private static FlushConfig flush(Settings settings) {
-        String policy = settings.get(FLUSH_POLICY.topicKey()).toUpperCase(Locale.ROOT);
+        FlushPolicy policy =
+                FlushPolicy.valueOf(settings.get(FLUSH_POLICY.topicKey()).toUpperCase(Locale.ROOT));
+        long intervalMs = settings.get(FLUSH_MS.topicKey());
         return new FlushConfig(
-                FlushPolicy.valueOf(policy),
-                settings.get(FLUSH_MS.topicKey()),
+                policy,
+                policy == FlushPolicy.INTERVAL && intervalMs == FlushConfig.NO_LIMIT ? FLUSH_INTERVAL_MS : intervalMs,
                 settings.get(FLUSH_MESSAGES.topicKey()));
     }
 }

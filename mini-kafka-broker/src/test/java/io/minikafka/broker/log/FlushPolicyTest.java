@@ -8,6 +8,12 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterEach;
@@ -307,8 +313,118 @@ final class FlushPolicyTest {
     }
 
     @Test
+    void theAppendThatReachesFlushMessagesIsStoredOnlyAfterItsSync() {
+        open(new FlushConfig(FlushPolicy.OS, FlushConfig.NO_LIMIT, 3));
+        log.append(batch(1, "a", "b"), 0);
+        assertThat(log.storedOffset()).isEqualTo(2);
+        assertThat(log.whenStored(2)).isCompleted();
+        assertThat(test.flushThreads.run()).isZero();
+
+        log.append(batch(1, "c"), 0);
+        CompletableFuture<Void> stored = log.whenStored(3);
+
+        assertThat(stored).isNotDone();
+        assertThat(log.storedOffset()).isEqualTo(2);
+        assertThat(test.disk.takeForced()).as("by the thread that appends").isEmpty();
+        test.flushThreads.run();
+        assertThat(stored).isCompleted();
+        assertThat(log.durableOffset()).isEqualTo(3);
+        assertThat(test.flushThreads.timers()).isZero();
+    }
+
+    @Test
+    void fewerStoredRecordsThanFlushMessagesAreUnsyncedAndNoAppendWaitsForever() {
+        long seed = new Random().nextLong();
+        Random random = new Random(seed);
+        int messages = 1 + random.nextInt(8);
+        open(new FlushConfig(FlushPolicy.OS, FlushConfig.NO_LIMIT, messages));
+        Map<Long, CompletableFuture<Void>> appends = new HashMap<>(Map.of(0L, log.whenStored(0))); // by their ends
+        long before = 0;
+
+        for (int i = 0; i < 100; i++) {
+            String[] values = Collections.nCopies(1 + random.nextInt(3), "x").toArray(String[]::new);
+            long end = log.append(batch(1, values), 0).lastOffset() + 1;
+            appends.put(end, log.whenStored(end));
+            if (random.nextInt(3) == 0) {
+                test.flushThreads.run();
+                assertThat(appends.values()).as("seed " + seed).allMatch(CompletableFuture::isDone);
+                assertThat(log.storedOffset()).as("seed " + seed).isEqualTo(end);
+            }
+
+            long stored = log.storedOffset();
+            assertThat(stored).as("seed " + seed).isBetween(before, log.durableOffset() + messages - 1);
+            assertThat(appends)
+                    .as("seed " + seed)
+                    .containsKey(stored)
+                    .allSatisfy((offset, append) -> assertThat(append.isDone()).isEqualTo(offset <= stored));
+            before = stored;
+        }
+    }
+
+    @Test
+    void flushMsAppliesWithoutAPolicyAndMayBeZero() {
+        open(new FlushConfig(FlushPolicy.OS, 0, FlushConfig.NO_LIMIT));
+        append("a");
+        assertThat(log.storedOffset()).isEqualTo(1);
+
+        test.flushThreads.pass(0);
+        test.flushThreads.run();
+
+        assertThat(log.durableOffset()).isEqualTo(1);
+    }
+
+    @Test
+    void withFlushMsZeroASyncThatFailedIsNotRepeatedAtOnce() {
+        open(new FlushConfig(FlushPolicy.OS, 0, FlushConfig.NO_LIMIT));
+        test.disk.failOpen(path -> path.equals(test.folder));
+        append("a");
+        try (CapturedLog said = new CapturedLog()) {
+            test.flushThreads.pass(0);
+            test.flushThreads.run();
+            assertThat(said.warnings()).hasSize(1);
+        }
+        test.disk.failOpen(path -> false);
+
+        test.flushThreads.pass(0);
+        assertThat(test.flushThreads.run()).isZero();
+        test.flushThreads.pass(1000);
+        test.flushThreads.run();
+        assertThat(log.durableOffset()).isEqualTo(1);
+    }
+
+    @Test
+    void aLogThatIsDeletedDuringItsFlushCausesNoWarning() {
+        open(FlushConfig.OS);
+        append("a");
+        test.disk.onForce(path -> log.close());
+
+        try (CapturedLog said = new CapturedLog()) {
+            assertThat(new LoggedFlushes().flush(log)).isFalse();
+
+            assertThat(said.warnings()).isEmpty();
+        }
+    }
+
+    @Test
+    void aLogThatIsDeletedDuringTheFlushAfterARollCausesNoWarning() {
+        open(FlushConfig.OS);
+        append("a");
+        List<Runnable> flushes = new ArrayList<>();
+        test.storage = flushes::add;
+        test.roll();
+        test.disk.onForce(path -> log.close());
+
+        try (CapturedLog said = new CapturedLog()) {
+            List.copyOf(flushes).forEach(Runnable::run);
+
+            assertThat(log.isClosed()).isTrue();
+            assertThat(said.warnings()).isEmpty();
+        }
+    }
+
+    @Test
     void aClosedLogLeavesNoTimer() {
-        open(new FlushConfig(FlushPolicy.INTERVAL, Long.MAX_VALUE, Long.MAX_VALUE));
+        open(new FlushConfig(FlushPolicy.INTERVAL, 3_600_000, Long.MAX_VALUE));
         append("a");
         assertThat(test.flushThreads.timers()).isEqualTo(1);
 

@@ -62,7 +62,7 @@ final class PowerLossTest {
 
         Model(FlushPolicy policy) {
             this.partition = new TopicPartition(policy.name(), 0);
-            this.config = SEGMENTS.with(new FlushConfig(policy, 20, 10));
+            this.config = SEGMENTS.with(policy == FlushPolicy.OS ? FlushConfig.OS : new FlushConfig(policy, 20, 10));
         }
 
         void open() {

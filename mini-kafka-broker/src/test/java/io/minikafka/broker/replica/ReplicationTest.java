@@ -31,6 +31,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 final class ReplicationTest {
@@ -367,16 +369,18 @@ final class ReplicationTest {
         }
     }
 
-    @Test
-    void withPolicyCommitARecordIsCommittedWhenAllHaveItOnTheDisk() throws Exception {
-        try (ReplicaCluster cluster = new ReplicaCluster(path, LAG, Map.of("flush.policy", "commit"), 1, 2);
+    @ParameterizedTest
+    @CsvSource({"flush.policy, commit, 0", "flush.messages, 1, 0", "flush.messages, 4, 3"})
+    void aRecordIsCommittedWhenAllHaveSyncedWhatTheTopicDemands(String config, String value, int unsynced)
+            throws Exception {
+        try (ReplicaCluster cluster = new ReplicaCluster(path, LAG, Map.of(config, value), 1, 2);
                 ReplicaClient client = new ReplicaClient(cluster.broker(1).port)) {
             for (int i = 1; i <= 20; i++) {
                 assertThat(client.produce(Produce.ACKS_ALL, 30_000, "x").error).isEmpty();
                 assertThat(cluster.broker(1).replica(PARTITION).log().durableOffset())
-                        .isGreaterThanOrEqualTo(i);
+                        .isGreaterThanOrEqualTo(i - unsynced);
                 assertThat(cluster.broker(2).replica(PARTITION).log().durableOffset())
-                        .isGreaterThanOrEqualTo(i);
+                        .isGreaterThanOrEqualTo(i - unsynced);
             }
         }
     }
