@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * The headers of a record, in their order. A key may occur more than once. They can be changed until a producer sends
@@ -79,6 +80,23 @@ public final class Headers implements Iterable<Header> {
             }
         }
         return Collections.unmodifiableList(matching);
+    }
+
+    public int size() {
+        return headers.size();
+    }
+
+    public boolean isEmpty() {
+        return headers.isEmpty();
+    }
+
+    /** The header at this position, counted from 0. */
+    public Header get(int index) {
+        return headers.get(index);
+    }
+
+    public Stream<Header> stream() {
+        return headers.stream();
     }
 
     public Header[] toArray() {
