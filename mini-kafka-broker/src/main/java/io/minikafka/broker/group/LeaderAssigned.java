@@ -1,6 +1,5 @@
 package io.minikafka.broker.group;
 
-import io.minikafka.broker.coordinator.DeadlineTimer;
 import io.minikafka.broker.group.classic.Bytes;
 import io.minikafka.broker.group.classic.ClassicMember;
 import io.minikafka.broker.group.classic.ClassicMembers;
@@ -35,23 +34,15 @@ import java.util.concurrent.TimeUnit;
  * restarted broker needs is written before any member learns of it. On the coordinator's owner only.
  */
 final class LeaderAssigned implements Members {
-    /**
-     * In a cooperative group, members that have to revoke partitions join again at once. The others would learn of that by
-     * their next heartbeat, 3 s later. So their assignment waits a little: then they are told to join again instead.
-     */
-    private static final long HOLD_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-
     private final GroupContext context;
     private final GroupJournal journal;
     private final String groupId;
     private final ClassicRules rules;
     private final ClassicWaits waits = new ClassicWaits();
     private final ClassicSessions sessions;
-    private final DeadlineTimer release; // of the held members
     private final GroupMemory.Account memory;
     private ClassicMembers members;
     private ClassicMembers stored;
-    private Set<String> held = Set.of();
     private Cause rebalanceCause = Cause.loaded();
 
     /** All members continue with what they are assigned, and their sessions begin now. */
@@ -64,7 +55,6 @@ final class LeaderAssigned implements Members {
         rules = new ClassicRules(
                 context.config().limits().maxSize(), context.config().initialRebalanceDelayMs(), context.memberIds());
         sessions = new ClassicSessions(context.clock(), journal.log(), this::onTimer);
-        release = new DeadlineTimer(context.clock());
         memory = context.memory().account(groupId);
         memory.set(GroupMemory.bytesOf(members));
         members.members().keySet().forEach(sessions::heard);
@@ -165,14 +155,7 @@ final class LeaderAssigned implements Members {
 
     @Override
     public CompletableFuture<SyncedGroup> sync(SyncGroup request) {
-        boolean completes = members.state() == State.COMPLETING;
         update(rules.sync(members, request), rebalanceCause);
-        if (completes && members.state() == State.STABLE) {
-            held = members.notRevoking();
-            if (!held.isEmpty()) {
-                release.setNoLaterThan(nowNanos() + HOLD_NANOS, this::releaseHeld);
-            }
-        }
         sessions.heard(request.sender().memberId());
         CompletableFuture<SyncedGroup> answer = waits.sync(request.sender());
         answerWaiting();
@@ -205,7 +188,7 @@ final class LeaderAssigned implements Members {
     @Override
     public Optional<String> checkCommit(OffsetCommit.Request request, OffsetCommit.Partition element) {
         members.checkCommit(request.memberId, request.instanceId, request.memberEpoch);
-        if (!request.memberId.isEmpty()) {
+        if (members.members().containsKey(request.memberId)) {
             sessions.heard(request.memberId);
         }
         return Optional.empty();
@@ -262,18 +245,12 @@ final class LeaderAssigned implements Members {
     @Override
     public void close(BrokerException reason) {
         sessions.close();
-        release.cancel();
         memory.set(0);
         waits.fail(reason);
     }
 
-    private void releaseHeld() {
-        held = Set.of();
-        answerWaiting();
-    }
-
     private void answerWaiting() {
-        waits.answer(members, held).forEach(sessions::heard);
+        waits.answer(members).forEach(sessions::heard);
         sessions.retain(members);
         setTimer();
     }

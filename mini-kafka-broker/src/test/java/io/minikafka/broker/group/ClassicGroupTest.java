@@ -164,34 +164,24 @@ final class ClassicGroupTest extends ClassicTestBase {
         second.sync();
         first.sync(Map.of(first.id, orders(0, 1)));
         assertThat(first.synced()).isEqualTo(ClassicTestMember.assignment(orders(0, 1)));
-        assertThat(second.syncing).isNotDone();
     }
 
+    /** A member that misses its assignment keeps the older generation, and older assignors then ignore what it owns. */
     @Test
-    void theSecondRebalanceOfACooperativeGroupFollowsAtOnce() {
+    void eachMemberOfACooperativeGroupGetsItsAssignmentInBothRebalances() {
         ClassicTestMember first = member();
         ClassicTestMember second = member();
         cooperativeHandover(first, second);
+        assertThat(second.syncing).isDone();
+        assertThat(second.synced()).isEqualTo(Bytes.EMPTY);
 
         first.owned = orders(0, 1);
         first.join();
 
-        assertRefused(ErrorCode.REBALANCE_IN_PROGRESS, second::synced);
         second.join().joined();
         first.joined();
         first.sync(Map.of(first.id, orders(0, 1), second.id, orders(2, 3)));
         assertThat(second.sync().synced()).isEqualTo(ClassicTestMember.assignment(orders(2, 3)));
-    }
-
-    @Test
-    void anAssignmentWaitsForTheSecondRebalanceOnlyShortly() {
-        ClassicTestMember first = member();
-        ClassicTestMember second = member();
-        cooperativeHandover(first, second);
-
-        harness.clock.advanceMs(500);
-
-        assertThat(second.synced()).isEqualTo(Bytes.EMPTY);
     }
 
     @Test

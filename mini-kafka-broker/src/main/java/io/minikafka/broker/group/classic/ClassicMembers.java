@@ -1,6 +1,5 @@
 package io.minikafka.broker.group.classic;
 
-import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.ArrayList;
@@ -171,29 +170,6 @@ public record ClassicMembers(
                 memberId,
                 all,
                 leads && unchanged);
-    }
-
-    /**
-     * The members that keep their assignment for now, if others have to revoke partitions that they own. Those others join
-     * again at once, so that the partitions can be assigned in a second rebalance. Empty if no rebalance has to follow.
-     */
-    public Set<String> notRevoking() {
-        Set<String> rest = new LinkedHashSet<>(members.keySet());
-        if (generation.protocolType().equals(ConsumerProtocol.TYPE)) {
-            members.values().stream()
-                    .filter(this::hasToRevoke)
-                    .map(ClassicMember::id)
-                    .forEach(rest::remove);
-        }
-        return rest.size() < members.size() ? rest : Set.of();
-    }
-
-    private boolean hasToRevoke(ClassicMember member) {
-        Set<TopicPartition> owned = ConsumerProtocol.ownedPartitions(member.metadata(generation.protocol()));
-        return !owned.isEmpty()
-                && !ConsumerProtocol.partitions(member.assignment())
-                        .map(assigned -> assigned.containsAll(owned))
-                        .orElse(true);
     }
 
     SyncedGroup synced(String memberId) {

@@ -76,10 +76,9 @@ public final class ClassicWaits {
     /**
      * Answers all requests for which there is an answer now.
      *
-     * @param held members that do not get their assignment yet, since the next rebalance is about to begin
      * @return the members that were answered: they send heartbeats again
      */
-    public Set<String> answer(ClassicMembers now, Set<String> held) {
+    public Set<String> answer(ClassicMembers now) {
         Map<String, Runnable> answers = new LinkedHashMap<>(); // run last: whoever reads them may send the next request
         joins.forEach((memberId, join) -> {
             if (now.state() != State.PREPARING || !now.members().containsKey(memberId)) {
@@ -89,9 +88,7 @@ public final class ClassicWaits {
         joins.keySet().removeAll(answers.keySet());
         Map<String, Runnable> syncAnswers = new LinkedHashMap<>();
         syncs.forEach((memberId, sync) -> {
-            boolean isHeld =
-                    now.state() == State.COMPLETING || (now.state() == State.STABLE && held.contains(memberId));
-            if (!isHeld || !isCurrent(now, sync.sender())) {
+            if (now.state() != State.COMPLETING || !isCurrent(now, sync.sender())) {
                 syncAnswers.put(
                         memberId,
                         () -> complete(sync.future(), () -> {
