@@ -176,7 +176,7 @@ final class GroupView {
     static DescribeGroups.Partition partition(
             TopicPartition partition, Optional<String> owner, long committed, Fetch.Offsets log) {
         long end = log.highWatermark;
-        long lag = Math.max(0, end - (committed < 0 ? log.logStartOffset : committed));
+        long lag = Math.max(0, end - Math.max(committed, log.logStartOffset)); // deleted records are no lag
         return new DescribeGroups.Partition(
                 partition,
                 owner,

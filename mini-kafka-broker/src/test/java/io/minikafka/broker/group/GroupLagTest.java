@@ -67,4 +67,22 @@ final class GroupLagTest {
                 .isInstanceOf(BrokerException.class)
                 .hasMessage("too many requests for groups at once, or the broker stops");
     }
+
+    @Test
+    void deletedRecordsAreNoLag() {
+        harness.commit("", -1, 3, order(0), order(1));
+        harness.logStart = 100;
+
+        List<DescribeGroups.Partition> partitions = described(lag);
+
+        assertThat(partitions).extracting(partition -> partition.lag).containsExactly(0L, 1L);
+        assertThat(partitions).extracting(partition -> partition.stableLag).containsExactly(0L, 1L);
+        assertThat(partitions.get(0).lagMs).contains(0L);
+        assertThat(GroupHarness.outcome(lag.observe())
+                        .get(0)
+                        .lags()
+                        .get("orders")
+                        .records())
+                .isEqualTo(1);
+    }
 }
