@@ -31,7 +31,7 @@ final class ClusterKeys {
             "3000",
             Parser.int32(100, 600_000),
             "In a cluster: how long the others wait for a broker that does not answer, in ms. They notice at once if its"
-                    + " process has ended");
+                    + " process has ended. It is also the shortest session timeout of a group member, if it is above group.min.session.timeout.ms");
     static final Key<Integer> REPLICATION_FACTOR = new Key<>(
             "default.replication.factor",
             "-1",
