@@ -92,7 +92,7 @@ public interface Admin extends AutoCloseable {
     /**
      * Changes the committed offsets of a group without members. An offset outside the log is moved to its nearest end.
      * Creates the group if it does not exist. All partitions fail with NON_EMPTY_GROUP if there are members, or
-     * INVALID_GROUP_ID for an empty id. One fails with UNKNOWN_TOPIC_OR_PARTITION, or with INVALID_PARAMS for a shift
+     * INVALID_GROUP_ID for a blank id. One fails with UNKNOWN_TOPIC_OR_PARTITION, or with INVALID_PARAMS for a shift
      * without a commit.
      */
     AdminResults<TopicPartition, OffsetReset> resetOffsets(

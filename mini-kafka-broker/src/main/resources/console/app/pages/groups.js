@@ -1,10 +1,9 @@
 // @ts-check
-import { ageOf, stateBadge } from '../components/groups.js';
+import { ageOf, groupLink, stateBadge } from '../components/groups.js';
 import { heading, panel } from '../components/panel.js';
 import { table } from '../components/table.js';
 import { fill, h } from '../dom.js';
 import { count } from '../format.js';
-import { link } from '../router.js';
 import { lagOf, oldestOf, onSamples } from '../samples.js';
 import { groupPage } from './group/group.js';
 
@@ -28,7 +27,7 @@ function groupsPage({ root, signal, title }) {
         columns: [
             {
                 title: 'Group', wide: true, sort: (g) => g.groupId,
-                create: (g) => h('a', { href: link(['groups', g.groupId]) }, g.groupId),
+                create: groupLink,
             },
             { title: 'State', create: () => h('span', { class: 'badge' }), update: (cell, g) => stateBadge(cell.firstElementChild, g.state) },
             { title: 'Members', numeric: true, text: (g) => count(g.members.length), sort: (g) => g.members.length },

@@ -3,7 +3,7 @@ import { call, readiness } from '../api.js';
 import { brokersPanel, lackingPanel } from '../components/brokers.js';
 import { chart } from '../components/chart.js';
 import { errorBox } from '../components/errors.js';
-import { ageOf } from '../components/groups.js';
+import { ageOf, groupLink } from '../components/groups.js';
 import { figure, heading, panel } from '../components/panel.js';
 import { table } from '../components/table.js';
 import { isInternal } from '../components/topics.js';
@@ -65,7 +65,7 @@ export function overviewPage({ root, signal, title }) {
     const behind = table({
         caption: 'Groups by how far they are behind',
         columns: [
-            { title: 'Group', wide: true, create: (g) => h('a', { href: link(['groups', g.groupId]) }, g.groupId) },
+            { title: 'Group', wide: true, create: groupLink },
             { title: 'State', text: (g) => g.state },
             { title: 'Lag', numeric: true, text: (g) => count(lagOf(g)) },
             { title: 'Oldest', numeric: true, text: (g) => ageOf(oldestOf(g)) },

@@ -1,6 +1,7 @@
 // @ts-check
 import { call } from '../api.js';
 import { formDialog } from '../components/form-dialog.js';
+import { groupName } from '../components/groups.js';
 import { notify } from '../components/notices.js';
 import { heading, panel } from '../components/panel.js';
 import { table } from '../components/table.js';
@@ -138,7 +139,7 @@ function waiting(groups, partitions) {
     const names = groups
         .filter((g) => g.partitions.some((p) => waitsForTransaction(p)
             && partitions.some((own) => own.topic === p.topic && own.partition === p.partition)))
-        .map((g) => g.groupId);
+        .map((g) => groupName(g.groupId));
     return names.length > MOST_NAMED ? `${names.slice(0, MOST_NAMED).join(', ')} and ${names.length - MOST_NAMED} more` : names.join(', ') || '–';
 }
 

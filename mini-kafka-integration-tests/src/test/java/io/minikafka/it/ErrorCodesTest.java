@@ -148,9 +148,9 @@ final class ErrorCodesTest extends BrokerTestBase {
                 "consumerGroupHeartbeat | {groupId:'g',memberEpoch:0,sessionTimeoutMs:999} | 26 INVALID_SESSION_TIMEOUT false",
                 "consumerGroupHeartbeat | {groupId:'g',memberEpoch:0,sessionTimeoutMs:1800001} | 26 INVALID_SESSION_TIMEOUT false",
                 "consumerGroupHeartbeat | {groupId:'g',memberEpoch:0,assignor:'best'} | 112 UNSUPPORTED_ASSIGNOR false",
-                "offsetCommit | {groupId:'',partitions:[]} | 24 INVALID_GROUP_ID false",
-                "offsetFetch | {groupId:''} | 24 INVALID_GROUP_ID false",
-                "findCoordinator | {keyType:'group',key:''} | 24 INVALID_GROUP_ID false",
+                "offsetCommit | {groupId:' ',partitions:[]} | 24 INVALID_GROUP_ID false",
+                "offsetFetch | {groupId:' '} | 24 INVALID_GROUP_ID false",
+                "findCoordinator | {keyType:'group',key:' '} | 24 INVALID_GROUP_ID false",
             })
     void aRequestThatFailsAsAWholeSaysWhy(String method, String params, String error) throws IOException {
         Answer answer = client.call(method, params);
@@ -298,7 +298,7 @@ final class ErrorCodesTest extends BrokerTestBase {
                         "{topics:[{name:'x'},{name:'orders'},{name:''},{name:'y'},{name:'x'}]}",
                         "topics"))
                 .containsExactly(0, 36, 17, 0, 36);
-        assertThat(codes("metadata", "{topics:['y','none','','x']}", "topics")).containsExactly(0, 3, 17, 0);
+        assertThat(codes("metadata", "{topics:['y','none',' ','x']}", "topics")).containsExactly(0, 3, 17, 0);
         assertThat(codes("deleteTopics", "{topics:['y','none','__consumer_offsets','x','x']}", "topics"))
                 .containsExactly(0, 3, 17, 0); // a name that is repeated counts once
         assertThat(codes(
@@ -314,9 +314,9 @@ final class ErrorCodesTest extends BrokerTestBase {
                                 + "{topic:'orders',partition:1,offset:99},{topic:'orders',partition:1,offset:-1}]}",
                         "partitions"))
                 .containsExactly(0, 3, 17, 1, 0);
-        assertThat(codes("describeGroups", "{groups:['busy','','none','alone']}", "groups"))
+        assertThat(codes("describeGroups", "{groups:['busy',' ','none','alone']}", "groups"))
                 .containsExactly(0, 24, 0, 0);
-        assertThat(codes("deleteGroups", "{groups:['busy','none','','alone']}", "groups"))
+        assertThat(codes("deleteGroups", "{groups:['busy','none',' ','alone']}", "groups"))
                 .containsExactly(68, 69, 24, 0);
     }
 

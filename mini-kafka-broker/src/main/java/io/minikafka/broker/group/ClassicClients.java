@@ -70,7 +70,7 @@ final class ClassicClients {
         if (sender.id().isEmpty()) { // the next process of a static member: the classic protocol waits for no other
             instanceId.flatMap(membership.get()::memberOfInstance).ifPresent(old -> sessions.released(old.id()));
         } else {
-            checkInstance(sender.id(), instanceId);
+            membership.get().checkInstance(sender.id(), instanceId);
         }
         MemberHeartbeat heartbeat = heartbeat(sender, protocol);
         RequestChecks.heartbeat(heartbeat, context.config());
@@ -164,7 +164,7 @@ final class ClassicClients {
     }
 
     private Member member(MemberGeneration sender) {
-        checkInstance(sender.memberId(), sender.instanceId());
+        membership.get().checkInstance(sender.memberId(), sender.instanceId());
         Member member = membership
                 .get()
                 .member(sender.memberId())
@@ -177,15 +177,5 @@ final class ClassicClients {
                             + member.epoch());
         }
         return member;
-    }
-
-    private void checkInstance(String memberId, Optional<String> instanceId) {
-        Optional<Member> ofInstance = instanceId.flatMap(membership.get()::memberOfInstance);
-        if (ofInstance.isPresent() && !ofInstance.get().id().equals(memberId)) {
-            throw new BrokerException(
-                    ErrorCode.FENCED_INSTANCE_ID,
-                    "instance " + instanceId.get() + " is member "
-                            + ofInstance.get().id() + " now, not " + memberId);
-        }
     }
 }

@@ -2,6 +2,7 @@ package io.minikafka.broker.group;
 
 import io.minikafka.broker.coordinator.StateRecord;
 import io.minikafka.broker.group.classic.ClassicMembers;
+import io.minikafka.broker.group.classic.ConsumerProtocol;
 import io.minikafka.broker.group.classic.JoinGroup;
 import io.minikafka.broker.group.classic.JoinedGroup;
 import io.minikafka.common.TopicPartition;
@@ -147,12 +148,18 @@ final class Group {
 
     /** Removes commits of topics that the group does not subscribe to. */
     OffsetCommit.Result deleteOffsets(List<TopicPartition> partitions) {
+        if (!journal.metadata().classicType().orElse(ConsumerProtocol.TYPE).equals(ConsumerProtocol.TYPE)) {
+            checkEmpty("they are no consumers, so the broker cannot tell which topics they read");
+        }
         Set<String> subscribed = members.subscribedTopics();
         List<OffsetCommit.Committed> results = new ArrayList<>();
         List<TopicPartition> deleted = new ArrayList<>();
         for (TopicPartition partition : partitions) {
             Optional<RpcError> refused = Optional.empty();
-            if (subscribed.contains(partition.topic())) {
+            if (topics.get().topicOf(partition).isEmpty()) {
+                refused = Optional.of(RpcError.of(BrokerException.ofElement(
+                        ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "there is no partition " + partition)));
+            } else if (subscribed.contains(partition.topic())) {
                 refused = Optional.of(RpcError.of(new BrokerException(
                         ErrorCode.GROUP_SUBSCRIBED_TO_TOPIC,
                         "members of group " + id + " subscribe to " + partition.topic())));

@@ -137,7 +137,7 @@ public final class GroupCoordinator {
     public CompletableFuture<ConsumerGroupHeartbeat.Result> heartbeat(
             String groupId, MemberHeartbeat heartbeat, MemberConnection from) {
         Access access = from.access();
-        access.require(AclOperation.READ, ResourceType.GROUP, groupId);
+        RequestChecks.membership(access, groupId);
         heartbeat
                 .subscription()
                 .topics()
@@ -156,7 +156,7 @@ public final class GroupCoordinator {
      * groups.
      */
     public void prepareSubscription(Access access, String groupId, String regex) {
-        access.require(AclOperation.READ, ResourceType.GROUP, groupId);
+        RequestChecks.membership(access, groupId);
         MatchedTopics.prepare(regex, () -> topics);
     }
 
@@ -166,7 +166,7 @@ public final class GroupCoordinator {
 
     /** Completes when all members of the classic group have joined. */
     public CompletableFuture<JoinedGroup> joinGroup(JoinGroup request, MemberConnection from) {
-        from.access().require(AclOperation.READ, ResourceType.GROUP, request.groupId());
+        RequestChecks.membership(from.access(), request.groupId());
         return change(
                 from.access(),
                 request.groupId(),
@@ -176,7 +176,7 @@ public final class GroupCoordinator {
 
     /** Completes when the leader of the classic group has assigned the partitions. */
     public CompletableFuture<SyncedGroup> syncGroup(Access access, SyncGroup request) {
-        access.require(AclOperation.READ, ResourceType.GROUP, request.sender().groupId());
+        RequestChecks.membership(access, request.sender().groupId());
         return change(
                 access, request.sender().groupId(), group -> group.members().sync(request), () -> {});
     }
@@ -187,13 +187,13 @@ public final class GroupCoordinator {
      * @param maxWaitMs above 0, the answer comes when a rebalance begins, and after this time at the latest
      */
     public CompletableFuture<Void> classicHeartbeat(Access access, MemberGeneration sender, int maxWaitMs) {
-        access.require(AclOperation.READ, ResourceType.GROUP, sender.groupId());
+        RequestChecks.membership(access, sender.groupId());
         return change(access, sender.groupId(), group -> group.members().classicHeartbeat(sender, maxWaitMs), () -> {});
     }
 
     /** Has a heartbeat answered that waits for a rebalance. */
     public void endClassicHeartbeat(Access access, MemberGeneration sender) {
-        access.require(AclOperation.READ, ResourceType.GROUP, sender.groupId());
+        RequestChecks.membership(access, sender.groupId());
         runtime.call(
                 access,
                 sender.groupId(),
@@ -208,7 +208,7 @@ public final class GroupCoordinator {
     /** Removes members, of either kind of group. */
     public CompletableFuture<List<LeavingMember.Result>> leaveGroup(
             Access access, String groupId, List<LeavingMember> leaving) {
-        access.require(AclOperation.READ, ResourceType.GROUP, groupId);
+        RequestChecks.membership(access, groupId);
         return change(
                 access,
                 groupId,
@@ -341,7 +341,7 @@ public final class GroupCoordinator {
                 () -> {});
     }
 
-    /** Removes commits; with an error for each partition whose topic members subscribe to. */
+    /** Removes commits; with an error for each partition that does not exist, or whose topic members subscribe to. */
     public CompletableFuture<OffsetCommit.Result> deleteOffsets(
             Access access, String groupId, List<TopicPartition> partitions) {
         access.require(AclOperation.DELETE, ResourceType.GROUP, groupId);

@@ -51,6 +51,9 @@ final class HeartbeatRules {
             return known.map(member -> joinAgain(member, heartbeat, from, now, topics))
                     .orElseGet(() -> join(heartbeat, from, now, topics));
         }
+        if (heartbeat.client() != MemberHeartbeat.Client.MINI_KAFKA) { // ours learn it when they join again
+            now.checkInstance(heartbeat.member().memberId(), heartbeat.member().instanceId());
+        }
         Member member = known.orElseThrow(() -> new BrokerException(
                 ErrorCode.UNKNOWN_MEMBER_ID,
                 "group " + groupId + " has no member \"" + heartbeat.member().memberId() + "\" (heartbeat under epoch "

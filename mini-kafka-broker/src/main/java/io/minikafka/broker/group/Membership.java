@@ -183,7 +183,7 @@ final class Membership {
      * @throws BrokerException if the sender may not commit
      */
     Optional<String> checkCommit(OffsetCommit.Request request, OffsetCommit.Partition element) {
-        if (request.memberId.isEmpty()) {
+        if (request.memberId.isEmpty() || isNoMember(request.memberEpoch)) {
             if (members.size() > 0) {
                 throw BrokerException.ofElement(
                         ErrorCode.UNKNOWN_MEMBER_ID,
@@ -215,12 +215,31 @@ final class Membership {
 
     /** Throws a {@link BrokerException} if the member does not exist or has another epoch. */
     void checkFetch(String memberId, int memberEpoch) {
+        if (isNoMember(memberEpoch)) {
+            return;
+        }
         Member member = knownMember(memberId);
         if (memberEpoch != member.epoch()) {
             throw new BrokerException(
                     ErrorCode.STALE_MEMBER_EPOCH,
                     "offsets for member " + memberId + " of group " + groupId + " under epoch " + memberEpoch
                             + "; it is at " + member.epoch());
+        }
+    }
+
+    /** Clients that assign partitions to themselves send a negative epoch, and may send a member id that they made up. */
+    private boolean isNoMember(int senderEpoch) {
+        return senderEpoch < 0 && members.isEmpty();
+    }
+
+    /** @throws BrokerException FENCED_INSTANCE_ID if the instance is another member now */
+    void checkInstance(String memberId, Optional<String> instanceId) {
+        Optional<Member> ofInstance = instanceId.flatMap(this::memberOfInstance);
+        if (ofInstance.isPresent() && !ofInstance.get().id().equals(memberId)) {
+            throw new BrokerException(
+                    ErrorCode.FENCED_INSTANCE_ID,
+                    "instance " + instanceId.get() + " is member "
+                            + ofInstance.get().id() + " now, not " + memberId);
         }
     }
 

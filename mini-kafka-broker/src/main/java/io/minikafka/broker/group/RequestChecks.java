@@ -2,6 +2,9 @@ package io.minikafka.broker.group;
 
 import io.minikafka.broker.group.classic.JoinGroup;
 import io.minikafka.broker.group.classic.MemberIdentity;
+import io.minikafka.broker.security.Access;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.List;
@@ -18,12 +21,22 @@ final class RequestChecks {
 
     private RequestChecks() {}
 
+    /** The empty id passes: consumers that assign partitions to themselves may commit under it. */
     static void groupId(String groupId) {
-        if (groupId.isBlank() || isBadId(groupId)) {
+        if ((groupId.isBlank() && !groupId.isEmpty()) || isBadId(groupId)) {
             throw new BrokerException(
                     ErrorCode.INVALID_GROUP_ID,
-                    "group id " + shown(groupId) + "; allowed: 1 to " + MAX_ID_CHARS
+                    "group id " + shown(groupId) + "; allowed: at most " + MAX_ID_CHARS
                             + " characters, not all blank and no control characters");
+        }
+    }
+
+    /** Whether the client may be a member of this group. */
+    static void membership(Access access, String groupId) {
+        access.require(AclOperation.READ, ResourceType.GROUP, groupId);
+        if (groupId.isEmpty()) {
+            throw new BrokerException(
+                    ErrorCode.INVALID_GROUP_ID, "the group id is empty; allowed for a group with members: a name");
         }
     }
 

@@ -42,8 +42,8 @@ public final class CoordinatorFinder implements Handler<FindCoordinator.Request,
                     ErrorCode.INVALID_PARAMS,
                     "params.keyType is \"" + keyType + "\"; allowed: \"group\" or \"transaction\"");
         }
-        if (isGroup && key.isBlank()) {
-            return refused(ErrorCode.INVALID_GROUP_ID, "group id \"" + key + "\"; allowed: text that is not empty");
+        if (isGroup && key.isBlank() && !key.isEmpty()) {
+            return refused(ErrorCode.INVALID_GROUP_ID, "group id \"" + key + "\"; allowed: text that is not all blank");
         }
         ResourceType type = isGroup ? ResourceType.GROUP : ResourceType.TRANSACTIONAL_ID;
         if (!client.access().allows(AclOperation.DESCRIBE, type, key)) {

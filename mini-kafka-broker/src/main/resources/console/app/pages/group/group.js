@@ -2,7 +2,7 @@
 import { callForOne } from '../../api.js';
 import { chart } from '../../components/chart.js';
 import { confirmByName } from '../../components/form-dialog.js';
-import { ageOf, stateBadge } from '../../components/groups.js';
+import { ageOf, groupName, stateBadge } from '../../components/groups.js';
 import { notify } from '../../components/notices.js';
 import { figure, heading, panel } from '../../components/panel.js';
 import { table } from '../../components/table.js';
@@ -22,7 +22,8 @@ import { resetDialog } from './reset.js';
  */
 export function groupPage({ root, path, signal, title }) {
     const [groupId] = path;
-    title(groupId);
+    const name = groupName(groupId);
+    title(name);
     const describe = { method: 'describeGroups', params: { groups: [groupId] } };
     const badge = h('span', { class: 'badge', id: 'group-state' });
     const members = figure('Members');
@@ -32,7 +33,7 @@ export function groupPage({ root, path, signal, title }) {
     const owners = board();
     const history = historyOf();
     const lagChart = chart({
-        label: `Records that ${groupId} has not committed yet`,
+        label: `Records that ${name} has not committed yet`,
         series: [{ name: 'records behind', colour: '--series-1' }],
         format: short,
         least: 10,
@@ -46,7 +47,7 @@ export function groupPage({ root, path, signal, title }) {
     /** @type {Map<string, string>} */
     let names = new Map();
     const partitions = table({
-        caption: `Partitions of ${groupId}`,
+        caption: `Partitions of ${name}`,
         columns: [
             {
                 title: 'Partition', sort: (p) => `${p.topic}-${p.partition}`,
@@ -66,7 +67,7 @@ export function groupPage({ root, path, signal, title }) {
 
     fill(root,
         h('p', { class: 'crumbs' }, h('a', { href: '#/groups' }, 'Groups')),
-        heading([groupId, ' ', badge], actions),
+        heading([name, ' ', badge], actions),
         h('div', { class: 'figures' }, members.root, lag.root, oldest.root, epoch.root),
         ownersPanel.root,
         h('div', { class: 'columns' },
@@ -116,12 +117,12 @@ export function groupPage({ root, path, signal, title }) {
         confirmByName({
             title: 'Delete a group',
             warning: 'What it has committed is gone for good. Its members have to have left.',
-            name: groupId,
+            name,
             submit: 'Delete the group',
             call: { method: 'deleteGroups', params: { groups: [groupId] } },
             run: async ({ method, params }) => {
                 await callForOne(method, params, 'groups');
-                notify(`Group ${groupId} is deleted.`);
+                notify(`Group ${name} is deleted.`);
                 refresh();
                 location.replace('#/groups'); // in place of the dialog, see dialog.js
             },

@@ -4,6 +4,7 @@ import { curlButton } from '../../components/curl.js';
 import { showDialog } from '../../components/dialog.js';
 import { errorBox } from '../../components/errors.js';
 import { field, integer, select, timeOf } from '../../components/fields.js';
+import { groupName } from '../../components/groups.js';
 import { notify } from '../../components/notices.js';
 import { table } from '../../components/table.js';
 import { fill, h } from '../../dom.js';
@@ -62,7 +63,7 @@ export function resetDialog(group, done) {
             curlButton(() => planned ?? request(true)),
             h('span', { class: 'grow' }),
             h('button', { type: 'button', onclick: () => dialog.close() }, 'Cancel'), look, apply));
-    const dialog = showDialog(`Reset offsets of ${group.groupId}`, form);
+    const dialog = showDialog(`Reset offsets of ${groupName(group.groupId)}`, form);
     showFields();
 
     function showFields() {
@@ -131,7 +132,7 @@ export function resetDialog(group, done) {
         planned = null;
         preview.update(partitions);
         throwFirstError(partitions);
-        notify(`${counted(partitions.length, 'offset')} of ${group.groupId} ${partitions.length === 1 ? 'is' : 'are'} reset.`);
+        notify(`${counted(partitions.length, 'offset')} of ${groupName(group.groupId)} ${partitions.length === 1 ? 'is' : 'are'} reset.`);
         dialog.close();
         done();
     }

@@ -1,10 +1,9 @@
 // @ts-check
-import { ageOf, stateBadge } from '../../components/groups.js';
+import { ageOf, groupLink, stateBadge } from '../../components/groups.js';
 import { panel } from '../../components/panel.js';
 import { table } from '../../components/table.js';
 import { fill, h } from '../../dom.js';
 import { count } from '../../format.js';
-import { link } from '../../router.js';
 import { lagOf, oldestOf, onSamples } from '../../samples.js';
 
 /**
@@ -20,7 +19,7 @@ export function groupsTab({ root, topic, signal }) {
         columns: [
             {
                 title: 'Group', wide: true, sort: (g) => g.groupId,
-                create: (g) => h('a', { href: link(['groups', g.groupId]) }, g.groupId),
+                create: groupLink,
             },
             { title: 'State', create: () => h('span', { class: 'badge' }), update: (cell, g) => stateBadge(cell.firstElementChild, g.state) },
             { title: 'Members with partitions', numeric: true, text: (g) => count(owners(g)), sort: owners },

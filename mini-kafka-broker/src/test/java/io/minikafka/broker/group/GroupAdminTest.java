@@ -143,7 +143,7 @@ final class GroupAdminTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", " ", "a\nb"})
+    @ValueSource(strings = {" ", "a\nb"})
     void refusesGroupIdsThatAreNone(String id) {
         assertThat(harness.delete(id)).contains(ErrorCode.INVALID_GROUP_ID);
         assertThat(harness.coordinator

@@ -46,4 +46,9 @@ final class GroupQuery {
                 .mapToLong(Long::longValue)
                 .max();
     }
+
+    /** The id for people: the empty one as a shell takes it. */
+    static String shown(String groupId) {
+        return groupId.isEmpty() ? "\"\"" : groupId;
+    }
 }

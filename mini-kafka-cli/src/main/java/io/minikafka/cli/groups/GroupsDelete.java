@@ -53,7 +53,8 @@ public final class GroupsDelete implements Callable<Integer> {
 
     private void show(List<DescribeGroups.Group> groups) {
         TextTable table = new TextTable("GROUP", "STATE", ">MEMBERS", ">COMMITTED PARTITIONS");
-        groups.forEach(group -> table.row(group.groupId, group.state, group.members.size(), committed(group)));
+        groups.forEach(group ->
+                table.row(GroupQuery.shown(group.groupId), group.state, group.members.size(), committed(group)));
         table.printTo(streams.out());
     }
 

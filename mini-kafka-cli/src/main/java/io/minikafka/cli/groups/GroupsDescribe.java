@@ -60,7 +60,7 @@ public final class GroupsDescribe implements Callable<Integer> {
 
     private void print(DescribeGroups.Group group) {
         Output out = streams.out();
-        out.line(SafeText.of(group.groupId) + ": " + group.state + ", "
+        out.line(SafeText.of(GroupQuery.shown(group.groupId)) + ": " + group.state + ", "
                 + Amount.count(group.members.size(), "member")
                 + group.assignor
                         .map(assignor -> ", assignor " + SafeText.of(assignor))

@@ -56,7 +56,7 @@ public final class GroupsList implements Callable<Integer> {
             OptionalLong lag = GroupQuery.lag(group);
             OptionalLong lagMs = GroupQuery.lagMs(group);
             table.row(
-                    group.groupId,
+                    GroupQuery.shown(group.groupId),
                     group.state,
                     group.members.size(),
                     lag.isPresent() ? Amount.count(lag.getAsLong()) : "-",

@@ -96,7 +96,9 @@ public final class GroupsResetOffsets implements Callable<Integer> {
                 say("nothing was changed");
                 return ExitCode.OK;
             }
-            consent.ask(streams, "Change " + Amount.count(plan.size(), "offset") + " of group " + groupId + "?");
+            consent.ask(
+                    streams,
+                    "Change " + Amount.count(plan.size(), "offset") + " of group " + GroupQuery.shown(groupId) + "?");
             Map<TopicPartition, OffsetReset> done = reset(session, partitions, spec, Execution.APPLY);
             if (common.json()) {
                 done.forEach(this::printJson);
@@ -126,7 +128,8 @@ public final class GroupsResetOffsets implements Callable<Integer> {
                 .map(GroupPartition::partition)
                 .forEach(partitions::add);
         if (partitions.isEmpty()) {
-            throw CliException.usage("group " + groupId + " has no committed offsets", "--topic chooses partitions");
+            throw CliException.usage(
+                    "group " + GroupQuery.shown(groupId) + " has no committed offsets", "--topic chooses partitions");
         }
         return partitions;
     }

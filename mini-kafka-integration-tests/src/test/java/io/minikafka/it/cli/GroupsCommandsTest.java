@@ -196,4 +196,16 @@ final class GroupsCommandsTest extends CliTestBase {
                 .at("/partitions/0/committedOffset")
                 .asLong();
     }
+
+    @Test
+    void theGroupWithTheEmptyIdIsShownAsAShellTakesIt() {
+        create("nameless", 1);
+        produce("nameless", "a\nb\n");
+        ok(run("groups", "reset-offsets", "", "--topic", "nameless", "--to", "earliest", "--yes"));
+
+        assertThat(ok(run("groups", "list")).out()).containsPattern("(?m)^\"\" +empty +0 +2 ");
+        assertThat(ok(run("groups", "describe", "")).out()).startsWith("\"\": empty");
+        ok(run("groups", "delete", "", "--yes"));
+        assertThat(ok(run("groups", "list")).out()).doesNotContain("\"\"");
+    }
 }

@@ -111,7 +111,7 @@ final class AdminGroupsTest extends AdminTestBase {
         assertFails(mixed.value(none), ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         mixed.value(ORDERS_0).join();
         assertFails(
-                admin.resetOffsets("", List.of(ORDERS_0), OffsetSpec.latest(), Execution.APPLY)
+                admin.resetOffsets(" ", List.of(ORDERS_0), OffsetSpec.latest(), Execution.APPLY)
                         .all(),
                 ErrorCode.INVALID_GROUP_ID);
         try (PollingConsumer member = new PollingConsumer(clients.consumer("group.id", "billing"), "orders")) {

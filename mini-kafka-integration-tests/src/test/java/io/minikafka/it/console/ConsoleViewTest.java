@@ -68,6 +68,22 @@ final class ConsoleViewTest extends ConsoleTestBase {
     }
 
     @Test
+    void theGroupWithTheEmptyIdCanBeOpenedAndDeleted() {
+        rpc.commit("", "bookings", 0, 0);
+        open("groups");
+
+        browser.clickText("main", "\"\"");
+        browser.awaitText("h1", "\"\" empty");
+        browser.clickText("main", "Delete");
+        browser.type("dialog input[name=confirm]", "\"\"");
+        browser.clickText("dialog", "Delete the group");
+
+        browser.find("tr[data-key=till]");
+        browser.awaitGone("tr[data-key='']");
+        browser.assertNoComplaints();
+    }
+
+    @Test
     void aPageThatLacksAPartSaysSoAndLoadsAgain() {
         browser.withhold("*/app/dom.js");
         try {
