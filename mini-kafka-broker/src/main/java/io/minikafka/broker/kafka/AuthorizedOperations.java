@@ -18,6 +18,12 @@ final class AuthorizedOperations {
             AclOperation.DESCRIBE_CONFIGS,
             AclOperation.ALTER_CONFIGS);
 
+    private static final Set<AclOperation> OF_GROUP = EnumSet.of(
+            AclOperation.READ,
+            AclOperation.DELETE,
+            AclOperation.DESCRIBE,
+            AclOperation.DESCRIBE_CONFIGS,
+            AclOperation.ALTER_CONFIGS);
     private static final Set<AclOperation> OF_CLUSTER = EnumSet.of(
             AclOperation.CREATE,
             AclOperation.ALTER,
@@ -31,6 +37,10 @@ final class AuthorizedOperations {
 
     static int ofTopic(Access access, String name) {
         return bits(access, OF_TOPIC, ResourceType.TOPIC, name);
+    }
+
+    static int ofGroup(Access access, String groupId) {
+        return bits(access, OF_GROUP, ResourceType.GROUP, groupId);
     }
 
     /** None for a client that may not describe the cluster. */

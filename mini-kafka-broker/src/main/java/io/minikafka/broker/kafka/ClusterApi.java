@@ -108,6 +108,7 @@ final class ClusterApi {
         Optional<List<String>> names = asked.map(topics -> List.copyOf(topics.keySet()));
         call.ask(ApiMethod.METADATA, new Metadata.Request(names, false), cluster -> {
             ListPartitionReassignmentsResponse answer = new ListPartitionReassignmentsResponse();
+            answer.errorMessage = null;
             answer.topics = cluster.topics.stream()
                     .map(topic -> reassignments(
                             topic,

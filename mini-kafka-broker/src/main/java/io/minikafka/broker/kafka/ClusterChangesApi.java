@@ -137,6 +137,7 @@ final class ClusterChangesApi {
                 .toList();
         call.ask(ApiMethod.REASSIGN_PARTITIONS, new ReassignPartitions.Request(moves), result -> {
             AlterPartitionReassignmentsResponse answer = new AlterPartitionReassignmentsResponse();
+            answer.errorMessage = null;
             answer.allowReplicationFactorChange = request.allowReplicationFactorChange;
             answer.responses = byTopic(result, outcome -> {
                         ReassignablePartitionResponse one = new ReassignablePartitionResponse();

@@ -145,6 +145,12 @@ final class ConsumerGroupApi {
             ConsumerGroupDescribeResponse answer = new ConsumerGroupDescribeResponse();
             answer.groups =
                     described.stream().map(group -> describe(group, call)).toList();
+            if (request.includeAuthorizedOperations) {
+                answer.groups.stream()
+                        .filter(group -> group.errorCode == KafkaErrors.NONE)
+                        .forEach(group -> group.authorizedOperations =
+                                AuthorizedOperations.ofGroup(call.client().access(), group.groupId));
+            }
             return answer;
         });
     }

@@ -55,6 +55,7 @@ final class CoordinatorApi {
         if (call.version() < SEVERAL_KEYS) {
             call.replyWith(finder.find(keyType, request.key, call.client()), found -> {
                 FindCoordinatorResponse answer = new FindCoordinatorResponse();
+                answer.errorMessage = "NONE"; // as Apache Kafka; clients expect this or null
                 answer.nodeId = found.brokerId;
                 answer.host = found.host;
                 answer.port = found.port;
