@@ -5,6 +5,8 @@ import io.minikafka.broker.group.GroupDescription;
 import io.minikafka.broker.group.GroupListing;
 import io.minikafka.broker.group.GroupState;
 import io.minikafka.broker.group.GroupType;
+import io.minikafka.broker.request.Dispatcher;
+import io.minikafka.broker.security.Access;
 import io.minikafka.common.api.DeleteGroups;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -51,7 +53,7 @@ final class GroupAdminApi {
                 .with(
                         KafkaApi.DELETE_GROUPS,
                         DeleteGroupsRequest::new,
-                        this::delete,
+                        (request, call) -> delete(request, call, handlers.dispatcher()),
                         GroupAdminApi::notDeleted,
                         DeleteGroupsResponse::write);
     }
@@ -98,6 +100,12 @@ final class GroupAdminApi {
             DescribeGroupsResponse answer = new DescribeGroupsResponse();
             answer.groups =
                     described.stream().map(group -> described(group, call)).toList();
+            if (request.includeAuthorizedOperations) {
+                answer.groups.stream()
+                        .filter(group -> group.errorCode == KafkaErrors.NONE)
+                        .forEach(group -> group.authorizedOperations =
+                                AuthorizedOperations.ofGroup(call.client().access(), group.groupId));
+            }
             return answer;
         });
     }
@@ -153,19 +161,23 @@ final class GroupAdminApi {
         return answer;
     }
 
-    private void delete(DeleteGroupsRequest request, KafkaCall<DeleteGroupsResponse> call) {
-        DeleteGroups.Request delete = new DeleteGroups.Request(request.groupsNames);
-        call.replyWith(groups.delete(call.client().access(), delete), result -> {
-            DeleteGroupsResponse answer = new DeleteGroupsResponse();
-            answer.results = result.groups.stream()
-                    .map(deleted -> deleted(
-                            deleted.groupId,
-                            deleted.error
-                                    .map(error -> call.coordinatorCode(error.code))
-                                    .orElse(KafkaErrors.NONE)))
-                    .toList();
-            return answer;
-        });
+    private void delete(DeleteGroupsRequest request, KafkaCall<DeleteGroupsResponse> call, Dispatcher dispatcher) {
+        DeleteGroups.Request delete =
+                new DeleteGroups.Request(request.groupsNames.stream().distinct().toList());
+        Access access = call.client().access();
+        call.replyWith(
+                dispatcher.audited(access, delete.method().wireName(), delete, groups.delete(access, delete)),
+                result -> {
+                    DeleteGroupsResponse answer = new DeleteGroupsResponse();
+                    answer.results = result.groups.stream()
+                            .map(deleted -> deleted(
+                                    deleted.groupId,
+                                    deleted.error
+                                            .map(error -> call.coordinatorCode(error.code))
+                                            .orElse(KafkaErrors.NONE)))
+                            .toList();
+                    return answer;
+                });
     }
 
     private static DeletableGroupResult deleted(String groupId, short errorCode) {
@@ -179,6 +191,7 @@ final class GroupAdminApi {
             DeleteGroupsRequest request, KafkaCall<DeleteGroupsResponse> call, BrokerException failure) {
         DeleteGroupsResponse answer = new DeleteGroupsResponse();
         answer.results = request.groupsNames.stream()
+                .distinct()
                 .map(id -> deleted(id, call.coordinatorCode(failure.code())))
                 .toList();
         return answer;

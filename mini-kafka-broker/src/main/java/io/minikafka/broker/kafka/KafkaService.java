@@ -67,7 +67,7 @@ public final class KafkaService implements ProtocolService {
         new TransactionApi(coordinators.transactions(), topics).addTo(handlers);
         new TxnOffsetCommitApi(new TransactionalOffsets(coordinators.entry(), groups)).addTo(handlers);
         new TransactionAdminApi(coordinators.transactions()).addTo(handlers);
-        new WriteTxnMarkersApi(coordinators.entry()).addTo(handlers);
+        new WriteTxnMarkersApi(coordinators.entry(), topics).addTo(handlers);
         new ClassicGroupApi(groups).addTo(handlers);
         new ConsumerGroupApi(groups, topics).addTo(handlers);
         new GroupAdminApi(groups).addTo(handlers);

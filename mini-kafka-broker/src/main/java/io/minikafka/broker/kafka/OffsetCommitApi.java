@@ -2,11 +2,14 @@ package io.minikafka.broker.kafka;
 
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.metadata.TopicIds;
+import io.minikafka.broker.request.Dispatcher;
+import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.OffsetCommit;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Json;
 import io.minikafka.wire.message.OffsetCommitRequest;
 import io.minikafka.wire.message.OffsetCommitRequest.OffsetCommitRequestPartition;
 import io.minikafka.wire.message.OffsetCommitRequest.OffsetCommitRequestTopic;
@@ -23,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** OffsetCommit and OffsetDelete. */
 final class OffsetCommitApi {
@@ -48,7 +52,7 @@ final class OffsetCommitApi {
                 .with(
                         KafkaApi.OFFSET_DELETE,
                         OffsetDeleteRequest::new,
-                        this::delete,
+                        (request, call) -> delete(request, call, handlers.dispatcher()),
                         OffsetCommitApi::notDeleted,
                         OffsetDeleteResponse::write);
     }
@@ -117,30 +121,49 @@ final class OffsetCommitApi {
         return answer;
     }
 
-    private void delete(OffsetDeleteRequest request, KafkaCall<OffsetDeleteResponse> call) {
+    private void delete(OffsetDeleteRequest request, KafkaCall<OffsetDeleteResponse> call, Dispatcher dispatcher) {
         List<TopicPartition> partitions = request.topics.stream()
                 .flatMap(topic -> topic.partitions.stream()
                         .map(partition -> new TopicPartition(topic.name, partition.partitionIndex)))
                 .toList();
-        call.replyWith(groups.deleteOffsets(call.client().access(), request.groupId, partitions), result -> {
-            Map<String, List<OffsetDeleteResponsePartition>> byTopic = new LinkedHashMap<>();
-            result.partitions.forEach(deleted -> {
-                OffsetDeleteResponsePartition partition = new OffsetDeleteResponsePartition();
-                partition.partitionIndex = deleted.partition.partition();
-                partition.errorCode = call.coordinatorCode(deleted.error);
-                byTopic.computeIfAbsent(deleted.partition.topic(), name -> new ArrayList<>())
-                        .add(partition);
-            });
-            OffsetDeleteResponse answer = new OffsetDeleteResponse();
-            answer.topics = new ArrayList<>();
-            byTopic.forEach((name, outcomes) -> {
-                OffsetDeleteResponseTopic topic = new OffsetDeleteResponseTopic();
-                topic.name = name;
-                topic.partitions = outcomes;
-                answer.topics.add(topic);
-            });
-            return answer;
-        });
+        Access access = call.client().access();
+        CompletableFuture<OffsetCommit.Result> outcome = groups.deleteOffsets(access, request.groupId, partitions);
+        call.replyWith(
+                dispatcher.audited(access, "deleteOffsets", shown(request.groupId, partitions), outcome), result -> {
+                    Map<String, List<OffsetDeleteResponsePartition>> byTopic = new LinkedHashMap<>();
+                    result.partitions.forEach(deleted -> {
+                        OffsetDeleteResponsePartition partition = new OffsetDeleteResponsePartition();
+                        partition.partitionIndex = deleted.partition.partition();
+                        partition.errorCode = call.coordinatorCode(deleted.error);
+                        byTopic.computeIfAbsent(deleted.partition.topic(), name -> new ArrayList<>())
+                                .add(partition);
+                    });
+                    OffsetDeleteResponse answer = new OffsetDeleteResponse();
+                    answer.topics = new ArrayList<>();
+                    byTopic.forEach((name, outcomes) -> {
+                        OffsetDeleteResponseTopic topic = new OffsetDeleteResponseTopic();
+                        topic.name = name;
+                        topic.partitions = outcomes;
+                        answer.topics.add(topic);
+                    });
+                    return answer;
+                });
+    }
+
+    private static Json.Writer shown(String groupId, List<TopicPartition> partitions) {
+        return out -> {
+            out.writeStartObject();
+            out.writeStringField("groupId", groupId);
+            out.writeArrayFieldStart("partitions");
+            for (TopicPartition partition : partitions) {
+                out.writeStartObject();
+                out.writeStringField("topic", partition.topic());
+                out.writeNumberField("partition", partition.partition());
+                out.writeEndObject();
+            }
+            out.writeEndArray();
+            out.writeEndObject();
+        };
     }
 
     private static OffsetDeleteResponse notDeleted(

@@ -1,7 +1,11 @@
 package io.minikafka.broker.kafka;
 
+import io.minikafka.broker.request.Dispatcher;
+import io.minikafka.broker.security.Access;
+import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.transaction.TransactionEntry;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.AbortTransaction;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.error.BrokerException;
@@ -15,6 +19,7 @@ import io.minikafka.wire.message.WriteTxnMarkersResponse.WritableTxnMarkerResult
 import io.minikafka.wire.message.WriteTxnMarkersResponse.WritableTxnMarkerTopicResult;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * WriteTxnMarkers, as {@code kafka-transactions.sh abort} sends it. Apache Kafka writes the marker into the named partition
@@ -22,41 +27,51 @@ import java.util.List;
  */
 final class WriteTxnMarkersApi {
     private final TransactionEntry coordinators;
+    private final TopicRegistry topics;
 
-    WriteTxnMarkersApi(TransactionEntry coordinators) {
+    WriteTxnMarkersApi(TransactionEntry coordinators, TopicRegistry topics) {
         this.coordinators = coordinators;
+        this.topics = topics;
     }
 
     void addTo(KafkaHandlers handlers) {
         handlers.with(
                 KafkaApi.WRITE_TXN_MARKERS,
                 WriteTxnMarkersRequest::new,
-                this::abort,
+                (request, call) -> abort(request, call, handlers.dispatcher()),
                 (request, call, failure) -> written(request, call.code(failure.code())),
                 WriteTxnMarkersResponse::write);
     }
 
-    private void abort(WriteTxnMarkersRequest request, KafkaCall<WriteTxnMarkersResponse> call) {
+    private void abort(WriteTxnMarkersRequest request, KafkaCall<WriteTxnMarkersResponse> call, Dispatcher dispatcher) {
         AbortTransaction.Hanging asked = hanging(request);
-        coordinators.abort(call.client().access(), asked.producerId).whenComplete((known, failure) -> {
-            if (failure != null) {
-                call.fail(BrokerException.of(failure));
-            } else if (known) {
-                call.reply(written(request, KafkaErrors.NONE));
+        Access access = call.client().access();
+        access.requireCluster(AclOperation.ALTER);
+        int index = asked.partition.partition();
+        if (index < 0 || index >= topics.partitionCount(asked.partition.topic())) {
+            throw new BrokerException(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "there is no partition " + asked.partition);
+        }
+        AbortTransaction.Request abort = AbortTransaction.Request.of(asked);
+        CompletableFuture<Boolean> byCoordinator = coordinators.abort(access, asked.producerId);
+        byCoordinator.whenComplete((known, failure) -> {
+            if (failure == null && !known) {
+                call.client().onLoop(() -> abortHanging(abort, request, call));
             } else {
-                call.client().onLoop(() -> abortHanging(asked, request, call));
+                CompletableFuture<AbortTransaction.Result> outcome =
+                        byCoordinator.thenApply(done -> new AbortTransaction.Result());
+                call.exchange()
+                        .replyWith(dispatcher
+                                .audited(access, abort.method().wireName(), abort, outcome)
+                                .thenApply(aborted -> written(request, KafkaErrors.NONE)));
             }
         });
     }
 
     /** The dispatcher has returned, and would not catch a refusal. */
     private static void abortHanging(
-            AbortTransaction.Hanging asked, WriteTxnMarkersRequest request, KafkaCall<WriteTxnMarkersResponse> call) {
+            AbortTransaction.Request abort, WriteTxnMarkersRequest request, KafkaCall<WriteTxnMarkersResponse> call) {
         try {
-            call.ask(
-                    ApiMethod.ABORT_TRANSACTION,
-                    AbortTransaction.Request.of(asked),
-                    aborted -> written(request, KafkaErrors.NONE));
+            call.ask(ApiMethod.ABORT_TRANSACTION, abort, aborted -> written(request, KafkaErrors.NONE));
         } catch (BrokerException e) {
             call.fail(e);
         }

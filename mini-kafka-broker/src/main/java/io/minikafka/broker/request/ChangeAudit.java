@@ -12,10 +12,13 @@ import io.minikafka.common.api.CreateUser;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Json;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** Writes the requests that change something other than records to the audit log, with their results. */
@@ -61,6 +64,11 @@ public final class ChangeAudit {
         this.audit = audit;
     }
 
+    /** The methods of JSON-RPC that are audited. */
+    public static Set<ApiMethod> methods() {
+        return Collections.unmodifiableSet(SHOWN.keySet());
+    }
+
     private static Json.Writer users(List<String> names) {
         return out -> {
             out.writeStartObject();
@@ -79,35 +87,59 @@ public final class ChangeAudit {
         if (shown == null) {
             return exchange;
         }
+        Change change =
+                new Change(audit, exchange.client().access(), request.method().wireName(), shown.apply(request));
         return exchange.answeredTo(new Responder<>() {
             @Override
             public Optional<ErrorCode> result(R result, List<LogRegion> regions) {
-                write(result.firstError(), !result.allFailed());
+                change.ended(result);
                 exchange.reply(result, regions);
                 return Optional.empty();
             }
 
             @Override
             public void error(BrokerException failure) {
-                write(Optional.of(failure.code()), failure.code() == ErrorCode.REQUEST_TIMED_OUT);
+                change.failed(failure);
                 exchange.fail(failure);
             }
 
             @Override
             public void none() {
-                write(Optional.empty(), true);
+                change.write(Optional.empty(), true);
                 exchange.abandon();
             }
+        });
+    }
 
-            private void write(Optional<ErrorCode> error, boolean mayHaveChanged) {
-                Access access = exchange.client().access();
-                String method = request.method().wireName();
-                if (mayHaveChanged) {
-                    audit.changed(access, method, shown.apply(request), error);
-                } else {
-                    audit.changedNothing(access, method, shown.apply(request), error.orElseThrow());
-                }
+    /** Completes as {@code outcome} does, when the line is written. */
+    <R extends ApiMessage> CompletableFuture<R> watch(
+            Access access, String event, Json.Writer shown, CompletableFuture<R> outcome) {
+        Change change = new Change(audit, access, event, shown);
+        return outcome.whenComplete((result, failure) -> {
+            if (failure == null) {
+                change.ended(result);
+            } else {
+                change.failed(BrokerException.of(failure));
             }
         });
+    }
+
+    /** One change that a client has asked for. */
+    private record Change(Audit audit, Access access, String event, Json.Writer shown) {
+        void ended(ApiMessage result) {
+            write(result.firstError(), !result.allFailed());
+        }
+
+        void failed(BrokerException failure) {
+            write(Optional.of(failure.code()), failure.code() == ErrorCode.REQUEST_TIMED_OUT);
+        }
+
+        void write(Optional<ErrorCode> error, boolean mayHaveChanged) {
+            if (mayHaveChanged) {
+                audit.changed(access, event, shown, error);
+            } else {
+                audit.changedNothing(access, event, shown, error.orElseThrow());
+            }
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.minikafka.broker.request;
 
+import io.minikafka.broker.security.Access;
 import io.minikafka.broker.security.Quotas;
 import io.minikafka.broker.stats.RequestStats;
 import io.minikafka.common.acl.AclOperation;
@@ -8,11 +9,13 @@ import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.ApiRequest;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Json;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 
@@ -298,6 +301,17 @@ public final class Dispatcher {
         }
         Exchange<R> answered = (Exchange<R>) exchange;
         handler.handle((ApiRequest<R>) request, changes == null ? answered : changes.watch(request, answered));
+    }
+
+    /**
+     * Writes a change that does not pass {@link #handle} to the audit log. Completes as {@code outcome} does.
+     *
+     * @param event the name of the change: that of the JSON-RPC method that does the same, if there is one
+     * @param shown what the client has asked for, without secrets
+     */
+    public <R extends ApiMessage> CompletableFuture<R> audited(
+            Access access, String event, Json.Writer shown, CompletableFuture<R> outcome) {
+        return changes == null ? outcome : changes.watch(access, event, shown, outcome);
     }
 
     /**

@@ -158,6 +158,11 @@ public final class OffsetCommit {
         }
 
         @Override
+        public boolean allFailed() {
+            return Lists.allFailed(partitions, element -> element.error);
+        }
+
+        @Override
         public void writeFields(JsonGenerator out) throws IOException {
             Lists.write(out, "partitions", partitions);
         }

@@ -5,15 +5,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minikafka.doubles.RawClient;
 import java.io.IOException;
 import java.util.List;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopics;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AlterPartitionReassignmentsRequest;
+import org.apache.kafka.common.requests.AlterPartitionReassignmentsResponse;
+import org.apache.kafka.common.requests.ConsumerGroupDescribeRequest;
+import org.apache.kafka.common.requests.ConsumerGroupDescribeResponse;
+import org.apache.kafka.common.requests.ConsumerGroupHeartbeatRequest;
+import org.apache.kafka.common.requests.ConsumerGroupHeartbeatResponse;
 import org.apache.kafka.common.requests.DescribeGroupsRequest;
 import org.apache.kafka.common.requests.DescribeGroupsResponse;
+import org.apache.kafka.common.requests.FindCoordinatorRequest;
+import org.apache.kafka.common.requests.FindCoordinatorResponse;
+import org.apache.kafka.common.requests.ListPartitionReassignmentsRequest;
+import org.apache.kafka.common.requests.ListPartitionReassignmentsResponse;
 import org.apache.kafka.common.requests.OffsetFetchRequest;
 import org.apache.kafka.common.requests.OffsetFetchResponse;
 import org.junit.jupiter.api.AfterEach;
@@ -104,5 +119,76 @@ final class KafkaGroupErrorsTest extends KafkaTestBase {
         assertThat(describe(5).errorCode()).isZero();
         assertThat(describe(5).groupState()).isEqualTo("Dead");
         assertThat(describe(6).errorCode()).isEqualTo(Errors.GROUP_ID_NOT_FOUND.code());
+    }
+
+    private Errors heartbeat(String member, int epoch) throws IOException {
+        var request = new ConsumerGroupHeartbeatRequestData()
+                .setGroupId("billing")
+                .setMemberId(member)
+                .setInstanceId("instance")
+                .setMemberEpoch(epoch)
+                .setSubscribedTopicNames(List.of("orders"));
+        var response = (ConsumerGroupHeartbeatResponse)
+                client.call(new ConsumerGroupHeartbeatRequest.Builder(request).build());
+        return Errors.forCode(response.data().errorCode());
+    }
+
+    @Test
+    void aStaticMemberThatWasReplacedIsFenced() throws IOException {
+        assertThat(List.of(heartbeat("old", 0), heartbeat("old", -2), heartbeat("new", 0)))
+                .containsOnly(Errors.NONE);
+
+        assertThat(List.of(heartbeat("old", 1), heartbeat("old", -1), heartbeat("old", -2)))
+                .containsOnly(Errors.FENCED_INSTANCE_ID);
+
+        assertThat(heartbeat("new", -1)).isEqualTo(Errors.NONE);
+        assertThat(heartbeat("old", 1)).as("nobody has the instance").isEqualTo(Errors.UNKNOWN_MEMBER_ID);
+    }
+
+    /** The authorized operations of the group in the response to ConsumerGroupDescribe and to DescribeGroups. */
+    private List<Integer> authorizedOperations(boolean asked) throws IOException {
+        var consumer = new ConsumerGroupDescribeRequestData()
+                .setGroupIds(List.of("billing"))
+                .setIncludeAuthorizedOperations(asked);
+        var classic =
+                new DescribeGroupsRequestData().setGroups(List.of("billing")).setIncludeAuthorizedOperations(asked);
+        var ofConsumer =
+                (ConsumerGroupDescribeResponse) client.call(new ConsumerGroupDescribeRequest.Builder(consumer).build());
+        var ofClassic =
+                (DescribeGroupsResponse) client.call(new DescribeGroupsRequest.Builder(classic).build((short) 5));
+        return List.of(
+                ofConsumer.data().groups().get(0).authorizedOperations(),
+                ofClassic.data().groups().get(0).authorizedOperations());
+    }
+
+    @Test
+    void aGroupHasAuthorizedOperationsIfTheClientAsksForThem() throws IOException {
+        join("one");
+
+        assertThat(authorizedOperations(true))
+                .as("READ, DELETE, DESCRIBE, DESCRIBE_CONFIGS, ALTER_CONFIGS")
+                .containsOnly(3400);
+        assertThat(authorizedOperations(false)).containsOnly(Integer.MIN_VALUE);
+    }
+
+    /** The default of these fields is "", but Apache Kafka sets them, and tests of clients compare them. */
+    @Test
+    void aSuccessHasTheMessageThatItHasInApacheKafka() throws IOException {
+        var find = new FindCoordinatorRequest.Builder(new FindCoordinatorRequestData().setKey("billing"));
+        var list = new ListPartitionReassignmentsRequest.Builder(new ListPartitionReassignmentsRequestData());
+        var alter = new AlterPartitionReassignmentsRequest.Builder(new AlterPartitionReassignmentsRequestData());
+
+        assertThat(((FindCoordinatorResponse) client.call(find.build((short) 2)))
+                        .data()
+                        .errorMessage())
+                .isEqualTo("NONE");
+        assertThat(((ListPartitionReassignmentsResponse) client.call(list.build()))
+                        .data()
+                        .errorMessage())
+                .isNull();
+        assertThat(((AlterPartitionReassignmentsResponse) client.call(alter.build()))
+                        .data()
+                        .errorMessage())
+                .isNull();
     }
 }
