@@ -96,7 +96,7 @@ public final class DescribeConfigs {
         @Override
         public void writeFields(JsonGenerator out) throws IOException {
             out.writeStringField("name", name);
-            out.writeStringField("value", isSensitive() ? null : value);
+            out.writeStringField("value", isSensitive() ? "" : value); // not null: older clients refuse that
             if (isSensitive()) {
                 out.writeBooleanField("sensitive", true);
             }
