@@ -4,9 +4,9 @@ import java.util.Objects;
 
 /**
  * A committed offset, which is the offset of the next record to read, with optional metadata. Immutable; equal by
- * value.
+ * value. It is not final only because the deprecated class of the same name extends it.
  */
-public final class OffsetAndMetadata {
+public class OffsetAndMetadata {
     private final long offset;
     private final String metadata;
 
@@ -22,28 +22,28 @@ public final class OffsetAndMetadata {
         this.metadata = Objects.requireNonNull(metadata, "metadata");
     }
 
-    public long offset() {
+    public final long offset() {
         return offset;
     }
 
-    public String metadata() {
+    public final String metadata() {
         return metadata;
     }
 
     @Override
-    public boolean equals(Object other) {
+    public final boolean equals(Object other) {
         return other instanceof OffsetAndMetadata
                 && offset == ((OffsetAndMetadata) other).offset
                 && metadata.equals(((OffsetAndMetadata) other).metadata);
     }
 
     @Override
-    public int hashCode() {
+    public final int hashCode() {
         return 31 * Long.hashCode(offset) + metadata.hashCode();
     }
 
     @Override
-    public String toString() {
+    public final String toString() {
         return metadata.isEmpty() ? "offset " + offset : "offset " + offset + " (" + metadata + ")";
     }
 }

@@ -44,6 +44,7 @@ import java.util.regex.Pattern;
  * <p>Calls that wait throw {@link BrokerException} with {@link ErrorCode#REQUEST_TIMED_OUT} after their timeout ({@code
  * default.api.timeout.ms} by default), {@link WakeupException} and {@link InterruptException}.
  */
+@SuppressWarnings("InlineMeSuggester") // its annotation would be a dependency of every application
 public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
@@ -215,7 +216,7 @@ public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public void commitAsync(OffsetCommitCallback callback) {
-        inside(() -> commitAsyncInside(commits.positions(), callback));
+        inside(() -> commitAsyncInside(forApplication(commits.positions()), callback));
     }
 
     @Override
@@ -264,7 +265,7 @@ public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
         Set<TopicPartition> copy = Set.copyOf(chosen);
         return inside(() -> {
             subscriber.requireGroup();
-            return queries.committed(copy, timeout);
+            return forApplication(queries.committed(copy, timeout));
         });
     }
 
@@ -372,6 +373,56 @@ public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
         } finally {
             guard.exit();
         }
+    }
+
+    /**
+     * As {@link #commitSync(Map)}. Pass nothing for {@code none}: it only tells the two methods apart.
+     *
+     * @deprecated use a map of {@link io.minikafka.common.OffsetAndMetadata}
+     */
+    @Deprecated
+    public void commitSync(Map<TopicPartition, io.minikafka.consumer.OffsetAndMetadata> offsets, Void... none) {
+        commitSync(Map.<TopicPartition, OffsetAndMetadata>copyOf(offsets));
+    }
+
+    /**
+     * As {@link #commitSync(Map, Duration)}. Pass nothing for {@code none}.
+     *
+     * @deprecated use a map of {@link io.minikafka.common.OffsetAndMetadata}
+     */
+    @Deprecated
+    public void commitSync(
+            Map<TopicPartition, io.minikafka.consumer.OffsetAndMetadata> offsets, Duration timeout, Void... none) {
+        commitSync(Map.<TopicPartition, OffsetAndMetadata>copyOf(offsets), timeout);
+    }
+
+    /**
+     * As {@link #commitAsync(Map, OffsetCommitCallback)}. Pass nothing for {@code none}.
+     *
+     * @deprecated use a map of {@link io.minikafka.common.OffsetAndMetadata}
+     */
+    @Deprecated
+    public void commitAsync(
+            Map<TopicPartition, io.minikafka.consumer.OffsetAndMetadata> offsets,
+            OffsetCommitCallback callback,
+            Void... none) {
+        commitAsync(Map.<TopicPartition, OffsetAndMetadata>copyOf(offsets), callback);
+    }
+
+    /**
+     * As {@link #seek(TopicPartition, long)}.
+     *
+     * @deprecated pass an {@link io.minikafka.common.OffsetAndMetadata}
+     */
+    @Deprecated
+    public void seek(TopicPartition partition, io.minikafka.consumer.OffsetAndMetadata offset) {
+        seek(partition, offset.offset());
+    }
+
+    @SuppressWarnings("deprecation") // the application may know only the deprecated class
+    private static Map<TopicPartition, OffsetAndMetadata> forApplication(
+            Map<TopicPartition, OffsetAndMetadata> offsets) {
+        return io.minikafka.consumer.OffsetAndMetadata.copies(offsets);
     }
 
     private void closeInside(Duration timeout) {

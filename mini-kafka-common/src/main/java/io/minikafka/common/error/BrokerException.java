@@ -8,7 +8,8 @@ import java.util.concurrent.CompletionException;
  * A failure with a code that both ends of a connection know: thrown by the broker, carried over the wire, thrown again
  * in the client. The code decides what to do; the message names the thing and the numbers.
  */
-public class BrokerException extends RuntimeException {
+@SuppressWarnings("deprecation") // a catch of the former class must catch this one
+public class BrokerException extends io.minikafka.common.rpc.BrokerException {
     private static final long serialVersionUID = 1L;
 
     private final ErrorCode code;
@@ -24,7 +25,7 @@ public class BrokerException extends RuntimeException {
 
     private BrokerException(
             ErrorCode code, String message, Throwable cause, boolean withStackTrace, CurrentLeader currentLeader) {
-        super(message, cause, true, withStackTrace);
+        super(code, message, cause, withStackTrace);
         this.code = Objects.requireNonNull(code, "code");
         this.currentLeader = currentLeader;
     }
