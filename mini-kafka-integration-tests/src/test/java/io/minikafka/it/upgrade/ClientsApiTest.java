@@ -1,0 +1,65 @@
+package io.minikafka.it.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minikafka.admin.Admin;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.acl.Acl;
+import io.minikafka.common.config.ConfigException;
+import io.minikafka.common.config.Key;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.record.Header;
+import io.minikafka.common.record.Headers;
+import io.minikafka.common.record.TimestampType;
+import io.minikafka.common.serialization.Serializer;
+import io.minikafka.consumer.Consumer;
+import io.minikafka.doubles.PublicApi;
+import io.minikafka.producer.Producer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The clients have all that they had in the last release. */
+final class ClientsApiTest {
+    /** One class of each package for applications. */
+    private static final List<Class<?>> PACKAGES = List.of(
+            Producer.class,
+            Consumer.class,
+            Admin.class,
+            TopicPartition.class,
+            Acl.class,
+            ErrorCode.class,
+            Serializer.class);
+
+    /** The classes for applications in other packages. */
+    @SuppressWarnings("deprecation") // they stay, too
+    private static final List<Class<?>> CLASSES = List.of(
+            Header.class,
+            Headers.class,
+            TimestampType.class,
+            ConfigException.class,
+            Key.class,
+            io.minikafka.common.rpc.BrokerException.class,
+            io.minikafka.common.rpc.ErrorCode.class);
+
+    @Test
+    void nothingOfTheLastReleaseIsGoneOrChanged() throws IOException, ClassNotFoundException {
+        List<Class<?>> classes = new ArrayList<>(CLASSES);
+        for (Class<?> member : PACKAGES) {
+            classes.addAll(PublicApi.packageOf(member));
+        }
+
+        PublicApi.of(classes).checkAgainst(Path.of("src/test/released-api.txt"));
+    }
+
+    @Test
+    void theDocsNameWhatIsCompared() throws IOException {
+        String page = Files.readString(Path.of("../docs/upgrading.md"));
+
+        PACKAGES.forEach(member -> assertThat(page).contains("`" + member.getPackageName() + "`"));
+        CLASSES.forEach(type -> assertThat(page).contains("`" + type.getName() + "`"));
+    }
+}
