@@ -76,6 +76,12 @@ abstract class BlockInputStream extends InputStream {
         compressed.position(compressed.position() + bytes);
     }
 
+    /** Returns a view of the next {@code bytes} bytes, and stays before them. */
+    final ByteBuffer peek(int bytes) throws IOException {
+        require(bytes);
+        return compressed.slice().limit(bytes);
+    }
+
     /**
      * Returns the next {@code bytes} bytes on the heap, without a copy if possible. They are valid until the next call.
      */

@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
  */
 interface Codec {
     /**
-     * The most decompressed bytes that a codec holds at once. A larger window or block is refused. Every zstd decoder
+     * The most decompressed bytes that a codec holds at once. A larger window is refused. Every zstd decoder
      * has to support this size (RFC 8878, 3.1.1.1.2), and it is twice the largest lz4 block.
      */
     int MAX_HELD_BYTES = 8 << 20;

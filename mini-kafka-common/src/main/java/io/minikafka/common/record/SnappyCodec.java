@@ -68,6 +68,7 @@ final class SnappyCodec implements Codec {
 
     private static final class SnappyInputStream extends BlockInputStream {
         private final boolean framed;
+        private LongSnappyChunk longChunk; // null until a chunk is too long to be held at once
 
         SnappyInputStream(ByteBuffer compressed) throws IOException {
             super(compressed);
@@ -92,18 +93,25 @@ final class SnappyCodec implements Codec {
 
         @Override
         int nextBlock() throws IOException {
+            if (longChunk != null && longChunk.hasNext()) {
+                return longChunk.next();
+            }
             if (remaining() == 0) {
                 return -1;
             }
-            ByteBuffer chunk = take(framed ? readInt() : remaining());
-            int length = uncompressedLength(chunk);
-            if (length > (long) chunk.remaining() * MAX_RATIO) {
-                throw new IOException("a chunk of " + chunk.remaining() + " bytes claims to be " + length
-                        + ", more than " + MAX_RATIO + " times as much");
+            int bytes = framed ? readInt() : remaining();
+            ByteBuffer elements = peek(bytes);
+            int length = readLength(elements);
+            if (length > (long) bytes * MAX_RATIO) {
+                throw new IOException("a chunk of " + bytes + " bytes claims to be " + length + ", more than "
+                        + MAX_RATIO + " times as much");
             }
             if (length > MAX_HELD_BYTES) {
-                throw new TooLargeException("a chunk of " + length + " bytes, more than " + MAX_HELD_BYTES);
+                skip(bytes);
+                longChunk = new LongSnappyChunk(elements, length, room(MAX_HELD_BYTES));
+                return longChunk.next();
             }
+            ByteBuffer chunk = take(bytes);
             byte[] into = room(length);
             return Snappy.uncompress(chunk.array(), chunk.arrayOffset() + chunk.position(), chunk.remaining(), into, 0);
         }
@@ -112,10 +120,10 @@ final class SnappyCodec implements Codec {
          * Reads the decompressed length at the beginning of the chunk: a varint with seven bits in each byte, lowest
          * first.
          */
-        private static int uncompressedLength(ByteBuffer chunk) throws IOException {
+        private static int readLength(ByteBuffer chunk) throws IOException {
             long length = 0;
-            for (int i = 0; i < Math.min(Varint.MAX_INT_BYTES, chunk.remaining()); i++) {
-                byte next = chunk.get(chunk.position() + i);
+            for (int i = 0; i < Varint.MAX_INT_BYTES && chunk.hasRemaining(); i++) {
+                byte next = chunk.get();
                 length |= (next & 0x7FL) << (7 * i);
                 if (next >= 0) {
                     if (length > Integer.MAX_VALUE) {
@@ -124,7 +132,7 @@ final class SnappyCodec implements Codec {
                     return (int) length;
                 }
             }
-            throw new IOException("a chunk of " + chunk.remaining() + " bytes does not say how long it is");
+            throw new IOException("a chunk of " + chunk.limit() + " bytes does not say how long it is");
         }
     }
 }

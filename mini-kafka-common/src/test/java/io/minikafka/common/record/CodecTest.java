@@ -171,7 +171,7 @@ final class CodecTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 5_000, 1_000_000})
+    @ValueSource(ints = {1, 5_000, 1_000_000, Codec.MAX_HELD_BYTES + 1, 20_000_000})
     void snappyWithoutFramingIsReadAsOneChunk(int size) throws IOException {
         byte[] content = text(size);
 
@@ -183,15 +183,11 @@ final class CodecTest {
         byte[] smallClaimingMuch = {(byte) 0xFF, (byte) 0xFF, (byte) 0xFF, (byte) 0xFF, 7, 0, 1, 1, 1, 1};
         byte[] endless = {-1, -1, -1, -1, -1, -1};
         byte[] zeros = Snappy.compress(new byte[Codec.MAX_HELD_BYTES]);
-        byte[] tooManyZeros = Snappy.compress(new byte[Codec.MAX_HELD_BYTES + 1]);
 
         assertThatThrownBy(() -> inflated(Compression.SNAPPY, smallClaimingMuch))
                 .hasMessage("a chunk of 10 bytes claims to be 2147483647, more than 22 times as much");
         assertThatThrownBy(() -> inflated(Compression.SNAPPY, endless)).hasMessageContaining("how long it is");
         assertThat(inflated(Compression.SNAPPY, zeros)).hasSize(Codec.MAX_HELD_BYTES);
-        assertThatThrownBy(() -> inflated(Compression.SNAPPY, tooManyZeros))
-                .isInstanceOf(Codec.TooLargeException.class)
-                .hasMessage("a chunk of 8388609 bytes, more than 8388608");
     }
 
     @Test
