@@ -19,10 +19,12 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.CurrentLeader;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.RecordBatch;
+import io.minikafka.common.record.RecordErrorsException;
 import io.minikafka.wire.message.ProduceRequest;
 import io.minikafka.wire.message.ProduceRequest.PartitionProduceData;
 import io.minikafka.wire.message.ProduceRequest.TopicProduceData;
 import io.minikafka.wire.message.ProduceResponse;
+import io.minikafka.wire.message.ProduceResponse.BatchIndexAndErrorMessage;
 import io.minikafka.wire.message.ProduceResponse.PartitionProduceResponse;
 import io.minikafka.wire.message.ProduceResponse.TopicProduceResponse;
 import io.netty.buffer.ByteBuf;
@@ -111,6 +113,13 @@ final class ProduceApi {
         answer.baseOffset = -1;
     }
 
+    private static BatchIndexAndErrorMessage recordError(RecordErrorsException.RecordError error) {
+        BatchIndexAndErrorMessage listed = new BatchIndexAndErrorMessage();
+        listed.batchIndex = error.index;
+        listed.batchIndexErrorMessage = error.message;
+        return listed;
+    }
+
     private static ProduceResponse.NodeEndpoint endpoint(CurrentLeader named) {
         ProduceResponse.NodeEndpoint endpoint = new ProduceResponse.NodeEndpoint();
         endpoint.nodeId = named.id;
@@ -128,6 +137,7 @@ final class ProduceApi {
         private final PendingWrites pending = new PendingWrites();
         private final List<PartitionProduceResponse> written = new ArrayList<>(); // or failed
         private NamedLeaders leaders = NamedLeaders.NONE;
+        private int recordErrors; // in the response
 
         Writing(ProduceRequest request, KafkaCall<ProduceResponse> call) {
             this.request = request;
@@ -198,8 +208,9 @@ final class ProduceApi {
 
         private PartitionProduceResponse write(TopicProduceData topic, PartitionProduceData data, WriteTurn turn)
                 throws SlowWriteException {
+            Partition partition = null;
             try {
-                Partition partition = call.version() >= TOPIC_IDS
+                partition = call.version() >= TOPIC_IDS
                         ? topics.partition(access, AclOperation.WRITE, topic.topicId, data.index)
                         : topics.partition(access, AclOperation.WRITE, topic.name, data.index);
                 TopicNames.checkNotInternal(partition.id().topic(), "write");
@@ -219,12 +230,28 @@ final class ProduceApi {
             } catch (BrokerException e) {
                 PartitionProduceResponse answer = ProduceApi.failed(data.index, call, e);
                 e.currentLeader().ifPresent(leader -> name(leader, answer));
+                if (partition != null) {
+                    answer.logStartOffset = partition.logStartOffset();
+                }
+                if (e instanceof RecordErrorsException refused) {
+                    answer.recordErrors = recordErrors(refused);
+                }
                 return answer;
             } catch (RuntimeException e) {
                 LOG.error("A write to partition {} of {}{} failed", data.index, topic.name, topic.topicId, e);
                 return ProduceApi.failed(
                         data.index, call, new BrokerException(ErrorCode.INTERNAL_ERROR, "internal error: " + e, e));
             }
+        }
+
+        /** The limit is for the whole response, but each batch lists one record at least. */
+        private List<BatchIndexAndErrorMessage> recordErrors(RecordErrorsException refused) {
+            List<BatchIndexAndErrorMessage> listed = refused.errors().stream()
+                    .limit(Math.max(1, RecordErrorsException.MAX_ERRORS - recordErrors))
+                    .map(ProduceApi::recordError)
+                    .toList();
+            recordErrors += listed.size();
+            return listed;
         }
 
         private void name(CurrentLeader named, PartitionProduceResponse answer) {

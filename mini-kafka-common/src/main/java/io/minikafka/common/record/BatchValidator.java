@@ -30,7 +30,7 @@ public final class BatchValidator {
 
     /**
      * As {@link #validate(RecordBatch, int)}, but takes the decompressed bytes from {@code budget} and also checks
-     * {@code rules} for each record. A record that breaks a rule causes INVALID_TIMESTAMP or INVALID_RECORD.
+     * {@code rules} for each record. Records that break a rule cause a {@link RecordErrorsException}.
      */
     public static void validate(RecordBatch batch, InflateBudget budget, RecordRules rules) {
         checkCrc(batch);
@@ -99,7 +99,10 @@ public final class BatchValidator {
         try (RecordCursor records = RecordCursor.walking(batch, budget)) {
             while (records.next()) {
                 maxTimestamp = Math.max(maxTimestamp, records.timestamp());
-                rules.check(records, number++);
+                if (!rules.allow(records)) {
+                    throw rules.refuse(records, number);
+                }
+                number++;
             }
         } catch (BrokerException e) {
             throw e.code() == ErrorCode.CORRUPT_MESSAGE

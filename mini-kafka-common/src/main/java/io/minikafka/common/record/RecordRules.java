@@ -1,13 +1,18 @@
 package io.minikafka.common.record;
 
-import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.record.RecordErrorsException.RecordError;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 
 /** What the configs of a topic require of each record. Immutable. */
 public final class RecordRules {
     /** Allows all timestamps, and records without a key. */
     public static final RecordRules NONE = new RecordRules("any log", Long.MIN_VALUE, Long.MAX_VALUE, false);
+
+    private static final String NO_KEY =
+            " has no key; allowed: records with a key, as the topic is compacted (cleanup.policy)";
 
     private final String log;
     private final long oldestTimestamp;
@@ -30,22 +35,46 @@ public final class RecordRules {
         this.keyed = keyed;
     }
 
-    /** Throws INVALID_TIMESTAMP if the timestamp is not allowed, and INVALID_RECORD if a required key is missing. */
-    void check(RecordCursor record, int number) {
-        long timestamp = record.timestamp();
-        if ((timestamp < oldestTimestamp && timestamp != RecordBatch.NO_TIMESTAMP) || timestamp > newestTimestamp) {
-            throw new BrokerException(
-                    ErrorCode.INVALID_TIMESTAMP,
-                    "record " + number + " of a batch for " + log + " has timestamp " + shown(timestamp) + "; allowed: "
-                            + allowedTimestamps()
-                            + " (message.timestamp.before.max.ms, message.timestamp.after.max.ms)");
-        }
-        if (keyed && !record.hasKey()) {
-            throw new BrokerException(
-                    ErrorCode.INVALID_RECORD,
-                    "record " + number + " of a batch for " + log + " has no key; allowed: records with a key, as the"
-                            + " topic is compacted (cleanup.policy)");
-        }
+    boolean allow(RecordCursor record) {
+        return allowTimestamp(record.timestamp()) && allowKey(record);
+    }
+
+    private boolean allowTimestamp(long timestamp) {
+        return (timestamp >= oldestTimestamp || timestamp == RecordBatch.NO_TIMESTAMP) && timestamp <= newestTimestamp;
+    }
+
+    private boolean allowKey(RecordCursor record) {
+        return !keyed || record.hasKey();
+    }
+
+    /**
+     * Reads the rest of a batch, and lists the records that are not allowed. As in Kafka, a missing key counts before a
+     * timestamp, and the code is INVALID_TIMESTAMP if any record is listed for its timestamp, otherwise INVALID_RECORD.
+     *
+     * @param records at the first record that is not allowed
+     * @param first the position of that record in the batch
+     */
+    RecordErrorsException refuse(RecordCursor records, int first) {
+        String timestamps = "; allowed: " + allowedTimestamps()
+                + " (message.timestamp.before.max.ms, message.timestamp.after.max.ms)";
+        String message = "record " + first + " of a batch for " + log
+                + (allowKey(records) ? " has timestamp " + shown(records.timestamp()) + timestamps : NO_KEY);
+        // All records share these two, so that a batch of bad records costs little more than a good one.
+        String noKey = "the record for " + log + NO_KEY;
+        String wrongTimestamp = "the record for " + log + " has a timestamp out of range" + timestamps;
+        List<RecordError> errors = new ArrayList<>();
+        ErrorCode code = ErrorCode.INVALID_RECORD;
+        int index = first;
+        do {
+            if (!allowKey(records)) {
+                errors.add(new RecordError(index, noKey));
+            } else if (!allowTimestamp(records.timestamp())) {
+                errors.add(new RecordError(index, wrongTimestamp));
+                code = ErrorCode.INVALID_TIMESTAMP;
+            }
+            index++;
+        } while (errors.size() < RecordErrorsException.MAX_ERRORS && records.next());
+        return new RecordErrorsException(code, message, errors);
     }
 
     private String allowedTimestamps() {
