@@ -14,12 +14,9 @@ import io.minikafka.wire.message.AlterConfigsRequest;
 import io.minikafka.wire.message.AlterConfigsResponse;
 import io.minikafka.wire.message.IncrementalAlterConfigsRequest;
 import io.minikafka.wire.message.IncrementalAlterConfigsResponse;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** AlterConfigs, which replaces all configs of a topic, and IncrementalAlterConfigs, which changes some. */
 final class AlterConfigsApi {
@@ -47,7 +44,7 @@ final class AlterConfigsApi {
     }
 
     private void alter(AlterConfigsRequest request, KafkaCall<AlterConfigsResponse> call) {
-        Set<String> repeated = repeated(request.resources.stream()
+        Set<String> repeated = Elements.repeated(request.resources.stream()
                 .filter(resource -> resource.resourceType == ConfigCodes.TOPIC)
                 .map(resource -> resource.resourceName));
         Elements<AlterConfigsRequest.AlterConfigsResource, AlterConfigs.Topic> topics =
@@ -70,7 +67,7 @@ final class AlterConfigsApi {
             call.reply(unchanged(request));
             return;
         }
-        Set<String> repeated = repeated(request.resources.stream()
+        Set<String> repeated = Elements.repeated(request.resources.stream()
                 .filter(resource -> resource.resourceType == ConfigCodes.TOPIC)
                 .map(resource -> resource.resourceName));
         Elements<IncrementalAlterConfigsRequest.AlterConfigsResource, AlterConfigs.Topic> topics =
@@ -100,12 +97,6 @@ final class AlterConfigsApi {
         return answer;
     }
 
-    /** As in Kafka, a topic that the request names several times is not changed. */
-    private static Set<String> repeated(Stream<String> names) {
-        Set<String> once = new HashSet<>();
-        return names.filter(name -> !once.add(name)).collect(Collectors.toSet());
-    }
-
     private ConfigEdits edits(Access access, byte resourceType, String resourceName, Set<String> repeated) {
         if (resourceType != ConfigCodes.TOPIC) {
             throw BrokerException.ofElement(
@@ -114,9 +105,7 @@ final class AlterConfigsApi {
                             + " cannot be altered, only those of topics. A broker's settings are read when it starts");
         }
         if (repeated.contains(resourceName)) {
-            throw BrokerException.ofElement(
-                    ErrorCode.KAFKA_INVALID_REQUEST,
-                    "the request names topic " + resourceName + " several times; allowed: once");
+            throw Elements.namedTwice("topic " + resourceName); // Kafka answers each of these elements
         }
         return new ConfigEdits(
                 resourceName, configs.topic(access, AclOperation.ALTER_CONFIGS, TopicName.check(resourceName)));

@@ -34,8 +34,10 @@ final class CreatePartitionsApi {
     }
 
     private void createPartitions(CreatePartitionsRequest request, KafkaCall<CreatePartitionsResponse> call) {
-        Elements<CreatePartitionsTopic, CreatePartitions.Topic> topics =
-                new Elements<>(request.topics, topic -> topic(call.client().access(), topic));
+        Elements<CreatePartitionsTopic, CreatePartitions.Topic> topics = Elements.once(
+                request.topics,
+                topic -> "topic " + topic.name,
+                topic -> topic(call.client().access(), topic));
         call.ask(
                 ApiMethod.CREATE_PARTITIONS,
                 new CreatePartitions.Request(topics.accepted(), request.validateOnly),

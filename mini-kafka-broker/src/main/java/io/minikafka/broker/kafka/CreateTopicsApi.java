@@ -47,7 +47,8 @@ final class CreateTopicsApi {
     }
 
     private void createTopics(CreateTopicsRequest request, KafkaCall<CreateTopicsResponse> call) {
-        Elements<CreatableTopic, CreateTopics.Topic> topics = new Elements<>(request.topics, this::topic);
+        Elements<CreatableTopic, CreateTopics.Topic> topics =
+                Elements.once(request.topics, topic -> "topic " + topic.name, this::topic);
         call.ask(
                 ApiMethod.CREATE_TOPICS,
                 new CreateTopics.Request(topics.accepted(), request.validateOnly),

@@ -16,7 +16,9 @@ import io.minikafka.wire.message.DeleteTopicsResponse;
 import io.minikafka.wire.message.DeleteTopicsResponse.DeletableTopicResult;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 
 /** DeleteTopics. */
 final class DeleteTopicsApi {
@@ -30,7 +32,11 @@ final class DeleteTopicsApi {
     }
 
     /** @param name null if the client has sent the id */
-    private record Asked(String name, UUID topicId) {}
+    private record Asked(String name, UUID topicId) {
+        String shown() {
+            return name == null ? "the topic with the id " + TopicIds.text(topicId) : "topic " + name;
+        }
+    }
 
     void addTo(KafkaHandlers handlers) {
         handlers.with(
@@ -57,8 +63,14 @@ final class DeleteTopicsApi {
     }
 
     private void delete(List<Asked> asked, KafkaCall<DeleteTopicsResponse> call) {
-        Elements<Asked, String> topics =
-                new Elements<>(asked, topic -> name(call.client().access(), topic));
+        Function<Asked, String> name = topic -> name(call.client().access(), topic);
+        Set<String> byNameAndId = Elements.repeated(new Elements<>(asked, name).accepted().stream());
+        Elements<Asked, String> topics = Elements.once(asked, Asked::shown, name.andThen(found -> {
+            if (byNameAndId.contains(found)) {
+                throw Elements.namedTwice("topic " + found);
+            }
+            return found;
+        }));
         call.ask(
                 ApiMethod.DELETE_TOPICS,
                 new DeleteTopics.Request(topics.accepted()),

@@ -24,6 +24,7 @@ import io.minikafka.wire.message.OffsetForLeaderEpochResponse;
 import io.minikafka.wire.message.OffsetForLeaderEpochResponse.EpochEndOffset;
 import io.minikafka.wire.message.OffsetForLeaderEpochResponse.OffsetForLeaderTopicResult;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 
 /** ListOffsets and OffsetForLeaderEpoch: finds offsets by time, by place and by leader epoch. */
@@ -89,13 +90,16 @@ final class OffsetApi {
     private void find(ListOffsetsRequest request, KafkaCall<ListOffsetsResponse> call, OffsetSearch search) {
         search.beginTurn(call.client().mayTakeLong());
         IsolationLevel isolation = FetchSession.isolation(request.isolationLevel);
+        Set<TopicPartition> repeated = Elements.repeated(request.topics.stream()
+                .flatMap(topic ->
+                        topic.partitions.stream().map(asked -> new TopicPartition(topic.name, asked.partitionIndex))));
         call.reply(listed(request, (topic, asked) -> {
             try {
-                Partition partition = lookup.partition(
-                        call.client().access(),
-                        AclOperation.DESCRIBE,
-                        new TopicPartition(topic.name, asked.partitionIndex),
-                        NO_ID);
+                TopicPartition id = new TopicPartition(topic.name, asked.partitionIndex);
+                if (repeated.contains(id)) {
+                    throw Elements.namedTwice("partition " + id);
+                }
+                Partition partition = lookup.partition(call.client().access(), AclOperation.DESCRIBE, id, NO_ID);
                 ReaderEpochs.check(partition, asked.currentLeaderEpoch);
                 checkTimestamp(asked.timestamp, call.version());
                 TimestampOffset found = find(partition, asked.timestamp, isolation, search);

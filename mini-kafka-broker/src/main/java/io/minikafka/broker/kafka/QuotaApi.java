@@ -132,11 +132,22 @@ final class QuotaApi {
 
     private static void alter(AlterClientQuotasRequest request, KafkaCall<AlterClientQuotasResponse> call) {
         Elements<AlterClientQuotasRequest.EntryData, AlterQuotas.Change> changes =
-                new Elements<>(request.entries, QuotaApi::change);
+                Elements.once(request.entries, QuotaApi::shown, QuotaApi::change);
         call.ask(
                 ApiMethod.ALTER_QUOTAS,
                 new AlterQuotas.Request(changes.accepted(), request.validateOnly),
                 done -> altered(call, changes, done.changes));
+    }
+
+    /** Such as {@code the quotas of [client-id billing, default user]}. */
+    private static String shown(AlterClientQuotasRequest.EntryData entry) {
+        return "the quotas of "
+                + entry.entity.stream()
+                        .map(entity -> entity.entityName == null
+                                ? "default " + entity.entityType
+                                : entity.entityType + " " + entity.entityName)
+                        .sorted()
+                        .toList();
     }
 
     private static AlterQuotas.Change change(AlterClientQuotasRequest.EntryData entry) {
