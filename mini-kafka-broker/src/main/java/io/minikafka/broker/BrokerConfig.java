@@ -223,7 +223,8 @@ public record BrokerConfig(
             "group.min.session.timeout.ms",
             "1000",
             Parser.int32(1, Integer.MAX_VALUE),
-            "Shortest session timeout that a group member may request, in ms");
+            "Shortest session timeout that a group member may request, in ms. In a cluster it is at least"
+                    + " broker.session.timeout.ms, so that no session ends during a failover");
     static final Key<Integer> MAX_SESSION_MS = new Key<>(
             "group.max.session.timeout.ms",
             "1800000",
