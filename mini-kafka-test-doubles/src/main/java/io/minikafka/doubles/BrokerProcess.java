@@ -6,6 +6,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +23,9 @@ import java.util.stream.Collectors;
  * that no build step has to come first. Closing it leaves no process behind.
  */
 public final class BrokerProcess implements AutoCloseable {
+    /** What the log says of a response with an error that is not in the table of its API. No test may cause one. */
+    public static final String UNHANDLED_ERROR = "an error that Kafka's clients do not handle";
+
     static final String MAIN = "io.minikafka.broker.Main";
 
     private static final Duration DEADLINE = Duration.ofMinutes(2);
@@ -139,7 +143,7 @@ public final class BrokerProcess implements AutoCloseable {
 
     public String err() {
         try {
-            return Files.readString(err);
+            return new String(Files.readAllBytes(err), StandardCharsets.UTF_8); // a kill may have cut a character
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -178,5 +182,13 @@ public final class BrokerProcess implements AutoCloseable {
     @Override
     public void close() {
         process.close();
+        if (Files.exists(err)) {
+            err().lines()
+                    .filter(line -> line.contains(UNHANDLED_ERROR))
+                    .findFirst()
+                    .ifPresent(line -> {
+                        throw new AssertionError(line);
+                    });
+        }
     }
 }

@@ -27,7 +27,7 @@ record HitRequest<R>(Object request, Exchange<R> exchange, Consumer<Exchange<R>>
             failTopics(RpcError.of(failure));
         } else {
             FailedResults.of(request, RpcError.of(failure))
-                    .ifPresentOrElse(result -> exchange.reply((R) result), () -> exchange.fail(failure));
+                    .ifPresentOrElse(result -> exchange.reply((R) result), () -> exchange.failAsScripted(failure));
         }
     }
 

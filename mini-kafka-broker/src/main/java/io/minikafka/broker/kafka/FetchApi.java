@@ -123,11 +123,14 @@ final class FetchApi {
         private boolean answer(int minBytes) {
             long startNanos = nanos.getAsLong();
             try (FetchedPartitions fetched = FetchedPartitions.of(
-                    session, topics, call.client().access(), Math.min(request.maxBytes, PartitionReader.MAX_BYTES))) {
+                    session,
+                    topics,
+                    call.client().access(),
+                    Math.min(request.maxBytes, PartitionReader.MAX_BYTES),
+                    call::code)) {
                 if (!fetched.isEnough(minBytes)) {
                     return false;
                 }
-                fetched.firstError().ifPresent(call::code);
                 FetchResponse response = fetched.response();
                 if (session.id() == FetchSession.NO_ID) {
                     session.close();

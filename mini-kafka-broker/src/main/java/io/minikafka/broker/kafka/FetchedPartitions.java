@@ -16,28 +16,31 @@ import io.minikafka.wire.message.FetchResponse.FetchableTopicResponse;
 import io.minikafka.wire.message.FetchResponse.PartitionData;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 
 /** What one fetch found in the partitions of a session. Owns the records until {@link #send}. On the event loop. */
 final class FetchedPartitions implements AutoCloseable {
     private final FetchSession session;
     private final PartitionReader reader;
+    private final Function<ErrorCode, Short> codes;
     private final List<News> news = new ArrayList<>();
     private NamedLeaders leaders = NamedLeaders.NONE;
-    private Optional<ErrorCode> firstError = Optional.empty();
+    private boolean failed;
     private boolean redirected;
 
     private record News(SessionPartition partition, PartitionData data) {}
 
-    private FetchedPartitions(FetchSession session, int maxBytes) {
+    private FetchedPartitions(FetchSession session, int maxBytes, Function<ErrorCode, Short> codes) {
+        this.codes = codes;
         this.session = session;
         this.reader = new PartitionReader(maxBytes);
     }
 
-    /** Checks the partitions that are due, and reads their records within {@code maxBytes}. */
-    static FetchedPartitions of(FetchSession session, TopicRegistry topics, Access access, int maxBytes) {
-        FetchedPartitions fetched = new FetchedPartitions(session, maxBytes);
+    /** Checks the partitions that are due, and reads their records within {@code maxBytes}. {@code codes} gives the number of an error. */
+    static FetchedPartitions of(
+            FetchSession session, TopicRegistry topics, Access access, int maxBytes, Function<ErrorCode, Short> codes) {
+        FetchedPartitions fetched = new FetchedPartitions(session, maxBytes, codes);
         try {
             for (SessionPartition partition : session.due(access.version())) {
                 fetched.look(partition, topics, access);
@@ -61,11 +64,11 @@ final class FetchedPartitions implements AutoCloseable {
             }
         } catch (BrokerException e) {
             PartitionData data = new PartitionData();
-            data.errorCode = KafkaErrors.code(e.code());
+            data.errorCode = codes.apply(e.code());
             data.highWatermark = -1;
             e.currentLeader().ifPresent(leader -> name(leader, data));
             add(partition, data);
-            firstError = firstError.or(() -> Optional.of(e.code()));
+            failed = true;
         }
     }
 
@@ -130,16 +133,7 @@ final class FetchedPartitions implements AutoCloseable {
     }
 
     boolean isEnough(int minBytes) {
-        return reader.bytes() >= minBytes
-                || reader.isFull()
-                || firstError.isPresent()
-                || redirected
-                || session.isEmpty();
-    }
-
-    /** The first of the errors that the client gets. */
-    Optional<ErrorCode> firstError() {
-        return firstError;
+        return reader.bytes() >= minBytes || reader.isFull() || failed || redirected || session.isEmpty();
     }
 
     /** The response, whose records are the regions of {@link #send}. The session counts it as sent. */

@@ -1,5 +1,6 @@
 package io.minikafka.broker.kafka;
 
+import io.minikafka.broker.health.OncePerMinute;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Exchange;
@@ -21,6 +22,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One request of Kafka's protocol, as its handler sees it.
@@ -29,6 +32,8 @@ import java.util.function.Supplier;
  * thread, and so is {@link #code} while one thread makes the answer.
  */
 final class KafkaCall<R> implements Responder<R> {
+    private static final Logger LOG = LoggerFactory.getLogger(KafkaCall.class);
+
     /** Requests without records take several times their size in the heap. */
     private static final int MAX_BYTES = 16 << 20;
 
@@ -166,12 +171,32 @@ final class KafkaCall<R> implements Responder<R> {
         return exchange;
     }
 
-    /** Kafka's number for an error inside the answer. The first one is counted as the outcome of the request. */
+    /**
+     * Kafka's number for an error inside the response, or for its substitute if clients do not handle it in this API. The first one is
+     * counted as the outcome of the request.
+     */
     short code(ErrorCode error) {
+        ErrorCode sent = exchange.hasScriptedFailure() ? error : forClients(error);
         if (firstError.isEmpty()) {
-            firstError = Optional.of(error);
+            firstError = Optional.of(sent);
         }
-        return KafkaErrors.code(error);
+        return KafkaErrors.code(sent);
+    }
+
+    private ErrorCode forClients(ErrorCode error) {
+        KafkaApi api = KafkaApi.of(head.apiKey());
+        Optional<ErrorCode> handled = HandledErrors.forClients(api, version(), error);
+        if (handled.isEmpty()) {
+            connection
+                    .unhandledErrors()
+                    .say(unsaid -> LOG.error(
+                            "A response has an error that Kafka's clients do not handle there: {} in {} version {}. This is a bug of the broker{}",
+                            error,
+                            api.spec.name(),
+                            version(),
+                            OncePerMinute.more(unsaid, "such responses")));
+        }
+        return handled.orElse(error);
     }
 
     /** The same for an element of a result, which may have no error. */

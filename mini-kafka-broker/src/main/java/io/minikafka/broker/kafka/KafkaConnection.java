@@ -74,6 +74,10 @@ final class KafkaConnection implements FrameService<ByteBuf> {
         return handlers.dispatcher();
     }
 
+    OncePerMinute unhandledErrors() {
+        return handlers.unhandledErrors();
+    }
+
     FetchSession fetchSession() {
         return fetchSession;
     }

@@ -12,6 +12,7 @@ import java.util.Set;
 final class KafkaHandlers {
     private final Dispatcher dispatcher;
     private final OncePerMinute strangers = new OncePerMinute();
+    private final OncePerMinute unhandledErrors = new OncePerMinute();
     private final Map<KafkaApi, ApiHandler<?, ?>> handlers = new EnumMap<>(KafkaApi.class);
     private final Map<KafkaApi, RequestStats.OfMethod> stats = new EnumMap<>(KafkaApi.class);
 
@@ -50,6 +51,11 @@ final class KafkaHandlers {
     /** For the log line about clients that do not log in. */
     OncePerMinute strangers() {
         return strangers;
+    }
+
+    /** For the log line about errors that {@link HandledErrors} does not have. */
+    OncePerMinute unhandledErrors() {
+        return unhandledErrors;
     }
 
     ApiHandler<?, ?> of(KafkaApi api) {

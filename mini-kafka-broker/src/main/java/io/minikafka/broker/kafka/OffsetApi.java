@@ -42,9 +42,6 @@ final class OffsetApi {
     /** From this version of ListOffsets on the answer has them. */
     private static final int LEADER_EPOCHS = 4;
 
-    /** The same for clients that know this code. */
-    private static final int OFFSET_NOT_AVAILABLE = 5;
-
     private static final TimestampOffset NOTHING = new TimestampOffset(-1, -1);
     private static final Optional<String> NO_ID = Optional.empty();
 
@@ -145,8 +142,7 @@ final class OffsetApi {
             ListOffsetsPartition asked, KafkaCall<?> call, BrokerException failure) {
         ListOffsetsPartitionResponse answer = new ListOffsetsPartitionResponse();
         answer.partitionIndex = asked.partitionIndex;
-        boolean unknownCode = failure.code() == ErrorCode.OFFSET_NOT_AVAILABLE && call.version() < OFFSET_NOT_AVAILABLE;
-        answer.errorCode = call.code(unknownCode ? ErrorCode.LEADER_NOT_AVAILABLE : failure.code());
+        answer.errorCode = call.code(failure.code());
         return answer;
     }
 

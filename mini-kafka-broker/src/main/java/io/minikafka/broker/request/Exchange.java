@@ -37,6 +37,7 @@ public final class Exchange<R> {
     private boolean holdsAnswers;
     private boolean isForwarded;
     private boolean completed;
+    private boolean hasScriptedFailure;
     private WaitingRequests waiting; // null unless the request waits for its answer
     private long heapBytes;
     private long inLineNanos; // since when it waits for its turn
@@ -263,6 +264,16 @@ public final class Exchange<R> {
      */
     public Exchange<R> answeredTo(Responder<R> other) {
         return new Exchange<>(client, other, attachment.retainedDuplicate(), stats.ofAPart(), startNanos);
+    }
+
+    /** Fails with exactly this error, also if clients do not handle it in this method. For a {@link RequestHook}, on the event loop. */
+    public void failAsScripted(BrokerException failure) {
+        hasScriptedFailure = true;
+        fail(failure);
+    }
+
+    public boolean hasScriptedFailure() {
+        return hasScriptedFailure;
     }
 
     /** Ends the request of a client that has gone. */

@@ -55,7 +55,8 @@ final class SessionClient {
         asked.putAll(offsets);
 
         session.update(request, 13, () -> ++lastSessionId);
-        try (FetchedPartitions fetched = FetchedPartitions.of(session, topics.registry, Access.BROKER, maxBytes)) {
+        try (FetchedPartitions fetched =
+                FetchedPartitions.of(session, topics.registry, Access.BROKER, maxBytes, KafkaErrors::code)) {
             FetchResponse response = fetched.response();
             assertThat(response.sessionId).isEqualTo(lastSessionId);
             sessionId = response.sessionId;
