@@ -35,6 +35,10 @@ final class FetchSession {
     private static final int OPENING_EPOCH = 0;
     private static final int FINAL_EPOCH = -1;
     private static final int FIRST_VERSION_WITH_TOPIC_IDS = 13;
+    private static final int FIRST_VERSION_FOR_FOLLOWERS = 11;
+
+    /** The replica id of tools that compare replicas. */
+    private static final int DEBUGGING_REPLICA_ID = -2;
 
     private final SessionBudget budget;
     private final Map<PartitionKey, SessionPartition> partitions = new HashMap<>();
@@ -42,7 +46,8 @@ final class FetchSession {
     private final Queue<SessionPartition> marked = new ConcurrentLinkedQueue<>();
     private volatile Optional<Runnable> waiter = Optional.empty(); // written by the event loop
     private IsolationLevel isolation = IsolationLevel.READ_UNCOMMITTED;
-    private String rack = ""; // of the consumer; empty if it reads only from leaders
+    private String rack = ""; // of the consumer; empty if it names none
+    private boolean acceptsFollowers;
     private int id = NO_ID;
     private int nextEpoch;
     private boolean usesTopicIds;
@@ -63,7 +68,12 @@ final class FetchSession {
         return isolation;
     }
 
-    /** Where the consumer is; empty if it reads only from leaders. */
+    /** Whether a follower may serve the latest request. */
+    boolean acceptsFollowers() {
+        return acceptsFollowers;
+    }
+
+    /** Where the consumer is; empty if it does not say. */
     String rack() {
         return rack;
     }
@@ -106,6 +116,7 @@ final class FetchSession {
         }
         readAt(isolation(request.isolationLevel));
         rack = request.rackId;
+        acceptsFollowers = version >= FIRST_VERSION_FOR_FOLLOWERS || request.replicaId == DEBUGGING_REPLICA_ID;
         nextEpoch = nextEpoch == Integer.MAX_VALUE ? 1 : nextEpoch + 1;
         request.topics.forEach(this::ask);
         request.forgottenTopicsData.forEach(this::forget);

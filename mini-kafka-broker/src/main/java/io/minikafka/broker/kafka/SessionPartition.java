@@ -5,6 +5,8 @@ import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import io.minikafka.wire.message.FetchRequest.FetchPartition;
 import io.minikafka.wire.message.FetchResponse.PartitionData;
 import java.util.Optional;
@@ -45,12 +47,28 @@ final class SessionPartition implements Runnable {
 
     /** The partition as it is now: since the last fetch its topic may have been deleted, or created. */
     Partition find(TopicRegistry topics, Access access) {
-        Partition found = session.rack().isEmpty() ? led(topics, access) : readable(topics, access);
+        Partition found = session.rack().isEmpty() ? withoutRack(topics, access) : readable(topics, access);
         if (found != partition) {
             unwatch(); // the log of the deleted topic never changes again
             partition = found;
         }
         return found;
+    }
+
+    /** A follower serves a client that has chosen it. One that has missed a change of leader learns of the new leader instead. */
+    private Partition withoutRack(TopicRegistry topics, Access access) {
+        try {
+            return led(topics, access);
+        } catch (BrokerException e) {
+            if (e.code() != ErrorCode.NOT_LEADER_OR_FOLLOWER || !session.acceptsFollowers()) {
+                throw e;
+            }
+            Partition replica = readable(topics, access);
+            if (asked.currentLeaderEpoch >= 0 && asked.currentLeaderEpoch != replica.leaderEpoch()) {
+                throw e;
+            }
+            return replica;
+        }
     }
 
     private Partition led(TopicRegistry topics, Access access) {

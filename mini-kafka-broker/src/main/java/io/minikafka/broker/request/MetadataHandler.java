@@ -13,6 +13,7 @@ import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.Metadata;
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.RpcError;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -78,7 +79,7 @@ public final class MetadataHandler implements HandlerSet {
         if (request.autoCreate && autoCreateAllowed) {
             for (String name : request.topics.orElse(List.of())) {
                 if (creations.size() < MAX_CREATIONS && metadata.isMissing(access, name)) {
-                    creations.computeIfAbsent(name, missing -> topics.autoCreate(access, missing));
+                    creations.computeIfAbsent(name, missing -> create(access, missing));
                 }
             }
         }
@@ -92,6 +93,15 @@ public final class MetadataHandler implements HandlerSet {
                 exchange,
                 created.exceptionally(failure -> null), // the answer tells it
                 done -> answer(request, exchange, creations));
+    }
+
+    /** Without a controller the client is told at once, and asks again: it may need the other topics of its request meanwhile. */
+    private CompletableFuture<Void> create(Access access, String name) {
+        return metadata.isCluster() && metadata.controller().isEmpty()
+                ? CompletableFuture.failedFuture(BrokerException.ofElement(
+                        ErrorCode.COORDINATOR_NOT_AVAILABLE,
+                        "topic " + name + " cannot be created now: the cluster has no controller at the moment"))
+                : topics.autoCreate(access, name);
     }
 
     private Metadata.Result answer(
