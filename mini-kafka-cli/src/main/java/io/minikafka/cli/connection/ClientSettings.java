@@ -33,8 +33,7 @@ public final class ClientSettings {
                         Nearest.hint(name, names, "docs/config.md lists all settings"));
             }
         }
-        Map<String, String> settings = common.clientSettings();
-        settings.putAll(own);
+        Map<String, String> settings = common.clientSettings(own);
         set.forEach((name, value) -> settings.put(name, SettingText.toNumber(name, value)));
         return settings;
     }

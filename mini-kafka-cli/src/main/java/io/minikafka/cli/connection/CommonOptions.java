@@ -1,24 +1,27 @@
 package io.minikafka.cli.connection;
 
+import io.minikafka.admin.AdminConfig;
 import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.common.config.DurationText;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.References;
-import io.minikafka.common.config.SettingText;
 import io.minikafka.common.config.Settings;
 import io.minikafka.common.tls.ClientTls;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
+import io.minikafka.consumer.ConsumerConfig;
+import io.minikafka.producer.ProducerConfig;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options of all commands that connect to a broker. */
 public final class CommonOptions {
@@ -43,10 +46,15 @@ public final class CommonOptions {
             names = "--command-config",
             paramLabel = "FILE",
             description =
-                    "File with settings of the client, key=value in each line, such as user and password. Default: what"
+                    "File with settings of the client, key=value in each line, such as user and password. A mistyped name"
+                            + " is an error, and a setting without effect gets a warning. Default: what"
                             + " mini-kafka login has saved. For a broker that was started in this folder, nothing is needed.")
     private Path configFile;
 
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command;
+
+    private ConfigFile config; // null until a client needs it
     private Map<String, String> login; // null until a client needs it
 
     @Option(names = "--json", description = "Prints one JSON object on each line, for programs.")
@@ -66,9 +74,11 @@ public final class CommonOptions {
     /** The same options, and the same login, for a broker of the same cluster at another address. */
     public CommonOptions at(String address) {
         CommonOptions other = new CommonOptions();
+        other.command = command;
         other.bootstrap = address;
         other.timeout = timeout;
         other.configFile = configFile;
+        other.config = configFile == null ? null : config();
         other.login = configFile == null ? login() : null;
         return other;
     }
@@ -89,13 +99,70 @@ public final class CommonOptions {
     public Map<String, String> clientSettings() {
         Map<String, String> settings = new HashMap<>();
         settings.put("client.id", "mini-kafka-cli");
-        if (configFile != null) {
-            readConfigFile(configFile, settings);
-        } else {
-            settings.putAll(login());
-        }
+        settings.putAll(configFile == null ? login() : config().settings());
         settings.put("bootstrap.servers", bootstrap);
         return settings;
+    }
+
+    /** The settings of a producer or consumer. Those of the command replace those of the file. */
+    public Map<String, String> clientSettings(Map<String, String> own) {
+        Map<String, String> settings = clientSettings();
+        if (configFile != null) {
+            warn(config().replacedBy(own), "the command sets another value");
+        }
+        settings.putAll(own);
+        return settings;
+    }
+
+    /** The settings of the admin client that every command has. */
+    Map<String, String> adminSettings() {
+        Map<String, String> settings = clientSettings();
+        settings.putAll(adminTimeouts());
+        return settings;
+    }
+
+    private Map<String, String> adminTimeouts() {
+        String timeoutMs = Long.toString(timeoutMs());
+        return Map.of("default.api.timeout.ms", timeoutMs, "request.timeout.ms", timeoutMs);
+    }
+
+    /** Reads and checks the file once. */
+    private ConfigFile config() {
+        if (config == null) {
+            ConfigFile read = ConfigFile.read(configFile);
+            List<Key<?>> keys = new ArrayList<>(recordClientKeys());
+            boolean isAdminOnly = keys.isEmpty();
+            keys.addAll(AdminConfig.KEYS);
+            warn(read.unused(keys), "the command does not use this");
+            warn(read.withoutTls(), "security.protocol does not turn TLS on");
+            warn(read.replacedBy(Map.of("bootstrap.servers", bootstrap)), "--bootstrap-server is " + bootstrap);
+            if (isAdminOnly) {
+                warn(read.replacedBy(adminTimeouts()), "--timeout sets this");
+            }
+            config = read;
+        }
+        return config;
+    }
+
+    /** The settings of the producer and the consumer of the command, if it has them. */
+    private List<Key<?>> recordClientKeys() {
+        return switch (command.name()) {
+            case "produce" -> ProducerConfig.KEYS;
+            case "consume" -> ConsumerConfig.KEYS;
+            case "latency" ->
+                Stream.concat(ProducerConfig.KEYS.stream(), ConsumerConfig.KEYS.stream())
+                        .toList();
+            default -> List.of();
+        };
+    }
+
+    private void warn(List<String> names, String reason) {
+        if (!names.isEmpty()) {
+            command.commandLine()
+                    .getErr()
+                    .println(SafeText.of(command.qualifiedName() + ": ignoring " + String.join(", ", names) + " in "
+                            + configFile + ": " + reason));
+        }
     }
 
     /** With which a user need not say who he is. */
@@ -104,25 +171,12 @@ public final class CommonOptions {
             login = new HashMap<>();
             SavedLogin saved = SavedLogin.of(bootstrap);
             if (saved.exists()) {
-                readConfigFile(saved.settings(), login);
+                login.putAll(ConfigFile.read(saved.settings()).settings());
             } else {
                 login.putAll(LocalBroker.settings(Reach.require(this)));
             }
         }
         return login;
-    }
-
-    private static void readConfigFile(Path configFile, Map<String, String> settings) {
-        Properties read = new Properties();
-        try (BufferedReader reader = Files.newBufferedReader(configFile)) {
-            read.load(reader);
-        } catch (NoSuchFileException e) {
-            throw CliException.usage("--command-config: there is no file " + configFile, "");
-        } catch (IOException | IllegalArgumentException e) {
-            throw CliException.usage("--command-config: " + configFile + " cannot be read: " + e, "");
-        }
-        read.stringPropertyNames()
-                .forEach(name -> settings.put(name, SettingText.toNumber(name, read.getProperty(name))));
     }
 
     /** Settings with which a producer gives up after {@code --timeout}, for example if the broker's disk is full. */

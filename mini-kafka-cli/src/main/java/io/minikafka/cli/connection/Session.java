@@ -17,9 +17,7 @@ import io.minikafka.common.rpc.RpcCall;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -44,10 +42,7 @@ public final class Session implements AutoCloseable {
     public Session(CommonOptions options, AclOperation purpose) {
         this.purpose = purpose;
         Reach.require(options);
-        Map<String, String> settings = new HashMap<>(options.clientSettings());
-        settings.put("default.api.timeout.ms", Long.toString(options.timeoutMs()));
-        settings.put("request.timeout.ms", Long.toString(options.timeoutMs()));
-        this.admin = new MiniKafkaAdmin(settings);
+        this.admin = new MiniKafkaAdmin(options.adminSettings());
     }
 
     public MiniKafkaAdmin admin() {

@@ -19,6 +19,7 @@ import io.minikafka.producer.ProducerRecord;
 import io.minikafka.producer.RecordMetadata;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -74,12 +75,11 @@ public final class PerfLatency implements Callable<Integer> {
         PerfNumbers.check("--size", size, 0);
         topic.require(common, AclOperation.WRITE);
         TopicPartition partition = new TopicPartition(topic.name(), 0);
-        Map<String, String> producing = common.clientSettings();
-        producing.putAll(common.producerTimeouts());
-        producing.put("linger.ms", "0");
-        Map<String, String> consuming = common.clientSettings();
-        consuming.put("enable.auto.commit", "false");
-        consuming.put("auto.offset.reset", "latest");
+        Map<String, String> own = new HashMap<>(common.producerTimeouts());
+        own.put("linger.ms", "0");
+        Map<String, String> producing = common.clientSettings(own);
+        Map<String, String> consuming =
+                common.clientSettings(Map.of("enable.auto.commit", "false", "auto.offset.reset", "latest"));
         ByteArraySerializer toBytes = new ByteArraySerializer();
         ByteArrayDeserializer fromBytes = new ByteArrayDeserializer();
         try (MiniKafkaProducer<byte[], byte[]> producer = new MiniKafkaProducer<>(producing, toBytes, toBytes);

@@ -1,0 +1,112 @@
+package io.minikafka.cli.connection;
+
+import io.minikafka.admin.AdminConfig;
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.common.config.Key;
+import io.minikafka.common.config.Nearest;
+import io.minikafka.common.config.SettingText;
+import io.minikafka.common.tls.ClientTls;
+import io.minikafka.consumer.ConsumerConfig;
+import io.minikafka.producer.ProducerConfig;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** A file with settings of clients: that of {@code --command-config}, or a saved login. */
+record ConfigFile(Path path, SortedMap<String, String> settings) {
+    /** The names that Apache Kafka's producer, consumer and admin client for Java know, one on each line. */
+    private static final String KAFKA_NAMES = "kafka-client-settings.txt";
+
+    private static final String PROTOCOL = ClientTls.SECURITY_PROTOCOL.name();
+
+    /** Reads a file in UTF-8, with or without a byte-order mark. */
+    static ConfigFile read(Path path) {
+        Properties read = new Properties();
+        try {
+            read.load(new StringReader(Files.readString(path).replaceFirst("^\uFEFF", "")));
+        } catch (NoSuchFileException e) {
+            throw CliException.usage("--command-config: there is no file " + path, "");
+        } catch (IOException | IllegalArgumentException e) {
+            throw CliException.usage("--command-config: " + path + " cannot be read: " + e, "");
+        }
+        SortedMap<String, String> settings = new TreeMap<>();
+        read.stringPropertyNames()
+                .forEach(name -> settings.put(name, SettingText.toNumber(name, read.getProperty(name))));
+        return new ConfigFile(path, settings);
+    }
+
+    /**
+     * Returns the names in the file that mean nothing to clients with these keys.
+     *
+     * @throws CliException for a name that may be a mistake
+     */
+    List<String> unused(List<Key<?>> keys) {
+        Set<String> used = new HashSet<>();
+        keys.forEach(key -> used.add(key.name()));
+        List<String> unused =
+                settings.keySet().stream().filter(name -> !used.contains(name)).toList();
+        if (!unused.isEmpty()) {
+            Set<String> known = knownNames();
+            unused.stream().filter(name -> !known.contains(name)).forEach(name -> requireNoMistake(name, known));
+        }
+        return unused;
+    }
+
+    /**
+     * Files have settings of other libraries, too, such as {@code schema.registry.url}. But in a file without {@code
+     * security.protocol}, any unknown name may have been meant to turn TLS on.
+     */
+    private void requireNoMistake(String unknown, Set<String> known) {
+        Optional<String> similar = Nearest.of(unknown, known);
+        if (similar.isPresent() || !settings.containsKey(PROTOCOL)) {
+            throw CliException.usage(
+                    "--command-config: " + path + " has " + unknown + ", which is not a setting",
+                    similar.map(name -> "did you mean " + name + "?")
+                            .orElse("remove it, or set " + PROTOCOL + " to say whether to use TLS"));
+        }
+    }
+
+    private static Set<String> knownNames() {
+        Set<String> names = new HashSet<>();
+        for (List<Key<?>> keys : List.of(AdminConfig.KEYS, ProducerConfig.KEYS, ConsumerConfig.KEYS)) {
+            keys.forEach(key -> names.add(key.name()));
+        }
+        try (InputStream in = ConfigFile.class.getResourceAsStream(KAFKA_NAMES)) {
+            new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().forEach(names::add);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return names;
+    }
+
+    /** Returns the settings of TLS if the file does not turn it on. */
+    List<String> withoutTls() {
+        return settings.getOrDefault(PROTOCOL, "PLAINTEXT").strip().endsWith("PLAINTEXT")
+                ? ClientTls.KEYS.stream()
+                        .map(Key::name)
+                        .filter(name -> !name.equals(PROTOCOL) && settings.containsKey(name))
+                        .toList()
+                : List.of();
+    }
+
+    /** Returns the names that have another value in {@code own} than in the file. */
+    List<String> replacedBy(Map<String, String> own) {
+        return settings.keySet().stream()
+                .filter(name -> own.containsKey(name)
+                        && !own.get(name).equals(settings.get(name).strip()))
+                .toList();
+    }
+}
