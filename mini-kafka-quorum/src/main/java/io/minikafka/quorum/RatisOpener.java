@@ -43,6 +43,7 @@ public final class RatisOpener implements QuorumLog.Opener {
 
     @Override
     public QuorumLog open(QuorumLog.Place place, QuorumLog.Listener listener) throws IOException {
+        LogRecovery.run(place.folder());
         return start(
                 place,
                 RaftGroup.valueOf(group(place)),

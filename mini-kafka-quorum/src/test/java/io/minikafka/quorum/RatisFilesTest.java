@@ -11,6 +11,8 @@ import io.minikafka.common.error.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -74,6 +76,27 @@ final class RatisFilesTest {
 
         assertThat(voter.image()).isEqualTo(before);
         voter.decide("c");
+    }
+
+    /** A power cut leaves the beginning of an entry in front of the preallocated zeros. */
+    @Test
+    void aTornLastEntryIsDropped() throws Exception {
+        voter.decide("a");
+        MetadataImage before = voter.image();
+        voter.log.close();
+        try (Stream<Path> files = Files.walk(machines.folder(1))) {
+            Path open = files.filter(file -> file.getFileName().toString().startsWith("log_inprogress_"))
+                    .findAny()
+                    .orElseThrow();
+            Files.write(open, Arrays.copyOf(new byte[] {90, 8, 1, 16, 5, 26}, 4096), StandardOpenOption.APPEND);
+        }
+
+        open();
+
+        assertThat(voter.image()).isEqualTo(before);
+        voter.decide("b");
+        restart();
+        assertThat(voter.image().brokers().get(9).host()).isEqualTo("b");
     }
 
     @Test

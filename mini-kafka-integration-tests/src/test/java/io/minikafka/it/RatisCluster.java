@@ -1,0 +1,73 @@
+package io.minikafka.it;
+
+import io.minikafka.broker.Broker;
+import io.minikafka.doubles.RawClient;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Brokers in this process that keep their metadata log in files, in the folders {@code broker-1} and so on. */
+final class RatisCluster implements AutoCloseable {
+    private final Path folder;
+    private final List<Integer> ports;
+    private final List<String> settings;
+    private final NavigableMap<Integer, Broker> running = new ConcurrentSkipListMap<>();
+
+    /** @param settings of all brokers, of the form {@code key=value} */
+    RatisCluster(Path folder, List<Integer> ports, String... settings) {
+        this.folder = folder;
+        this.ports = ports;
+        this.settings = List.of(settings);
+    }
+
+    /** Starts these brokers at the same time, and returns when all run. */
+    void start(int... ids) {
+        CompletableFuture.allOf(IntStream.of(ids)
+                        .mapToObj(id -> CompletableFuture.runAsync(
+                                () -> running.put(id, started(id)),
+                                task -> new Thread(task, "start of broker " + id).start()))
+                        .toArray(CompletableFuture<?>[]::new))
+                .join();
+    }
+
+    private Broker started(int id) {
+        List<String> all = new ArrayList<>(settings);
+        all.add("broker.id=" + id);
+        all.add("port=" + ports.get(id - 1));
+        all.add("cluster.brokers="
+                + ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(",")));
+        try {
+            return TestBroker.start(dataFolder(id), all.toArray(new String[0]));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    Path dataFolder(int id) {
+        return folder.resolve("broker-" + id);
+    }
+
+    String address(int id) {
+        return TestBroker.addressOf(running.get(id));
+    }
+
+    RawClient connect(int id) throws IOException {
+        return new RawClient(running.get(id).address());
+    }
+
+    void stop(int id) {
+        running.remove(id).close();
+    }
+
+    @Override
+    public void close() {
+        List.copyOf(running.descendingKeySet()).forEach(this::stop);
+    }
+}
