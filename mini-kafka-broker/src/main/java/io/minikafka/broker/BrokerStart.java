@@ -173,7 +173,7 @@ final class BrokerStart {
             BrokerIdentity identity, DataFolder folder, MetadataStore metadata, TopicRegistry registry) {
         Topics topics = serveTopics(identity, metadata, registry);
         GroupStart groupStart = new GroupStart(context, metadata, leaders(metadata), registry);
-        GroupCoordinator groups = groupStart.coordinator(groupConfig());
+        GroupCoordinator groups = groupStart.coordinator(groupConfig(), folder);
         groupStart.serve(groups, otherLeaders, otherOffsets);
         TransactionStart transactions = new TransactionStart(
                 context,

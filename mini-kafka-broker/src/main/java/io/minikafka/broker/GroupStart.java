@@ -4,6 +4,7 @@ import io.minikafka.broker.coordinator.CoordinatorClock;
 import io.minikafka.broker.coordinator.InternalTopicLogs;
 import io.minikafka.broker.group.GroupConfig;
 import io.minikafka.broker.group.GroupCoordinator;
+import io.minikafka.broker.group.GroupFeatures;
 import io.minikafka.broker.group.GroupLag;
 import io.minikafka.broker.group.LeaderLag;
 import io.minikafka.broker.group.LeaderOffsets;
@@ -16,6 +17,8 @@ import io.minikafka.broker.request.GroupHandlers;
 import io.minikafka.broker.request.HistoryHandler;
 import io.minikafka.broker.request.OffsetLookup;
 import io.minikafka.broker.security.Access;
+import io.minikafka.broker.storage.DataFolder;
+import io.minikafka.broker.storage.FolderFeature;
 import io.minikafka.broker.topic.OffsetTimestamps;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
@@ -23,6 +26,7 @@ import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.Fetch;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /**
  * Builds the group coordinator, and what finds out the lag of groups.
@@ -43,7 +47,8 @@ final class GroupStart {
     }
 
     /** Returns before the groups are loaded. Until then, requests for groups fail with COORDINATOR_LOAD_IN_PROGRESS. */
-    GroupCoordinator coordinator(GroupConfig config) {
+    GroupCoordinator coordinator(GroupConfig config, DataFolder folder) {
+        Consumer<FolderFeature> format = folder::require;
         EventExecutor owner =
                 context.threads.watch("group coordinator thread", context.threads.start("mini-kafka-groups"));
         GroupCoordinator groups = new GroupCoordinator(
@@ -54,7 +59,8 @@ final class GroupStart {
                         TopicNames.CONSUMER_OFFSETS,
                         context.clock,
                         "Groups cannot be written. Their members go on reading, but new members and commits of offsets"
-                                + " have to wait"),
+                                + " have to wait",
+                        (key, value) -> GroupFeatures.of(key, value).ifPresent(format)),
                 partition -> registry.find(Access.BROKER, AclOperation.READ, partition.topic(), partition.partition())
                         .map(Partition::offsets)
                         .orElse(new Fetch.Offsets(0, 0, 0)),

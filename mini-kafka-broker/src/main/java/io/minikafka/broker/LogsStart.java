@@ -81,7 +81,7 @@ final class LogsStart {
                     file + " is missing, and there are folders of " + partitions.size() + " partitions, "
                             + partitions.iterator().next() + " first; bring the file back, or move the folders away");
         }
-        LocalMetadata metadata = new LocalMetadata(folder.files(), file, owner);
+        LocalMetadata metadata = new LocalMetadata(folder.files(), file, folder::require, owner);
         metadata.load();
         return metadata;
     }

@@ -157,8 +157,8 @@ final class BrokerProcessTest {
                 List.of("--broker-id", "2", "--port", "0", "--data-dir", data.toString()),
                 "belongs to broker 1, this is broker 2");
         Path meta = data.resolve("meta.json");
-        Files.writeString(meta, Files.readString(meta).replaceAll("(\"formatVersion\" : )1", "$13"));
-        assertRefused(1, again, "format version 3", "knows up to 2");
+        Files.writeString(meta, Files.readString(meta).replaceAll("(\"formatVersion\" : )1", "$14"));
+        assertRefused(1, again, "format version 4", "knows up to 3");
         assertThat(data.resolve("clean-shutdown")).exists();
     }
 

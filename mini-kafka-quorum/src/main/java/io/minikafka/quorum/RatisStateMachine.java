@@ -5,6 +5,7 @@ import io.minikafka.broker.metadata.EntryJson;
 import io.minikafka.broker.metadata.MetadataEntry;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.QuorumLog;
+import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.Json;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -17,6 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -28,6 +30,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.ProtoUtils;
 
@@ -55,6 +58,7 @@ final class RatisStateMachine extends BaseStateMachine {
     private final Snapshots snapshots = new Snapshots();
     private final QuorumLog.Place place;
     private final ListenerCalls calls;
+    private final Consumer<MetadataEntry> storing;
     private final Optional<MetadataImage> first;
     private final CompletableFuture<Void> hasControlled = new CompletableFuture<>();
     private volatile MetadataImage image = MetadataImage.EMPTY; // written by the thread that applies entries
@@ -71,6 +75,7 @@ final class RatisStateMachine extends BaseStateMachine {
     RatisStateMachine(QuorumLog.Place place, QuorumLog.Listener listener, Optional<MetadataImage> first) {
         this.place = place;
         this.calls = new ListenerCalls(listener);
+        this.storing = listener::storing;
         this.first = first;
     }
 
@@ -142,11 +147,32 @@ final class RatisStateMachine extends BaseStateMachine {
         return last.getIndex();
     }
 
+    /** Ratis calls this before the controller writes an entry. */
+    @Override
+    public TransactionContext preAppendTransaction(TransactionContext transaction) throws IOException {
+        try {
+            storing.accept(read(transaction.getClientRequest().getMessage().getContent()));
+        } catch (BrokerException e) {
+            throw new IOException(e.getMessage(), e); // another voter becomes the controller
+        }
+        return transaction;
+    }
+
+    /** Ratis calls this before another voter writes it. */
+    @Override
+    public TransactionContext startTransaction(LogEntryProto entry, RaftPeerRole role) {
+        storing.accept(read(entry.getStateMachineLogEntry().getLogData()));
+        return super.startTransaction(entry, role);
+    }
+
+    static MetadataEntry read(ByteString json) {
+        return EntryJson.read(Json.readTrustedObject("entry", json.newInput()));
+    }
+
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
         LogEntryProto decided = transaction.getLogEntry();
-        MetadataEntry entry = EntryJson.read(Json.readTrustedObject(
-                "entry", decided.getStateMachineLogEntry().getLogData().newInput()));
+        MetadataEntry entry = read(decided.getStateMachineLogEntry().getLogData());
         MetadataImage before = image;
         MetadataImage after = entry.applyTo(before);
         image = after;

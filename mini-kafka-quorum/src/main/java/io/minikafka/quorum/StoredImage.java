@@ -1,9 +1,7 @@
 package io.minikafka.quorum;
 
-import io.minikafka.broker.metadata.EntryJson;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataJson;
-import io.minikafka.common.rpc.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,9 +58,7 @@ final class StoredImage {
     /** Entries that the snapshot has already are skipped: they are for an earlier version. */
     private void apply(LogEntryProto entry) {
         if (entry.hasStateMachineLogEntry()) {
-            image = EntryJson.read(Json.readTrustedObject(
-                            "entry",
-                            entry.getStateMachineLogEntry().getLogData().newInput()))
+            image = RatisStateMachine.read(entry.getStateMachineLogEntry().getLogData())
                     .applyTo(image);
         }
     }

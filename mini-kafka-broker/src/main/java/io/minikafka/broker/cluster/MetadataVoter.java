@@ -2,6 +2,8 @@ package io.minikafka.broker.cluster;
 
 import io.minikafka.broker.controller.Controller;
 import io.minikafka.broker.metadata.BrokerImage;
+import io.minikafka.broker.metadata.MetadataEntry;
+import io.minikafka.broker.metadata.MetadataFeatures;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.QuorumLog;
 import io.minikafka.broker.storage.DataFolder;
@@ -148,9 +150,15 @@ final class MetadataVoter implements QuorumLog.Listener, AutoCloseable {
     }
 
     @Override
+    public void storing(MetadataEntry entry) {
+        MetadataFeatures.of(entry).forEach(folder::require);
+    }
+
+    @Override
     public void applied(MetadataImage image) {
         applied = image;
         onDecided.accept(image);
+        MetadataFeatures.of(image).forEach(folder::require); // it may come from a snapshot
     }
 
     @Override

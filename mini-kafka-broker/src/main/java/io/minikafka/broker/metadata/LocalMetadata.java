@@ -1,6 +1,7 @@
 package io.minikafka.broker.metadata;
 
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.broker.storage.FolderFeature;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.netty.util.concurrent.EventExecutor;
@@ -17,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -39,6 +41,7 @@ public final class LocalMetadata implements MetadataStore {
     private final FileSystem files;
     private final Path file;
     private final Path securityFile;
+    private final Consumer<FolderFeature> format;
     private final EventExecutor owner;
     private final List<BiConsumer<MetadataImage, MetadataImage>> listeners = new CopyOnWriteArrayList<>();
     private final Queue<Change> waiting = new ArrayDeque<>(); // for the owner, which alone touches it
@@ -48,10 +51,12 @@ public final class LocalMetadata implements MetadataStore {
     private record Change(
             Function<MetadataImage, MetadataCommand> decision, CompletableFuture<MetadataImage> applied) {}
 
-    public LocalMetadata(FileSystem files, Path file, EventExecutor owner) {
+    /** @param format raises the format of the data folder for a feature, or throws */
+    public LocalMetadata(FileSystem files, Path file, Consumer<FolderFeature> format, EventExecutor owner) {
         this.files = files;
         this.file = file;
         this.securityFile = securityFile(file);
+        this.format = format;
         this.owner = owner;
     }
 
@@ -83,6 +88,7 @@ public final class LocalMetadata implements MetadataStore {
     /** Reads the files, if they exist. Called once, before the first command. */
     public MetadataImage load() throws IOException {
         image = read(files, file);
+        MetadataFeatures.of(image).forEach(format);
         partitions = image.partitionCount();
         return image;
     }
@@ -216,6 +222,7 @@ public final class LocalMetadata implements MetadataStore {
     private void publish(MetadataImage after, Path target) {
         assert owner.inEventLoop();
         MetadataImage before = image;
+        MetadataFeatures.of(after).forEach(format);
         try {
             files.replace(
                     target,

@@ -38,6 +38,11 @@ public sealed interface MetadataCommand {
         }
 
         @Override
+        public int format() {
+            return MetadataFormat.ofConfigs(topic.configs());
+        }
+
+        @Override
         public MetadataImage applyTo(MetadataImage image) {
             TopicImage existing = image.topics().get(topic.name());
             if (existing != null && existing.topicId().equals(topic.topicId())) {
@@ -115,6 +120,11 @@ public sealed interface MetadataCommand {
 
     /** Sets and unsets configs of a topic. The caller has checked them. */
     record AlterConfigs(String name, Map<String, String> set, Set<String> unset) implements MetadataCommand {
+        @Override
+        public int format() {
+            return MetadataFormat.ofConfigs(set);
+        }
+
         @Override
         public MetadataImage applyTo(MetadataImage image) {
             TopicImage topic = image.existing(name);

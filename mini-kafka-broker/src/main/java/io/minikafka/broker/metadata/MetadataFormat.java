@@ -1,5 +1,6 @@
 package io.minikafka.broker.metadata;
 
+import io.minikafka.broker.storage.FolderFeature;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.List;
@@ -20,9 +21,17 @@ public final class MetadataFormat {
     /** A new user can come with ACLs, and a change of quotas keeps those that it does not name. */
     static final int USERS_WITH_ACLS = 3;
 
-    public static final int NEWEST = USERS_WITH_ACLS;
+    /** A topic can have {@code flush.ms=0}. */
+    static final int IMMEDIATE_FLUSH = 4;
+
+    public static final int NEWEST = IMMEDIATE_FLUSH;
 
     private MetadataFormat() {}
+
+    /** What a broker must have to serve a topic with these configs. */
+    static int ofConfigs(Map<String, String> configs) {
+        return MetadataFeatures.of(configs).contains(FolderFeature.IMMEDIATE_FLUSH) ? IMMEDIATE_FLUSH : FIRST;
+    }
 
     /**
      * Returns the command if all brokers understand it.

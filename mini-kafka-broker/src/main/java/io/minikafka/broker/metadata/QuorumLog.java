@@ -26,6 +26,12 @@ public interface QuorumLog extends AutoCloseable {
          */
         void applied(MetadataImage image);
 
+        /**
+         * The log is about to write an entry to its files, or to apply it. Unlike the other calls, this one may come at any time,
+         * and may wait for the disk. If it throws, the entry is not written.
+         */
+        default void storing(MetadataEntry entry) {}
+
         /** This broker is the controller now, and has applied all that earlier ones have decided. */
         void controls();
 

@@ -7,10 +7,12 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * The folder with all files of a broker. It is locked against a second process, belongs to one broker id, and has a
  * mark after a clean stop.
  *
- * <p>Threads: the one that opens it also closes it.
+ * <p>Threads: the one that opens it also closes it. Any thread may call {@link #require}.
  */
 public final class DataFolder implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DataFolder.class);
@@ -27,7 +29,8 @@ public final class DataFolder implements AutoCloseable {
     private final Path path;
     private final FileSystem files;
     private final FolderLock lock;
-    private volatile FolderMeta meta; // written by the thread that starts the broker
+    private final Object metaLock = new Object(); // guards the changes of meta.json, and the lock on it
+    private volatile FolderMeta meta; // written with metaLock
     private final boolean stoppedCleanly;
 
     private DataFolder(Path path, FileSystem files, FolderLock lock, FolderMeta meta, boolean stoppedCleanly) {
@@ -158,20 +161,42 @@ public final class DataFolder implements AutoCloseable {
 
     /** Has the folder belong to a cluster of several brokers from now on. */
     public void join(String clusterId, String clusterName) {
-        change(meta.in(clusterId, clusterName));
+        change(before -> before.in(clusterId, clusterName));
+    }
+
+    /**
+     * Raises the format of the folder if it is older than {@code feature}. The new format is on the disk when this returns. Call
+     * it before the feature stores anything, and when a start finds what an earlier version has stored without it.
+     *
+     * @throws BrokerException KAFKA_STORAGE_ERROR; then the feature must store nothing
+     */
+    public void require(FolderFeature feature) {
+        if (meta.allows(feature)) {
+            return;
+        }
+        synchronized (metaLock) {
+            if (!meta.allows(feature)) {
+                change(before -> before.with(feature));
+                LOG.info(
+                        "Data folder {} has format version {} from now on, because of {}; older versions refuse it",
+                        path,
+                        meta.formatVersion(),
+                        feature.description());
+            }
+        }
     }
 
     /** Has the folder belong to a single broker from now on, and deletes what only a cluster needs. */
     public void leaveCluster() throws IOException {
-        change(meta.alone());
+        change(FolderMeta::alone);
         for (String name : List.of("quorum", "replication-offset-checkpoint", "replication-epoch-checkpoint")) {
             delete(path.resolve(name));
         }
     }
 
-    /** Deletes a file or a folder of this data folder, if it exists. */
+    /** Deletes a file or a folder of this data folder, if it exists. Of a symbolic link it deletes only the link. */
     public void delete(Path file) throws IOException {
-        if (Files.isDirectory(file)) {
+        if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
             for (Path child : files.list(file)) {
                 delete(child);
             }
@@ -181,13 +206,18 @@ public final class DataFolder implements AutoCloseable {
         }
     }
 
-    private void change(FolderMeta changed) {
-        try {
-            lock.replaceMeta(changed.toJson(), files);
+    private void change(UnaryOperator<FolderMeta> change) {
+        synchronized (metaLock) {
+            FolderMeta changed = change.apply(meta);
+            try {
+                lock.replaceMeta(changed.toJson(), files);
+            } catch (IOException e) {
+                throw new BrokerException(
+                        ErrorCode.KAFKA_STORAGE_ERROR,
+                        "write " + path.resolve(FolderMeta.FILE) + ": " + e.getMessage(),
+                        e);
+            }
             meta = changed;
-        } catch (IOException e) {
-            throw new BrokerException(
-                    ErrorCode.KAFKA_STORAGE_ERROR, "write " + path.resolve(FolderMeta.FILE) + ": " + e.getMessage(), e);
         }
     }
 
@@ -219,6 +249,8 @@ public final class DataFolder implements AutoCloseable {
     /** Lets another process use the folder. */
     @Override
     public void close() {
-        lock.close();
+        synchronized (metaLock) {
+            lock.close();
+        }
     }
 }

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * <p>Two files are locked: {@code .lock}, and {@code meta.json}, which nobody deletes by mistake. Whoever deletes
  * {@code .lock} under a running broker therefore lets no second one in.
  *
- * <p>Threads: the one that opens the folder, and the one that closes it.
+ * <p>Threads: one at a time; {@link DataFolder} sees to that.
  */
 final class FolderLock implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FolderLock.class);
@@ -157,14 +157,19 @@ final class FolderLock implements AutoCloseable {
         return FolderMeta.load(folder, brokerId, content.array());
     }
 
-    /** Replaces {@code meta.json} and keeps it locked. */
+    /** Replaces {@code meta.json} and locks it again. Windows cannot replace a file that is open. */
     void replaceMeta(byte[] content, FileSystem files) throws IOException {
         Path path = folder.resolve(FolderMeta.FILE);
-        files.replace(path, content);
-        FileChannel replaced = files.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
-        lock(folder, replaced, LOCKED_BYTE, 1, lockFile);
+        if (!lockFile.isOpen()) {
+            throw new IOException("the broker has stopped");
+        }
         metaFile.close();
-        metaFile = replaced;
+        try {
+            files.replace(path, content);
+        } finally {
+            metaFile = files.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
+            lock(folder, metaFile, LOCKED_BYTE, 1, lockFile);
+        }
     }
 
     /** Whether the machine has run without a break since a broker called {@link #noteBoot}. False if nobody knows. */

@@ -16,42 +16,55 @@ import java.util.UUID;
 /**
  * The content of {@code meta.json}: to which broker and cluster a data folder belongs.
  *
+ * @param formatVersion at least that of each {@link FolderFeature} which the folder has had
  * @param folderId that was created with the folder. A single broker has it as its cluster id, too
  * @param clusterName empty without one
  */
-record FolderMeta(int formatVersion, int brokerId, String folderId, String clusterId, String clusterName) {
+record FolderMeta(
+        int formatVersion, int brokerId, String folderId, boolean isInCluster, String clusterId, String clusterName) {
     static final String FILE = "meta.json";
 
-    private static final int SINGLE_BROKER = 1;
+    private static final int FIRST_FORMAT = 1;
 
-    /** Older versions refuse it, because they know no clusters of several brokers. */
-    private static final int IN_CLUSTER = 2;
+    /** The versions that know no later format take this one to mean that the folder is in a cluster. */
+    private static final int CLUSTER_FORMAT = 2;
 
     /** For a new folder, with a cluster id of its own. */
     static FolderMeta create(int brokerId) {
         String id = newId();
-        return new FolderMeta(SINGLE_BROKER, brokerId, id, id, "");
+        return new FolderMeta(FIRST_FORMAT, brokerId, id, false, id, "");
     }
 
     FolderMeta in(String newClusterId, String newClusterName) {
-        return new FolderMeta(IN_CLUSTER, brokerId, folderId, newClusterId, newClusterName);
+        return new FolderMeta(formatVersion, brokerId, folderId, true, newClusterId, newClusterName)
+                .with(FolderFeature.CLUSTER);
     }
 
     /** For a single broker. It gets a new cluster id, since the other brokers may still have the old one. */
     FolderMeta alone() {
-        return create(brokerId);
+        return create(brokerId).withFormat(formatVersion);
     }
 
-    boolean isInCluster() {
-        return formatVersion == IN_CLUSTER;
+    boolean allows(FolderFeature feature) {
+        return formatVersion >= feature.format();
+    }
+
+    FolderMeta with(FolderFeature feature) {
+        return withFormat(Math.max(formatVersion, feature.format()));
+    }
+
+    /** A single broker skips the format that only clusters can have. */
+    private FolderMeta withFormat(int least) {
+        int format = least == CLUSTER_FORMAT && !isInCluster ? CLUSTER_FORMAT + 1 : least;
+        return new FolderMeta(format, brokerId, folderId, isInCluster, clusterId, clusterName);
     }
 
     /** @throws BrokerException KAFKA_STORAGE_ERROR if the folder belongs to another broker id or a newer version */
     static FolderMeta load(Path folder, int brokerId, byte[] json) throws IOException {
         FolderMeta meta = parse(folder.resolve(FILE), json);
-        if (meta.formatVersion > IN_CLUSTER) {
+        if (meta.formatVersion > FolderFeature.newestFormat()) {
             throw refused("data folder " + folder + " has format version " + meta.formatVersion
-                    + ", this version of Mini Kafka knows up to " + IN_CLUSTER);
+                    + ", this version of Mini Kafka knows up to " + FolderFeature.newestFormat());
         }
         if (meta.brokerId != brokerId) {
             throw refused(
@@ -64,6 +77,7 @@ record FolderMeta(int formatVersion, int brokerId, String folderId, String clust
         int version = -1;
         int brokerId = -1;
         String folderId = "";
+        boolean inCluster = false;
         String clusterId = "";
         String clusterName = "";
         try (JsonParser parser = new JsonFactory().createParser(json)) {
@@ -75,6 +89,7 @@ record FolderMeta(int formatVersion, int brokerId, String folderId, String clust
                     case "formatVersion" -> version = parser.getIntValue();
                     case "brokerId" -> brokerId = parser.getIntValue();
                     case "folderId" -> folderId = parser.getText();
+                    case "inCluster" -> inCluster = parser.getBooleanValue();
                     case "clusterId" -> clusterId = parser.getText();
                     case "clusterName" -> clusterName = parser.getText();
                     default -> parser.skipChildren();
@@ -86,7 +101,13 @@ record FolderMeta(int formatVersion, int brokerId, String folderId, String clust
         if (version < 1 || clusterId.isEmpty()) {
             throw new IOException(file + " has no formatVersion or no clusterId");
         }
-        return new FolderMeta(version, brokerId, folderId.isEmpty() ? clusterId : folderId, clusterId, clusterName);
+        return new FolderMeta(
+                version,
+                brokerId,
+                folderId.isEmpty() ? clusterId : folderId,
+                inCluster || version == CLUSTER_FORMAT,
+                clusterId,
+                clusterName);
     }
 
     byte[] toJson() throws IOException {
@@ -97,7 +118,8 @@ record FolderMeta(int formatVersion, int brokerId, String folderId, String clust
             json.writeNumberField("formatVersion", formatVersion);
             json.writeNumberField("brokerId", brokerId);
             json.writeStringField("clusterId", clusterId);
-            if (isInCluster()) {
+            if (isInCluster) {
+                json.writeBooleanField("inCluster", true);
                 json.writeStringField("folderId", folderId);
                 json.writeStringField("clusterName", clusterName);
             }

@@ -201,7 +201,8 @@ final class LocalMetadataTest {
     void manyChangesAreWrittenTogetherAndEachHasItsOwnOutcome() {
         DefaultEventExecutor owner = new DefaultEventExecutor();
         try {
-            LocalMetadata store = new LocalMetadata(FileSystem.local(), folder.resolve("topics.json"), owner);
+            LocalMetadata store =
+                    new LocalMetadata(FileSystem.local(), folder.resolve("topics.json"), feature -> {}, owner);
             List<MetadataImage> published = new CopyOnWriteArrayList<>();
             store.onChange((before, after) -> published.add(after));
             CountDownLatch busy = new CountDownLatch(1);
@@ -227,7 +228,8 @@ final class LocalMetadataTest {
         DefaultEventExecutor owner = new DefaultEventExecutor(
                 null, new DefaultThreadFactory("owner"), 1 << 15, RejectedExecutionHandlers.reject());
         try {
-            LocalMetadata store = new LocalMetadata(FileSystem.local(), folder.resolve("topics.json"), owner);
+            LocalMetadata store =
+                    new LocalMetadata(FileSystem.local(), folder.resolve("topics.json"), feature -> {}, owner);
             CountDownLatch busy = new CountDownLatch(1);
             owner.execute(() -> await(busy));
 
@@ -270,6 +272,7 @@ final class LocalMetadataTest {
     }
 
     private LocalMetadata store() {
-        return new LocalMetadata(FileSystem.local(), folder.resolve("topics.json"), ImmediateEventExecutor.INSTANCE);
+        return new LocalMetadata(
+                FileSystem.local(), folder.resolve("topics.json"), feature -> {}, ImmediateEventExecutor.INSTANCE);
     }
 }

@@ -87,6 +87,22 @@ final class DataFolderTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "links need a privilege there")
+    void deletingDoesNotFollowALinkOutOfTheFolder() throws IOException {
+        Path outside = Files.createFile(
+                Files.createDirectory(temporary.resolve("letters")).resolve("first"));
+        try (DataFolder folder = open(1)) {
+            Path quorum = Files.createDirectory(path.resolve("quorum"));
+            Files.createSymbolicLink(quorum.resolve("link"), outside.getParent());
+
+            folder.delete(quorum);
+
+            assertThat(quorum).doesNotExist();
+            assertThat(outside).exists();
+        }
+    }
+
+    @Test
     void aNewVolumeIsAsGoodAsAnEmptyFolder() throws IOException {
         Files.createDirectories(path.resolve("lost+found"));
         Files.createFile(path.resolve(".hidden"));
@@ -100,10 +116,10 @@ final class DataFolderTest {
     void aNewerFormatIsRefusedWithBothVersions() throws IOException {
         open(1).close();
         Path meta = path.resolve("meta.json");
-        Files.writeString(meta, Files.readString(meta).replace("\"formatVersion\" : 1", "\"formatVersion\" : 3"));
+        Files.writeString(meta, Files.readString(meta).replace("\"formatVersion\" : 1", "\"formatVersion\" : 4"));
 
         assertThatThrownBy(() -> open(1))
-                .hasMessage("data folder " + path + " has format version 3, this version of Mini Kafka knows up to 2");
+                .hasMessage("data folder " + path + " has format version 4, this version of Mini Kafka knows up to 3");
     }
 
     @Test

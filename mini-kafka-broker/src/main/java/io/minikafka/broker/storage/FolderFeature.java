@@ -1,0 +1,43 @@
+package io.minikafka.broker.storage;
+
+/**
+ * What a data folder can get that older versions would misread, with the first format that has it. A version refuses a
+ * folder whose format it does not know.
+ *
+ * <p>A feature that stores something new adds a row with the format of its release, and calls {@link DataFolder#require}
+ * before it writes. A release that adds rows takes the next number. The number of a row never changes.
+ */
+public enum FolderFeature {
+    CLUSTER(2, "the metadata of a cluster"),
+    TRANSACTIONS(2, "transactions"),
+    SECURITY(2, "users, permissions or quotas"),
+    CLASSIC_GROUPS(2, "a group of the classic protocol"),
+    REGEX_SUBSCRIPTIONS(2, "a subscription by regular expression"),
+    NEWER_TOPIC_CONFIGS(2, "a topic config that older versions do not know"),
+    IMMEDIATE_FLUSH(3, "a topic with flush.ms=0");
+
+    private final int format;
+    private final String description;
+
+    FolderFeature(int format, String description) {
+        this.format = format;
+        this.description = description;
+    }
+
+    int format() {
+        return format;
+    }
+
+    String description() {
+        return description;
+    }
+
+    /** The newest format that this version reads. */
+    static int newestFormat() {
+        int newest = 0;
+        for (FolderFeature feature : values()) {
+            newest = Math.max(newest, feature.format);
+        }
+        return newest;
+    }
+}
