@@ -1,75 +1,110 @@
 package io.minikafka.broker.kafka;
 
+import io.minikafka.broker.metadata.TopicNames;
+import io.minikafka.broker.security.Access;
+import io.minikafka.broker.topic.ConfigViews;
+import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.DeleteRecords;
 import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.rpc.RpcError;
+import io.minikafka.common.error.ErrorCode;
 import io.minikafka.wire.message.DeleteRecordsRequest;
 import io.minikafka.wire.message.DeleteRecordsRequest.DeleteRecordsTopic;
 import io.minikafka.wire.message.DeleteRecordsResponse;
 import io.minikafka.wire.message.DeleteRecordsResponse.DeleteRecordsPartitionResult;
 import io.minikafka.wire.message.DeleteRecordsResponse.DeleteRecordsTopicResult;
 import java.util.ArrayList;
-import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
-/** DeleteRecords. */
+/**
+ * DeleteRecords. As in Kafka, it refuses topics that are only compacted: they often have the only copy of a table, and user
+ * interfaces offer to empty any topic. The method {@code deleteRecords} of JSON-RPC deletes their records, too.
+ */
 final class DeleteRecordsApi {
-    private DeleteRecordsApi() {}
+    private final TopicRegistry registry;
+    private final ConfigViews configs;
 
-    static void addTo(KafkaHandlers handlers) {
+    DeleteRecordsApi(TopicRegistry registry, ConfigViews configs) {
+        this.registry = registry;
+        this.configs = configs;
+    }
+
+    void addTo(KafkaHandlers handlers) {
         handlers.with(
                 KafkaApi.DELETE_RECORDS,
                 DeleteRecordsRequest::new,
-                DeleteRecordsApi::deleteRecords,
-                DeleteRecordsApi::failed,
+                (request, call) -> call.slowlyIfLarge(() -> deleteRecords(request, call)),
+                (request, call, failure) -> answer(Elements.refused(partitions(request), failure), List.of(), call),
                 DeleteRecordsResponse::write);
     }
 
-    private static void deleteRecords(DeleteRecordsRequest request, KafkaCall<DeleteRecordsResponse> call) {
+    private void deleteRecords(DeleteRecordsRequest request, KafkaCall<DeleteRecordsResponse> call) {
+        Elements<DeleteRecords.Partition, DeleteRecords.Partition> partitions = new Elements<>(
+                partitions(request), asked -> checkPolicy(call.client().access(), asked));
         call.ask(
                 ApiMethod.DELETE_RECORDS,
-                new DeleteRecords.Request(partitions(request)),
-                result -> answer(request, result.partitions, call));
+                new DeleteRecords.Request(partitions.accepted()),
+                result -> answer(partitions, result.partitions, call));
     }
 
+    /** As in Kafka, the last offset counts if the request names a partition several times. */
     private static List<DeleteRecords.Partition> partitions(DeleteRecordsRequest request) {
-        List<DeleteRecords.Partition> partitions = new ArrayList<>();
+        Map<TopicPartition, DeleteRecords.Partition> partitions = new LinkedHashMap<>();
         for (DeleteRecordsTopic topic : request.topics) {
-            topic.partitions.forEach(partition -> partitions.add(new DeleteRecords.Partition(
-                    new TopicPartition(topic.name, partition.partitionIndex), partition.offset)));
+            topic.partitions.forEach(partition -> {
+                TopicPartition id = new TopicPartition(topic.name, partition.partitionIndex);
+                partitions.put(id, new DeleteRecords.Partition(id, partition.offset));
+            });
         }
-        return partitions;
+        return List.copyOf(partitions.values());
     }
 
-    private static DeleteRecordsResponse failed(
-            DeleteRecordsRequest request, KafkaCall<DeleteRecordsResponse> call, BrokerException failure) {
-        Optional<RpcError> error = Optional.of(RpcError.of(failure));
-        return answer(
-                request,
-                partitions(request).stream()
-                        .map(asked -> new DeleteRecords.Deleted(asked.partition, -1, error))
-                        .toList(),
-                call);
+    /** Leaves partitions that are unknown or forbidden to the handler, which has other errors for them. */
+    private DeleteRecords.Partition checkPolicy(Access access, DeleteRecords.Partition asked) {
+        String topic = asked.partition.topic();
+        int index = asked.partition.partition();
+        if (index >= 0
+                && index < registry.partitionCount(topic)
+                && access.allows(AclOperation.DELETE, ResourceType.TOPIC, topic)
+                && configs.isOnlyCompacted(topic)) {
+            TopicNames.checkNotInternal(topic, "delete records of");
+            throw BrokerException.ofElement(
+                    ErrorCode.POLICY_VIOLATION,
+                    "topic " + topic + " has the cleanup.policy compact; allowed: a policy with delete");
+        }
+        return asked;
     }
 
-    /** @param results one for each partition of the request, in their order */
     private static DeleteRecordsResponse answer(
-            DeleteRecordsRequest request, List<DeleteRecords.Deleted> results, KafkaCall<?> call) {
-        Iterator<DeleteRecords.Deleted> next = results.iterator();
-        DeleteRecordsResponse answer = new DeleteRecordsResponse();
-        answer.topics = new ArrayList<>();
-        for (DeleteRecordsTopic topic : request.topics) {
-            DeleteRecordsTopicResult one = new DeleteRecordsTopicResult();
-            one.name = topic.name;
-            one.partitions = topic.partitions.stream()
-                    .map(partition -> answer(next.next(), call))
-                    .toList();
-            answer.topics.add(one);
+            Elements<DeleteRecords.Partition, DeleteRecords.Partition> partitions,
+            List<DeleteRecords.Deleted> results,
+            KafkaCall<?> call) {
+        List<DeleteRecords.Deleted> all = partitions.answers(
+                results,
+                (asked, refusal) -> new DeleteRecords.Deleted(asked.partition, -1, Optional.of(refusal)),
+                (asked, deleted) -> deleted);
+        Map<String, DeleteRecordsTopicResult> topics = new LinkedHashMap<>();
+        for (DeleteRecords.Deleted deleted : all) {
+            topics.computeIfAbsent(deleted.partition.topic(), DeleteRecordsApi::topic)
+                    .partitions
+                    .add(answer(deleted, call));
         }
+        DeleteRecordsResponse answer = new DeleteRecordsResponse();
+        answer.topics = List.copyOf(topics.values());
         return answer;
+    }
+
+    private static DeleteRecordsTopicResult topic(String name) {
+        DeleteRecordsTopicResult topic = new DeleteRecordsTopicResult();
+        topic.name = name;
+        topic.partitions = new ArrayList<>();
+        return topic;
     }
 
     private static DeleteRecordsPartitionResult answer(DeleteRecords.Deleted deleted, KafkaCall<?> call) {

@@ -1,10 +1,16 @@
 package io.minikafka.broker.kafka;
 
+import io.minikafka.broker.network.Encryption;
+import io.minikafka.broker.request.BrokerAddresses;
+import io.minikafka.broker.request.Client;
 import io.minikafka.broker.security.Access;
+import io.minikafka.broker.security.Logins;
+import io.minikafka.broker.topic.ConfigSource;
 import io.minikafka.broker.topic.ConfigViews;
 import io.minikafka.common.TopicName;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.DescribeConfigs;
+import io.minikafka.common.api.Metadata;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.wire.message.DescribeConfigsRequest;
@@ -12,18 +18,25 @@ import io.minikafka.wire.message.DescribeConfigsRequest.DescribeConfigsResource;
 import io.minikafka.wire.message.DescribeConfigsResponse;
 import io.minikafka.wire.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
 import io.minikafka.wire.message.DescribeConfigsResponse.DescribeConfigsResult;
+import io.netty.util.NetUtil;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** DescribeConfigs: of topics, and of this broker. */
 final class DescribeConfigsApi {
     private final ConfigViews configs;
+    private final BrokerAddresses addresses;
     private final String brokerId;
+    private final boolean hasLogins;
 
-    DescribeConfigsApi(ConfigViews configs, int brokerId) {
+    DescribeConfigsApi(ConfigViews configs, BrokerAddresses addresses, Optional<Logins> logins) {
         this.configs = configs;
-        this.brokerId = Integer.toString(brokerId);
+        this.addresses = addresses;
+        this.brokerId = Integer.toString(addresses.brokerId());
+        this.hasLogins = logins.isPresent();
     }
 
     void addTo(KafkaHandlers handlers) {
@@ -60,7 +73,7 @@ final class DescribeConfigsApi {
         try {
             DescribeConfigsResult result = result(resource);
             result.errorMessage = null;
-            result.configs = entries(call.client().access(), resource).stream()
+            result.configs = entries(call.client(), resource).stream()
                     .filter(entry -> isAsked(resource, entry.name))
                     .map(entry -> config(entry, resource, request))
                     .toList();
@@ -70,13 +83,15 @@ final class DescribeConfigsApi {
         }
     }
 
-    private List<DescribeConfigs.Entry> entries(Access access, DescribeConfigsResource resource) {
+    private List<DescribeConfigs.Entry> entries(Client client, DescribeConfigsResource resource) {
+        Access access = client.access();
         if (resource.resourceType == ConfigCodes.TOPIC) {
             return configs.topic(access, AclOperation.DESCRIBE_CONFIGS, TopicName.check(resource.resourceName));
         }
         access.requireCluster(AclOperation.DESCRIBE_CONFIGS);
         if (resource.resourceType == ConfigCodes.BROKER && resource.resourceName.equals(brokerId)) {
-            return configs.broker(access);
+            return Stream.concat(configs.broker(access).stream(), Stream.of(advertisedListeners(client)))
+                    .toList();
         }
         if (resource.resourceType == ConfigCodes.BROKER && resource.resourceName.isEmpty()) {
             return List.of(); // the defaults of all brokers, which Kafka can change at runtime: there are none here
@@ -85,6 +100,20 @@ final class DescribeConfigsApi {
                 ErrorCode.KAFKA_INVALID_REQUEST,
                 "there are no configs of " + ConfigCodes.resource(resource.resourceType, resource.resourceName)
                         + "; allowed: topics and broker \"" + brokerId + "\", which answers");
+    }
+
+    /** The broker has no setting of this name, but clients look up its address there. */
+    private DescribeConfigs.Entry advertisedListeners(Client client) {
+        Metadata.Broker own = addresses.own(client);
+        String protocol = (hasLogins ? "SASL_" : "") + (Encryption.isOn(client.channel()) ? "SSL" : "PLAINTEXT");
+        return new DescribeConfigs.Entry(
+                "advertised.listeners",
+                protocol + "://" + NetUtil.toSocketAddressString(own.host, own.port),
+                "",
+                ConfigSource.BROKER.wireName(),
+                true,
+                "list",
+                "The address that this client gets for the broker; see advertised.host and advertised.port");
     }
 
     private static boolean isAsked(DescribeConfigsResource resource, String name) {

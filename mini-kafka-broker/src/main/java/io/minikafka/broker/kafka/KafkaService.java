@@ -77,9 +77,9 @@ public final class KafkaService implements ProtocolService {
         new CreateTopicsApi(configs, assignments).addTo(handlers);
         new CreatePartitionsApi(topics, assignments).addTo(handlers);
         new DeleteTopicsApi(topics).addTo(handlers);
-        DeleteRecordsApi.addTo(handlers);
+        new DeleteRecordsApi(topics, configs).addTo(handlers);
         TopicPartitionsApi.addTo(handlers);
-        new DescribeConfigsApi(configs, brokerId).addTo(handlers);
+        new DescribeConfigsApi(configs, addresses, logins).addTo(handlers);
         new AlterConfigsApi(configs).addTo(handlers);
         new ConfigResourcesApi(topics, brokerId).addTo(handlers);
         new ClusterApi(addresses).addTo(handlers);

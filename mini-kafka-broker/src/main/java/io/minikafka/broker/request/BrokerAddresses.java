@@ -65,7 +65,8 @@ public final class BrokerAddresses {
                         .map(broker -> address(broker, client));
     }
 
-    private Metadata.Broker own(Client client) {
+    /** This broker. */
+    public Metadata.Broker own(Client client) {
         InetSocketAddress address = advertised.reachedAt(client.localAddress());
         BrokerImage registered = metadata.brokers().get(brokerId);
         return new Metadata.Broker(

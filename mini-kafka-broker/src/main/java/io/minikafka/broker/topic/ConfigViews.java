@@ -75,6 +75,14 @@ public final class ConfigViews {
                 .toList();
     }
 
+    /** Whether the {@code cleanup.policy} of a topic has {@code compact} without {@code delete}; false for an unknown topic. */
+    public boolean isOnlyCompacted(String name) {
+        return metadata.image()
+                .topic(name)
+                .filter(topic -> TopicConfig.isOnlyCompacted(internal.of(topic), broker))
+                .isPresent();
+    }
+
     private Entry entry(TopicImage topic, TopicSetting<?> setting, Map<String, String> base, Map<String, String> set) {
         String name = setting.topicKey().name();
         boolean alterable = internal.isAlterable(topic, name);

@@ -240,6 +240,15 @@ public record TopicConfig(
         }
     }
 
+    /** Whether the {@code cleanup.policy} in {@code configs}, or else the broker's, has compact without delete. */
+    static boolean isOnlyCompacted(Map<String, String> configs, BrokerSettings broker) {
+        Key<List<String>> key = CLEANUP_POLICY.topicKey();
+        String text = configs.getOrDefault(key.name(), broker.valueOf(CLEANUP_POLICY.brokerKey()));
+        List<String> policy =
+                Settings.parse(List.of(key), Map.of(key.name(), text)).get(key);
+        return policy.contains(COMPACT) && !policy.contains(DELETE);
+    }
+
     private static TopicConfig of(Settings settings) {
         LogConfig log = new LogConfig(
                 settings.get(SEGMENT_BYTES.topicKey()),

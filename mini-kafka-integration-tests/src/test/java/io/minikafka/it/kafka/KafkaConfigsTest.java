@@ -88,6 +88,7 @@ final class KafkaConfigsTest extends KafkaTestBase {
 
         assertThat(configs.get("broker.id").value()).isEqualTo("1");
         assertThat(configs.get("broker.id").source()).isEqualTo(ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG);
+        assertThat(configs.get("advertised.listeners").value()).isEqualTo("PLAINTEXT://" + bootstrapServers());
         assertThat(configs.get("num.partitions").isDefault()).isTrue();
         assertThat(configs.get("num.partitions").isReadOnly()).isTrue();
         assertThat(configs.get("auto.create.topics.enable").type()).isEqualTo(ConfigEntry.ConfigType.BOOLEAN);
