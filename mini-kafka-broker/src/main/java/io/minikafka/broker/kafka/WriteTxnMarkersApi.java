@@ -46,9 +46,10 @@ final class WriteTxnMarkersApi {
     private void abort(WriteTxnMarkersRequest request, KafkaCall<WriteTxnMarkersResponse> call, Dispatcher dispatcher) {
         AbortTransaction.Hanging asked = hanging(request);
         Access access = call.client().access();
-        access.requireCluster(AclOperation.ALTER);
+        int count = topics.partitionCount(
+                access.ofCluster(AclOperation.ALTER), AclOperation.ALTER, asked.partition.topic());
         int index = asked.partition.partition();
-        if (index < 0 || index >= topics.partitionCount(asked.partition.topic())) {
+        if (index < 0 || index >= count) {
             throw new BrokerException(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "there is no partition " + asked.partition);
         }
         AbortTransaction.Request abort = AbortTransaction.Request.of(asked);
