@@ -101,7 +101,17 @@ public final class TransactionHandlers implements HandlerSet {
     }
 
     private CompletableFuture<OffsetCommit.Result> commitOffsets(Access access, TxnOffsetCommit.Request request) {
-        return offsets.commit(access, sender(request.producer), request.offsets);
+        return offsets.commit(access, sender(request.producer), asMember(request.offsets));
+    }
+
+    /**
+     * Our consumers name their member id with epoch -1 when their membership has ended, and rely on a refusal. From Kafka's
+     * clients, a group without members accepts that. Epoch 0, that of a join, lets nobody commit.
+     */
+    private static OffsetCommit.Request asMember(OffsetCommit.Request commit) {
+        return commit.memberId.isEmpty() || commit.memberEpoch >= 0
+                ? commit
+                : new OffsetCommit.Request(commit.groupId, commit.memberId, 0, commit.instanceId, commit.partitions);
     }
 
     private CompletableFuture<InitProducerId.Result> end(Access access, EndTxn.Request request) {

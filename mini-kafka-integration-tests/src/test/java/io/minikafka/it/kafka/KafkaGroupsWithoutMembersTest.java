@@ -3,6 +3,7 @@ package io.minikafka.it.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.doubles.RawClient;
 import java.io.IOException;
 import java.time.Duration;
@@ -168,6 +169,26 @@ final class KafkaGroupsWithoutMembersTest extends KafkaTestBase {
             producer.sendOffsetsToTransaction(Map.of(ORDERS, new OffsetAndMetadata(5)), sender);
             producer.commitTransaction();
             assertThat(consumer.committed(Set.of(ORDERS)).get(ORDERS).offset()).isEqualTo(5);
+        }
+    }
+
+    /** Another member may have processed the same records, and left. */
+    @Test
+    void ourOwnConsumerCommitsNothingInATransactionWhenItsMembershipHasEnded() throws IOException {
+        heartbeat(0);
+        heartbeat(-1);
+        try (RawClient client = new RawClient(broker().address())) {
+            JsonNode producer = client.call("initProducerId", "{transactionalId:'payments'}")
+                    .result();
+            String commit = "{transactionalId:'payments',producerId:" + producer.get("producerId") + ",producerEpoch:"
+                    + producer.get("producerEpoch")
+                    + ",groupId:'billing',memberId:'real',memberEpoch:-1,partitions:[{topic:'orders',partition:0,offset:1}]}";
+
+            assertThat(client.call("txnOffsetCommit", commit)
+                            .result()
+                            .at("/partitions/0/error/code")
+                            .asInt())
+                    .isEqualTo(Errors.UNKNOWN_MEMBER_ID.code());
         }
     }
 
