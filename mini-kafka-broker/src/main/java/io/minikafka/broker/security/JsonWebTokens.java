@@ -4,6 +4,7 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jose4j.jwa.AlgorithmConstraints.ConstraintType;
@@ -24,12 +25,13 @@ import org.jose4j.lang.JoseException;
 public final class JsonWebTokens {
     /** Only those with a pair of keys: whoever can check another token could also make one. */
     private static final String[] ALGORITHMS = {
-        "RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512"
+        "RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512", "EdDSA"
     };
 
     private final JwtConfig config;
     private final InstantSource clock;
     private final ProviderKeys keys;
+    private final TokenRefusals refusals;
 
     /** Whose token it is, and until when. */
     record Owner(String user, long expiresMs) {}
@@ -42,6 +44,7 @@ public final class JsonWebTokens {
         this.config = config;
         this.clock = clock;
         this.keys = new ProviderKeys(config, clock, reader, patience);
+        this.refusals = new TokenRefusals(config, List.of(ALGORITHMS));
     }
 
     /**
@@ -58,9 +61,11 @@ public final class JsonWebTokens {
 
     /** @throws BrokerException {@link ErrorCode#SASL_AUTHENTICATION_FAILED} if the token does not count */
     Owner ownerOf(String token) {
+        JwksVerificationKeyResolver resolver = new JwksVerificationKeyResolver(keys.keys());
+        resolver.setDisambiguateWithVerifySignature(true); // a token without the id of its key may fit several
         JwtConsumerBuilder rules = new JwtConsumerBuilder()
                 .setJwsAlgorithmConstraints(ConstraintType.PERMIT, ALGORITHMS)
-                .setVerificationKeyResolver(new JwksVerificationKeyResolver(keys.keys()))
+                .setVerificationKeyResolver(resolver)
                 .setExpectedAudience(config.audience().toArray(new String[0]))
                 .setRequireExpirationTime()
                 .setEvaluationTime(NumericDate.fromMilliseconds(clock.millis()))
@@ -70,18 +75,13 @@ public final class JsonWebTokens {
             JwtClaims claims = rules.build().processToClaims(token);
             String user = claims.getStringClaimValue(config.userClaim());
             if (user == null || user.isBlank()) {
-                throw refusal("it has no " + config.userClaim());
+                throw refusals.of("it has no " + config.userClaim());
             }
             return new Owner(user, claims.getExpirationTime().getValueInMillis());
-        } catch (InvalidJwtException e) { // its message has the content of the token
-            throw refusal(e.hasExpired() ? "it has expired" : "it is not from, or not for, whom the broker expects");
+        } catch (InvalidJwtException e) {
+            throw refusals.of(e);
         } catch (MalformedClaimException e) {
-            throw refusal("its " + config.userClaim() + " is no text");
+            throw refusals.of("its " + config.userClaim() + " is no text");
         }
-    }
-
-    private static BrokerException refusal(String reason) {
-        return BrokerException.ofElement(
-                ErrorCode.SASL_AUTHENTICATION_FAILED, "the token does not count here: " + reason);
     }
 }

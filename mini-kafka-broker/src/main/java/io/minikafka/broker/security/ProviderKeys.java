@@ -20,7 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The public keys of the identity provider. They are read again when they are old, and when a token names one that is not there.
+ * The public keys of the identity provider. They are read again when they are old, and when a token names one that is not there,
+ * or none.
  *
  * <p>Threads: any. Only the reader waits for the provider, with one read at a time. Logins wait for the reader without a thread.
  */
@@ -68,11 +69,25 @@ final class ProviderKeys {
      * @param id of the key; null if the token does not name it
      */
     CompletableFuture<Void> ready(String id) {
-        return (isDue(id) ? read() : CompletableFuture.<Void>completedFuture(null)).thenRun(() -> {
+        return refreshed(id).thenRun(() -> {
             if (!isKnown(id) && (failed || !reading.get().isDone())) {
                 throw LoginAttempts.busy("the identity provider does not answer; try again");
             }
         });
+    }
+
+    private CompletableFuture<Void> refreshed(String id) {
+        if (isDue(id)) {
+            return read();
+        }
+        if (id == null && clock.millis() - readMs > SHORTEST_INTERVAL_MS) {
+            // The token may have a new key. Most likely it has not, so a provider that is down or slow refuses nobody.
+            if (!failed) {
+                return read().exceptionally(tooManyWait -> null);
+            }
+            current();
+        }
+        return CompletableFuture.completedFuture(null);
     }
 
     private boolean isDue(String id) {

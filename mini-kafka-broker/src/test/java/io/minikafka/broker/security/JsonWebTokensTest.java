@@ -3,6 +3,7 @@ package io.minikafka.broker.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minikafka.broker.log.CapturedLog;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Settings;
 import io.minikafka.common.error.BrokerException;
@@ -25,6 +26,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.jose4j.jwk.JsonWebKey.OutputControlLevel;
 import org.jose4j.jwk.JsonWebKeySet;
+import org.jose4j.jwk.OctetKeyPairJsonWebKey;
+import org.jose4j.jwk.OkpJwkGenerator;
+import org.jose4j.jwk.PublicJsonWebKey;
 import org.jose4j.jwk.RsaJsonWebKey;
 import org.jose4j.jwk.RsaJwkGenerator;
 import org.jose4j.jws.JsonWebSignature;
@@ -78,7 +82,7 @@ final class JsonWebTokensTest {
         return folder.resolve("keys.json");
     }
 
-    private void publish(RsaJsonWebKey published) throws IOException {
+    private void publish(PublicJsonWebKey... published) throws IOException {
         Files.writeString(keysFile(), new JsonWebKeySet(published).toJson(OutputControlLevel.PUBLIC_ONLY));
     }
 
@@ -91,12 +95,12 @@ final class JsonWebTokensTest {
         return claims;
     }
 
-    private static String signed(JwtClaims claims, RsaJsonWebKey by) throws JoseException {
+    private static String signed(JwtClaims claims, PublicJsonWebKey by) throws JoseException {
         JsonWebSignature signature = new JsonWebSignature();
         signature.setPayload(claims.toJson());
         signature.setKey(by.getPrivateKey());
         signature.setKeyIdHeaderValue(by.getKeyId());
-        signature.setAlgorithmHeaderValue("RS256");
+        signature.setAlgorithmHeaderValue(by instanceof RsaJsonWebKey ? "RS256" : "EdDSA");
         return signature.getCompactSerialization();
     }
 
@@ -121,11 +125,73 @@ final class JsonWebTokensTest {
         JwtClaims fromAnother = claims();
         fromAnother.setIssuer("https://evil.example.com");
 
-        for (String token : new String[] {
-            signed(forAnother, FIRST), signed(fromAnother, FIRST), signed(claims(), key("first")), "no token", "a.b.c"
-        }) {
-            assertThatThrownBy(() -> owner(token))
-                    .hasMessageContaining("not from, or not for, whom the broker expects");
+        JwtClaims early = claims();
+        early.setNotBefore(NumericDate.fromMilliseconds(nowMs + 50_000));
+        JwtClaims endless = claims();
+        endless.unsetClaim("exp");
+
+        assertRefused(signed(forAnother, FIRST), "it is for another audience", "aud is \"shop\"");
+        assertRefused(signed(fromAnother, FIRST), "it is from another issuer", "iss is \"https://evil.example.com\"");
+        assertRefused(signed(early, FIRST), "it is not valid yet", "nbf is");
+        assertRefused(signed(endless, FIRST), "it has no exp", "exp");
+        assertRefused(
+                signed(claims(), key("first")), "no key of the identity provider has signed it", "kid is \"first\"");
+        assertRefused(
+                signed(claims(), edKey("a\nb")), "no key of the identity provider has signed it", "kid is \"a\\nb\"");
+        assertRefused("eyJhbGciOiJub25lIn0.e30.", "its algorithm is not allowed", "alg is \"none\"");
+        assertRefused("no token", "it is no signed JSON web token", "refused");
+        assertRefused("a.b.c", "it is no signed JSON web token", "refused");
+    }
+
+    /** The client gets the reason each time, and the log once. */
+    private void assertRefused(String token, String reason, String detail) {
+        tokens = tokens(Runnable::run);
+        try (CapturedLog log = new CapturedLog()) {
+            for (int i = 0; i < 2; i++) {
+                assertThatThrownBy(() -> owner(token)).hasMessage("the token does not count here: " + reason);
+            }
+            assertThat(log.warnings())
+                    .singleElement()
+                    .asString()
+                    .contains(reason, detail)
+                    .doesNotContain(token);
+        }
+    }
+
+    private static PublicJsonWebKey edKey(String id) throws JoseException {
+        PublicJsonWebKey key = OkpJwkGenerator.generateJwk(OctetKeyPairJsonWebKey.SUBTYPE_ED25519);
+        key.setKeyId(id);
+        return key;
+    }
+
+    @Test
+    void aTokenMayBeSignedWithEdDsa() throws JoseException, IOException {
+        PublicJsonWebKey key = edKey("ed");
+        publish(FIRST, key);
+
+        assertThat(owner(signed(claims(), key)).user()).isEqualTo("ann");
+    }
+
+    @Test
+    void tokensWithoutTheIdOfTheirKeyCountThroughARotation() throws JoseException, IOException {
+        PublicJsonWebKey old = edKey(null);
+        PublicJsonWebKey next = edKey(null);
+        publish(old);
+        assertThat(owner(signed(claims(), old)).user()).isEqualTo("ann");
+
+        publish(old, next);
+        nowMs += 11_000;
+
+        assertThat(owner(signed(claims(), next)).user()).isEqualTo("ann");
+        assertThat(owner(signed(claims(), old)).user()).isEqualTo("ann");
+        assertThatThrownBy(() -> owner(signed(claims(), edKey(null))))
+                .hasMessageContaining("no key of the identity provider");
+        Files.delete(keysFile());
+        for (int i = 0; i < 2; i++) {
+            nowMs += 11_000;
+            assertThat(owner(signed(claims(), next)).user())
+                    .as("without the provider")
+                    .isEqualTo("ann");
         }
     }
 

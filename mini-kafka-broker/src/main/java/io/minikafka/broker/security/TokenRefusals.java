@@ -1,0 +1,107 @@
+package io.minikafka.broker.security;
+
+import io.minikafka.broker.health.OncePerMinute;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Json;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jose4j.jwt.consumer.ErrorCodes;
+import org.jose4j.jwt.consumer.InvalidJwtException;
+import org.jose4j.jwt.consumer.JwtContext;
+import org.jose4j.jwx.JsonWebStructure;
+import org.jose4j.lang.InvalidKeyException;
+import org.jose4j.lang.UnresolvableKeyException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Says why a JSON web token does not count. The client gets the reason. The log gets it once a minute, with what the token and the
+ * settings say. The messages of jose4j are not used, because they contain the token.
+ *
+ * <p>Threads: any.
+ */
+final class TokenRefusals {
+    private static final Logger LOG = LoggerFactory.getLogger(TokenRefusals.class);
+    private static final int MAX_VALUE_CHARS = 200;
+
+    private final JwtConfig config;
+    private final List<String> algorithms;
+    private final Map<String, OncePerMinute> logged = new ConcurrentHashMap<>(); // by reason, of which there are few
+
+    TokenRefusals(JwtConfig config, List<String> algorithms) {
+        this.config = config;
+        this.algorithms = algorithms;
+    }
+
+    /** @param reason contains nothing of the token */
+    BrokerException of(String reason) {
+        return of(reason, "");
+    }
+
+    BrokerException of(InvalidJwtException e) {
+        JwtContext token = e.getJwtContext();
+        if (token == null || token.getJoseObjects().isEmpty() || token.getJwtClaims() == null) {
+            return of("it is no signed JSON web token");
+        }
+        JsonWebStructure signed = token.getJoseObjects().get(0);
+        Object algorithm = signed.getObjectHeader("alg");
+        if (!algorithms.contains(String.valueOf(algorithm))) {
+            return of("its algorithm is not allowed", "alg is " + shown(algorithm) + "; allowed: " + algorithms);
+        }
+        String key = "kid is " + shown(signed.getObjectHeader("kid")) + ", and the keys are from " + config.keys();
+        if (e.getCause() instanceof UnresolvableKeyException || e.hasErrorCode(ErrorCodes.SIGNATURE_INVALID)) {
+            return of("no key of the identity provider has signed it", key);
+        }
+        if (e.getCause() instanceof InvalidKeyException) {
+            return of("its key is too short, or does not fit its algorithm", key);
+        }
+        return ofClaims(e, token.getJwtClaims().getClaimsMap());
+    }
+
+    private BrokerException ofClaims(InvalidJwtException e, Map<String, Object> claims) {
+        if (e.hasExpired()) {
+            return of("it has expired", "exp is " + shown(claims.get("exp")));
+        }
+        if (e.hasErrorCode(ErrorCodes.EXPIRATION_MISSING)) {
+            return of("it has no exp");
+        }
+        if (e.hasErrorCode(ErrorCodes.NOT_YET_VALID)) {
+            return of("it is not valid yet", "nbf is " + shown(claims.get("nbf")));
+        }
+        if (e.hasErrorCode(ErrorCodes.AUDIENCE_INVALID) || e.hasErrorCode(ErrorCodes.AUDIENCE_MISSING)) {
+            return of(
+                    "it is for another audience",
+                    "aud is " + shown(claims.get("aud")) + ", and sasl.oauthbearer.expected.audience is "
+                            + config.audience());
+        }
+        if (e.hasErrorCode(ErrorCodes.ISSUER_INVALID) || e.hasErrorCode(ErrorCodes.ISSUER_MISSING)) {
+            return of(
+                    "it is from another issuer",
+                    "iss is " + shown(claims.get("iss")) + ", and sasl.oauthbearer.expected.issuer is "
+                            + config.issuer().orElse(""));
+        }
+        return of("one of its headers or claims is malformed");
+    }
+
+    private BrokerException of(String reason, String details) {
+        logged.computeIfAbsent(reason, first -> new OncePerMinute())
+                .say(unsaid -> LOG.warn(
+                        "A JSON web token is refused: {}{}{}",
+                        reason,
+                        details.isEmpty() ? "" : "; " + details,
+                        OncePerMinute.more(unsaid, "more")));
+        return BrokerException.ofElement(
+                ErrorCode.SASL_AUTHENTICATION_FAILED, "the token does not count here: " + reason);
+    }
+
+    /** Anybody can send a token, so its text is cut and quoted. */
+    private static String shown(Object value) {
+        if (value == null) {
+            return "missing";
+        }
+        String text = value.toString();
+        return Json.text(out -> out.writeString(text.substring(0, Math.min(text.length(), MAX_VALUE_CHARS))));
+    }
+}
