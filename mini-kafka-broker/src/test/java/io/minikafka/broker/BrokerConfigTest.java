@@ -249,6 +249,7 @@ final class BrokerConfigTest {
                 "admin.password",
                 "secret"));
         properties.put("cluster.keystore.location", "/cluster.p12");
+        properties.put("ssl.key.password", "secret");
         assertThat(properties.keySet())
                 .containsExactlyInAnyOrderElementsOf(
                         BrokerConfig.KEYS.stream().map(Key::name).toList());

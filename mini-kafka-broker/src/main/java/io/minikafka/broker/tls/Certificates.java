@@ -12,7 +12,6 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.security.GeneralSecurityException;
@@ -22,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,7 +53,8 @@ public final class Certificates {
     private final Handshakes handshakes;
     private final Audit audit;
     private volatile Loaded loaded; // written by reload
-    private Map<Path, FileTime> times;
+    private Map<Path, FileTime> times; // of the files that are loaded
+    private String loggedFailure = "";
 
     private record Loaded(SslContext context, X509Certificate certificate) {}
 
@@ -74,7 +75,7 @@ public final class Certificates {
                 LOG.info("netty-tcnative encrypts connections, with {}", OpenSsl.versionString());
             }
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-            throw new ConfigException("TLS cannot begin with " + files + ": " + reason(e), e);
+            throw new ConfigException("TLS cannot begin: " + reason(e), e);
         }
     }
 
@@ -106,32 +107,39 @@ public final class Certificates {
         return loaded.certificate;
     }
 
-    /** Reads the files again if they have changed. A pair that is broken or does not match is logged, and the old one stays. */
+    /**
+     * Reads the files again if they have changed. If that fails, the old certificate stays, and each call tries again: a repair such
+     * as {@code chown} does not change the time of a file. The log has each failure once.
+     */
     public void reload() {
         try {
             Map<Path, FileTime> now = times();
             if (!now.equals(times)) {
-                times = now;
                 loaded = load();
+                times = now;
                 audit.certificateChanged(current().getSubjectX500Principal().getName(), validUntil());
                 LOG.info("New connections get the new certificate, which is valid until {}", validUntil());
             }
+            loggedFailure = "";
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-            LOG.error(
-                    "{} cannot be used: {}. New connections still get the old certificate, which is valid until {}",
-                    files,
-                    reason(e),
-                    validUntil());
+            String failure = reason(e);
+            if (!failure.equals(loggedFailure)) {
+                loggedFailure = failure;
+                LOG.error(
+                        "{}. New connections still get the old certificate, which is valid until {}",
+                        failure,
+                        validUntil());
+            }
         }
     }
 
-    private static String reason(Throwable e) {
-        if (e instanceof NoSuchFileException) {
-            return e.getMessage() + " does not exist";
+    /** Whoever reads a file names it. Netty does not, when it refuses what was read. */
+    private String reason(Exception e) {
+        if (e instanceof IOException && !(e instanceof SSLException)) {
+            return e.getMessage();
         }
-        return e.getCause() == null
-                ? e.getMessage()
-                : e.getMessage() + ": " + e.getCause().getMessage();
+        return files + " cannot be used: " + e.getMessage()
+                + (e.getCause() == null ? "" : ": " + e.getCause().getMessage());
     }
 
     public Instant validUntil() {
@@ -150,7 +158,7 @@ public final class Certificates {
         return found;
     }
 
-    /** A file that is missing has a time, too, so that its absence is logged once and not at each look. */
+    /** A file that is missing has a time, too, so that whoever reads it says what is wrong. */
     private static FileTime time(Path file) throws IOException {
         return Files.exists(file) ? Files.getLastModifiedTime(file) : MISSING;
     }

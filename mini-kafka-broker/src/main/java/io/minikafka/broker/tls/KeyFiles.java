@@ -1,21 +1,17 @@
 package io.minikafka.broker.tls;
 
+import io.minikafka.common.tls.KeyStoreFile;
+import io.minikafka.common.tls.PemKey;
 import io.minikafka.common.tls.TrustStore;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
-import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Arrays;
-import java.util.Base64;
-import java.util.Collections;
 import java.util.List;
 
 /** Where the private key of the broker is, and its certificate. */
@@ -26,13 +22,19 @@ public sealed interface KeyFiles {
     /** The files that are looked at for changes. */
     List<Path> files();
 
-    /** Reads the files. The exceptions name what is wrong. */
+    /** Reads the files. The exceptions name the file and what is wrong with it. */
     Identity read() throws IOException, GeneralSecurityException;
 
-    /** Two PEM files, as certbot and cert-manager write them, or one that has both. */
-    record Pem(Path certificate, Path key) implements KeyFiles {
-        private static final String BEGIN = "-----BEGIN PRIVATE KEY-----";
-        private static final String END = "-----END PRIVATE KEY-----";
+    /**
+     * Two PEM files, as certbot and cert-manager write them, or one that has both.
+     *
+     * @param keyPassword empty unless the key is encrypted
+     */
+    record Pem(Path certificate, Path key, String keyPassword) implements KeyFiles {
+        /** With a key that is not encrypted. */
+        public Pem(Path certificate, Path key) {
+            this(certificate, key, "");
+        }
 
         @Override
         public List<Path> files() {
@@ -42,28 +44,26 @@ public sealed interface KeyFiles {
         @Override
         public Identity read() throws IOException, GeneralSecurityException {
             List<X509Certificate> certificates = x509(TrustStore.certificates(certificate));
-            String text = Files.readString(key, StandardCharsets.US_ASCII);
-            int begin = text.indexOf(BEGIN);
-            int end = text.indexOf(END);
-            if (begin < 0 || end < begin) {
-                throw new IOException(key + " has no line \"" + BEGIN
-                        + "\"; other kinds of keys can be converted: openssl pkcs8 -topk8 -nocrypt -in " + key);
-            }
-            byte[] encoded = Base64.getMimeDecoder().decode(text.substring(begin + BEGIN.length(), end));
-            PrivateKey secret = KeyFactory.getInstance(
-                            certificates.get(0).getPublicKey().getAlgorithm())
-                    .generatePrivate(new PKCS8EncodedKeySpec(encoded));
-            return matching(new Identity(secret, certificates));
+            return matching(new Identity(PemKey.read(key, keyPassword, certificates.get(0)), certificates), this);
         }
 
         @Override
-        public String toString() {
+        public String toString() { // without the password
             return certificate.equals(key) ? key.toString() : certificate + " and " + key;
         }
     }
 
-    /** A keystore of Java, whose first key counts. */
-    record Keystore(Path file, String type, String password) implements KeyFiles {
+    /**
+     * A keystore of Java, or a PEM file. Its first key counts.
+     *
+     * @param keyPassword empty if the key has that of the keystore
+     */
+    record Keystore(Path file, String type, String password, String keyPassword) implements KeyFiles {
+        /** With one password for the file and its key. */
+        public Keystore(Path file, String type, String password) {
+            this(file, type, password, "");
+        }
+
         @Override
         public List<Path> files() {
             return List.of(file);
@@ -71,13 +71,10 @@ public sealed interface KeyFiles {
 
         @Override
         public Identity read() throws IOException, GeneralSecurityException {
-            KeyStore store = TrustStore.keystore(file, type, password);
-            for (String alias : Collections.list(store.aliases())) {
-                if (store.getKey(alias, password.toCharArray()) instanceof PrivateKey key) {
-                    return matching(new Identity(key, x509(Arrays.asList(store.getCertificateChain(alias)))));
-                }
-            }
-            throw new IOException(file + " has no private key");
+            KeyStore.PrivateKeyEntry first =
+                    KeyStoreFile.read(file, type, password, keyPassword).get(0);
+            return matching(
+                    new Identity(first.getPrivateKey(), x509(Arrays.asList(first.getCertificateChain()))), this);
         }
 
         @Override
@@ -91,7 +88,18 @@ public sealed interface KeyFiles {
     }
 
     /** Somebody may be replacing one file after the other. */
-    private static Identity matching(Identity read) throws IOException, GeneralSecurityException {
+    private static Identity matching(Identity read, KeyFiles files) throws IOException {
+        try {
+            if (signsForCertificate(read)) {
+                return read;
+            }
+        } catch (GeneralSecurityException e) {
+            throw new IOException(files + ": the key cannot be used with the certificate: " + e.getMessage(), e);
+        }
+        throw new IOException(files + ": the key does not belong to the certificate");
+    }
+
+    private static boolean signsForCertificate(Identity read) throws GeneralSecurityException {
         String algorithm = read.key().getAlgorithm();
         Signature signature = Signature.getInstance(
                 algorithm.equals("EC") || algorithm.equals("RSA")
@@ -102,9 +110,6 @@ public sealed interface KeyFiles {
         byte[] signed = signature.sign();
         signature.initVerify(read.certificates().get(0));
         signature.update(new byte[32]);
-        if (!signature.verify(signed)) {
-            throw new IOException("the key does not belong to the certificate");
-        }
-        return read;
+        return signature.verify(signed);
     }
 }

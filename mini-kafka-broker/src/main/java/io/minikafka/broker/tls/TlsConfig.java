@@ -40,6 +40,9 @@ public record TlsConfig(
         ON
     }
 
+    private static final String TYPE_MEANING =
+            "Type of that file. Its content tells PEM, PKCS12 and JKS apart, so only other types have to be named";
+
     private static final Key<String> MODE = new Key<>(
             "tls",
             "off",
@@ -57,14 +60,22 @@ public record TlsConfig(
             "",
             Parser.text(),
             "PEM file with the certificate of this broker and those that have signed it; read again when it changes");
-    private static final Key<String> KEY =
-            new Key<>("ssl.key.location", "", Parser.text(), "PEM file with the private key for that certificate");
+    private static final Key<String> KEY = new Key<>(
+            "ssl.key.location",
+            "",
+            Parser.text(),
+            "PEM file with the private key for that certificate, in PKCS#8, PKCS#1 or SEC1");
+    private static final Key<Secret> KEY_PASSWORD = new Key<>(
+            "ssl.key.password",
+            "",
+            Parser.secret(),
+            "Password of the key, if that is an encrypted one in PEM, or has another one than its keystore");
     private static final Key<String> KEYSTORE =
             new Key<>("ssl.keystore.location", "", Parser.text(), "File with both, in place of the two PEM files");
     private static final Key<String> KEYSTORE_TYPE =
-            new Key<>("ssl.keystore.type", "PKCS12", Parser.word(), "Type of that file: PKCS12, JKS or PEM");
-    private static final Key<Secret> KEYSTORE_PASSWORD = new Key<>(
-            "ssl.keystore.password", "", Parser.secret(), "Password of that file and of its key; PEM files have none");
+            new Key<>("ssl.keystore.type", "PKCS12", Parser.word(), TYPE_MEANING);
+    private static final Key<Secret> KEYSTORE_PASSWORD =
+            new Key<>("ssl.keystore.password", "", Parser.secret(), "Password of that file; PEM files have none");
     private static final Key<String> CLIENT_AUTH = new Key<>(
             "ssl.client.auth",
             "none",
@@ -73,9 +84,9 @@ public record TlsConfig(
     private static final Key<String> TRUSTSTORE =
             new Key<>("ssl.truststore.location", "", Parser.text(), "Certificates that may sign those of clients");
     private static final Key<String> TRUSTSTORE_TYPE =
-            new Key<>("ssl.truststore.type", "PEM", Parser.word(), "Type of that file: PEM, PKCS12 or JKS");
+            new Key<>("ssl.truststore.type", "PEM", Parser.word(), TYPE_MEANING);
     private static final Key<Secret> TRUSTSTORE_PASSWORD =
-            new Key<>("ssl.truststore.password", "", Parser.secret(), "Password of that file; PEM files have none");
+            new Key<>("ssl.truststore.password", "", Parser.secret(), "Password of that file; PEM and JKS need none");
 
     private static final Key<CertificateNames> CLIENT_NAMES = new Key<>(
             "ssl.principal.mapping.rules",
@@ -99,6 +110,7 @@ public record TlsConfig(
             PROVIDER,
             CERTIFICATE,
             KEY,
+            KEY_PASSWORD,
             KEYSTORE,
             KEYSTORE_TYPE,
             KEYSTORE_PASSWORD,
@@ -117,13 +129,10 @@ public record TlsConfig(
     public static TlsConfig of(Settings s) {
         Optional<Path> certificate = path(s, CERTIFICATE);
         Optional<Path> key = path(s, KEY);
+        String keyPassword = s.get(KEY_PASSWORD).value();
         Optional<KeyFiles> keystore = path(s, KEYSTORE)
-                .map(file -> s.get(KEYSTORE_TYPE).equals(TrustStore.PEM)
-                        ? new KeyFiles.Pem(file, file)
-                        : new KeyFiles.Keystore(
-                                file,
-                                s.get(KEYSTORE_TYPE),
-                                s.get(KEYSTORE_PASSWORD).value()));
+                .map(file -> new KeyFiles.Keystore(
+                        file, s.get(KEYSTORE_TYPE), s.get(KEYSTORE_PASSWORD).value(), keyPassword));
         Optional<TrustStore> trusted = s.get(TRUSTSTORE).isEmpty()
                 ? Optional.empty()
                 : Optional.of(new TrustStore(
@@ -148,7 +157,8 @@ public record TlsConfig(
         if (mode == Mode.OFF && path(s, CLUSTER_KEY).isPresent()) {
             throw new ConfigException("cluster.keystore.location is set, but tls is off; allowed with it: auto or on");
         }
-        Optional<KeyFiles> own = hasPair ? Optional.of(new KeyFiles.Pem(certificate.get(), key.get())) : keystore;
+        Optional<KeyFiles> own =
+                hasPair ? Optional.of(new KeyFiles.Pem(certificate.get(), key.get(), keyPassword)) : keystore;
         return new TlsConfig(
                 mode,
                 s.get(REQUIRED),

@@ -16,11 +16,13 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -199,11 +201,57 @@ final class CertificatesTest {
                 .hasMessageContaining(used + ": the key does not belong to the certificate");
     }
 
+    /** As after {@code chown}, which a test cannot need: root reads every file. */
     @Test
-    void anEncryptedKeyIsRefusedWithAWayOut() throws IOException {
-        Files.writeString(used.key(), "-----BEGIN RSA PRIVATE KEY-----\nAAAA\n-----END RSA PRIVATE KEY-----\n");
+    void aFileIsLoadedAfterARepairThatLeavesItsTime() throws IOException, GeneralSecurityException {
+        Certificates certificates = open();
+        replace(used.certificate(), second.certificate());
+        replace(used.key(), second.certificate());
+        FileTime time = Files.getLastModifiedTime(used.key());
+        certificates.reload();
+        assertThat(certificates.current()).isEqualTo(in(first));
 
-        assertThatThrownBy(this::open).hasMessageContaining("openssl pkcs8 -topk8 -nocrypt -in " + used.key());
+        replace(used.key(), second.key());
+        Files.setLastModifiedTime(used.key(), time);
+        certificates.reload();
+
+        assertThat(certificates.current()).isEqualTo(in(second));
+    }
+
+    @Test
+    void aKeyInAKeystoreMayHaveAPasswordOfItsOwn() throws IOException, GeneralSecurityException {
+        KeyStore store = KeyStore.getInstance("JKS");
+        store.load(null, null);
+        store.setKeyEntry("own", first.read().key(), "of key".toCharArray(), new X509Certificate[] {in(first)});
+        Path file = folder.resolve("own.jks");
+        try (OutputStream out = Files.newOutputStream(file)) {
+            store.store(out, "of file".toCharArray());
+        }
+        Map<String, String> settings = Map.of(
+                "tls",
+                "on",
+                "ssl.keystore.location",
+                file.toString(),
+                "ssl.keystore.password",
+                "of file",
+                "ssl.key.password",
+                "of key");
+
+        KeyFiles own =
+                TlsConfig.of(Settings.parse(TlsConfig.KEYS, settings)).own().orElseThrow();
+
+        assertThat(own.read()).isEqualTo(first.read());
+    }
+
+    @Test
+    void aTruststoreThatCannotBeUsedIsNamedInPlaceOfTheKey() throws IOException {
+        Path trusted = Files.writeString(folder.resolve("trusted"), "nothing");
+        TlsConfig config = TlsConfig.of(
+                Settings.parse(TlsConfig.KEYS, Map.of("tls", "auto", "ssl.truststore.location", trusted.toString())));
+
+        assertThatThrownBy(() -> new Certificates(
+                        config, used, new Handshakes(Runnable::run), new Audit(Instant::now, System::nanoTime)))
+                .hasMessage("TLS cannot begin: " + trusted + " has no certificate");
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -36,19 +37,30 @@ public final class ClientTls {
             "",
             Parser.text(),
             "File with the certificates that brokers may have, or that have signed theirs; without it, those that Java trusts");
-    public static final Key<String> TRUSTSTORE_TYPE =
-            new Key<>("ssl.truststore.type", TrustStore.PEM, Parser.word(), "Type of that file: PEM, PKCS12 or JKS");
+    public static final Key<String> TRUSTSTORE_TYPE = new Key<>(
+            "ssl.truststore.type",
+            TrustStore.PEM,
+            Parser.word(),
+            "Type of that file. Its content tells PEM, PKCS12 and JKS apart, so only other types have to be named");
     public static final Key<Secret> TRUSTSTORE_PASSWORD =
-            new Key<>("ssl.truststore.password", "", Parser.secret(), "Password of that file; PEM files have none");
+            new Key<>("ssl.truststore.password", "", Parser.secret(), "Password of that file; PEM and JKS need none");
     public static final Key<String> KEYSTORE = new Key<>(
             "ssl.keystore.location",
             "",
             Parser.text(),
             "Keystore with the certificate of this client, for brokers that want one");
-    public static final Key<String> KEYSTORE_TYPE =
-            new Key<>("ssl.keystore.type", "PKCS12", Parser.word(), "Type of the keystore: PKCS12 or JKS");
+    public static final Key<String> KEYSTORE_TYPE = new Key<>(
+            "ssl.keystore.type",
+            "PKCS12",
+            Parser.word(),
+            "Type of the keystore. Its content tells PEM, PKCS12 and JKS apart, so only other types have to be named");
     public static final Key<Secret> KEYSTORE_PASSWORD =
-            new Key<>("ssl.keystore.password", "", Parser.secret(), "Password of the keystore and of its key");
+            new Key<>("ssl.keystore.password", "", Parser.secret(), "Password of the keystore; PEM files have none");
+    public static final Key<Secret> KEY_PASSWORD = new Key<>(
+            "ssl.key.password",
+            "",
+            Parser.secret(),
+            "Password of its key, if that is an encrypted one in PEM, or has another one than the keystore");
     public static final Key<String> IDENTIFICATION = new Key<>(
             "ssl.endpoint.identification.algorithm",
             "https",
@@ -64,6 +76,7 @@ public final class ClientTls {
             KEYSTORE,
             KEYSTORE_TYPE,
             KEYSTORE_PASSWORD,
+            KEY_PASSWORD,
             IDENTIFICATION);
 
     private final SslContext context;
@@ -99,18 +112,13 @@ public final class ClientTls {
             }
             return Optional.of(new ClientTls(builder.build(), settings.get(IDENTIFICATION)));
         } catch (IOException | GeneralSecurityException e) {
-            throw new ConfigException("TLS cannot be used with " + named(settings) + ": " + e, e);
+            throw new ConfigException("TLS cannot be used: " + e.getMessage(), e);
         }
     }
 
     /** Whether the protocol begins with a login. */
     public static boolean needsLogin(Settings settings) {
         return settings.get(SECURITY_PROTOCOL).startsWith(SASL);
-    }
-
-    private static String named(Settings settings) {
-        return "ssl.truststore.location=" + settings.get(TRUSTSTORE) + " and ssl.keystore.location="
-                + settings.get(KEYSTORE);
     }
 
     private static TrustStore trusted(Settings settings) {
@@ -121,11 +129,18 @@ public final class ClientTls {
     }
 
     private static KeyManagerFactory keys(Settings settings) throws IOException, GeneralSecurityException {
-        String password = settings.get(KEYSTORE_PASSWORD).value();
+        char[] noPassword = {}; // the store is only in memory
+        KeyStore store = KeyStore.getInstance("JKS");
+        store.load(null, null);
+        for (KeyStore.PrivateKeyEntry key : KeyStoreFile.read(
+                Path.of(settings.get(KEYSTORE)),
+                settings.get(KEYSTORE_TYPE),
+                settings.get(KEYSTORE_PASSWORD).value(),
+                settings.get(KEY_PASSWORD).value())) {
+            store.setKeyEntry("key" + store.size(), key.getPrivateKey(), noPassword, key.getCertificateChain());
+        }
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        keys.init(
-                TrustStore.keystore(Path.of(settings.get(KEYSTORE)), settings.get(KEYSTORE_TYPE), password),
-                password.toCharArray());
+        keys.init(store, noPassword);
         return keys;
     }
 

@@ -1,33 +1,27 @@
 package io.minikafka.common.tls;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Optional;
 import javax.net.ssl.TrustManagerFactory;
 
 /** A file with certificates that are trusted, and whatever they have signed. */
 public final class TrustStore {
     public static final String PEM = "PEM";
 
-    /** What can stand in a PEM file beside certificates, and Java would take for one. */
-    private static final Pattern KEY =
-            Pattern.compile("-----BEGIN ([A-Z0-9 ]*(KEY|PARAMETERS))-----.*?-----END \\1-----", Pattern.DOTALL);
-
     private final Path file;
     private final String type;
     private final String password;
 
-    /** @param type {@link #PEM}, or that of a Java keystore: PKCS12 or JKS */
+    /**
+     * @param type {@link #PEM}, or that of a Java keystore. The content of the file tells PEM, PKCS12 and JKS apart
+     * @param password may be empty, unless the certificates are encrypted
+     */
     public TrustStore(Path file, String type, String password) {
         this.file = file;
         this.type = type;
@@ -38,6 +32,7 @@ public final class TrustStore {
         return file;
     }
 
+    /** Reads the file. An {@link IOException} names it, and what is wrong with it. */
     public TrustManagerFactory trustManagers() throws IOException, GeneralSecurityException {
         TrustManagerFactory managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         managers.init(load());
@@ -45,37 +40,51 @@ public final class TrustStore {
     }
 
     private KeyStore load() throws IOException, GeneralSecurityException {
-        if (!type.equals(PEM)) {
-            return keystore(file, type, password);
+        TlsFile content = TlsFile.read(file);
+        Optional<KeyStore> keystore = content.keystore(type, password);
+        if (keystore.isPresent()) {
+            return withCertificates(keystore.get());
         }
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
-        for (Certificate certificate : certificates(file)) {
+        for (Certificate certificate : content.certificates()) {
             store.setCertificateEntry("trusted" + store.size(), certificate);
         }
         return store;
     }
 
-    /** Reads a keystore of Java. */
-    public static KeyStore keystore(Path file, String type, String password)
-            throws IOException, GeneralSecurityException {
-        KeyStore store = KeyStore.getInstance(type);
-        try (InputStream in = Files.newInputStream(file)) {
-            store.load(in, password.toCharArray());
+    /** Or each handshake would fail, with a message that names no file. */
+    private KeyStore withCertificates(KeyStore store) throws IOException, GeneralSecurityException {
+        for (String alias : Collections.list(store.aliases())) {
+            if (store.getCertificate(alias) != null) {
+                return store;
+            }
         }
-        return store;
+        throw new IOException(file + " has no certificate that Java "
+                + (password.isEmpty()
+                        ? "can read without ssl.truststore.password"
+                        : "trusts; add them with keytool -importcert, or name a PEM file"));
     }
 
-    /** Reads the certificates of a PEM file, which has one at least. */
+    /**
+     * Reads a keystore of Java.
+     *
+     * @throws IOException that names the file and what is wrong with it
+     */
+    public static KeyStore keystore(Path file, String type, String password)
+            throws IOException, GeneralSecurityException {
+        return TlsFile.read(file)
+                .keystore(type, password)
+                .orElseThrow(() -> new IOException(file + " is no keystore of type PKCS12 or JKS"));
+    }
+
+    /**
+     * Reads the certificates of a PEM file, which has one at least.
+     *
+     * @throws IOException that names the file and what is wrong with it
+     */
     public static List<Certificate> certificates(Path file) throws IOException, GeneralSecurityException {
-        String text =
-                KEY.matcher(Files.readString(file, StandardCharsets.ISO_8859_1)).replaceAll("");
-        List<Certificate> all = new ArrayList<>(CertificateFactory.getInstance("X.509")
-                .generateCertificates(new ByteArrayInputStream(text.getBytes(StandardCharsets.ISO_8859_1))));
-        if (all.isEmpty()) {
-            throw new IOException(file + " has no certificate");
-        }
-        return all;
+        return TlsFile.read(file).certificates();
     }
 
     @Override

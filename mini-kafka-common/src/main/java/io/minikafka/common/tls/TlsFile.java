@@ -1,0 +1,172 @@
+package io.minikafka.common.tls;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.UnrecoverableKeyException;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The content of a file with keys or certificates: PEM (RFC 7468), DER, or a keystore of Java. Each exception names the file. */
+final class TlsFile {
+    private static final int MAX_BYTES = 16 << 20;
+    private static final Pattern BEGIN = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----");
+
+    /** The first bytes of such a file tell its type. */
+    private static final Set<String> KNOWN_TYPES = Set.of(TrustStore.PEM, "PKCS12", "JKS", "JCEKS");
+
+    /** A sequence that begins with the version, 3. */
+    private static final Pattern PKCS12 =
+            Pattern.compile("\\x30(?:[\\x00-\\x80]|\\x81.|\\x82..|\\x83...)\\x02\\x01\\x03", Pattern.DOTALL);
+
+    private final Path path;
+    private final byte[] bytes;
+    private final String text; // one character for each byte
+
+    /** What stands between a line with BEGIN and its line with END. */
+    static final class Block {
+        final String label;
+        final String body;
+
+        private Block(String label, String body) {
+            this.label = label;
+            this.body = body;
+        }
+
+        /** @throws IllegalArgumentException if the body is no Base64 */
+        byte[] decode() {
+            return Base64.getMimeDecoder().decode(body);
+        }
+    }
+
+    private TlsFile(Path path, byte[] bytes) {
+        this.path = path;
+        this.bytes = bytes;
+        this.text = new String(bytes, StandardCharsets.ISO_8859_1);
+    }
+
+    static TlsFile read(Path path) throws IOException {
+        byte[] bytes;
+        try (InputStream in = Files.newInputStream(path)) {
+            bytes = in.readNBytes(MAX_BYTES + 1);
+        } catch (NoSuchFileException e) {
+            throw new IOException(path + " does not exist", e);
+        } catch (AccessDeniedException e) {
+            throw new IOException(path + " cannot be read: this user has no permission", e);
+        } catch (IOException e) {
+            throw new IOException(path + " cannot be read: " + e.getMessage(), e);
+        }
+        if (bytes.length > MAX_BYTES) {
+            throw new IOException(path + " is too long; allowed for keys and certificates: " + MAX_BYTES + " bytes");
+        }
+        return new TlsFile(path, bytes);
+    }
+
+    /** Skips all around the blocks, such as a byte-order mark. Without its zeros, PEM in UTF-16 is ASCII. */
+    List<Block> blocks() throws IOException {
+        String ascii = text.replace("\0", "");
+        List<Block> blocks = new ArrayList<>();
+        Matcher begin = BEGIN.matcher(ascii);
+        int end = 0;
+        while (begin.find(end)) {
+            String endLine = "-----END " + begin.group(1) + "-----";
+            end = ascii.indexOf(endLine, begin.end());
+            if (end < 0) {
+                throw new IOException(path + " is cut: it lacks the line " + endLine);
+            }
+            blocks.add(new Block(begin.group(1), ascii.substring(begin.end(), end)));
+        }
+        return blocks;
+    }
+
+    /** One at least. */
+    List<Certificate> certificates() throws IOException {
+        List<Certificate> all = new ArrayList<>();
+        List<Block> blocks = blocks();
+        try {
+            CertificateFactory factory = CertificateFactory.getInstance("X.509");
+            if (bytes.length > 0 && bytes[0] == Der.SEQUENCE && blocks.isEmpty()) {
+                all.addAll(factory.generateCertificates(new ByteArrayInputStream(bytes)));
+            }
+            for (Block block : blocks) {
+                if (block.label.endsWith("CERTIFICATE") || block.label.equals("PKCS7")) {
+                    byte[] first = Der.decode(block.decode()).encoded(); // OpenSSL may add what it trusts it for
+                    all.addAll(factory.generateCertificates(new ByteArrayInputStream(first)));
+                }
+            }
+        } catch (CertificateException | IOException | IllegalArgumentException e) {
+            throw new IOException(path + " has a certificate that cannot be read: " + e.getMessage(), e);
+        }
+        if (all.isEmpty()) {
+            throw new IOException(path + " has no certificate");
+        }
+        return all;
+    }
+
+    /**
+     * Empty if the file is no keystore.
+     *
+     * @param type counts only if it is one that another provider adds to Java
+     * @param password empty to read what can be read without one
+     */
+    Optional<KeyStore> keystore(String type, String password) throws IOException {
+        Optional<String> found =
+                KNOWN_TYPES.contains(type.toUpperCase(Locale.ROOT)) ? typeOfContent() : Optional.of(type);
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(load(found.get(), password));
+        } catch (IOException | GeneralSecurityException e) {
+            throw new IOException(
+                    isWrongPassword(e)
+                            ? path + " has another password"
+                            : path + " cannot be read as a keystore of type " + found.get() + ": " + e,
+                    e);
+        }
+    }
+
+    private Optional<String> typeOfContent() {
+        if (text.startsWith("\u00fe\u00ed\u00fe\u00ed")) {
+            return Optional.of("JKS");
+        }
+        if (text.startsWith("\u00ce\u00ce\u00ce\u00ce")) {
+            return Optional.of("JCEKS");
+        }
+        return PKCS12.matcher(text).lookingAt() ? Optional.of("PKCS12") : Optional.empty();
+    }
+
+    /** To Java, an empty password and none are two things. */
+    private KeyStore load(String type, String password) throws IOException, GeneralSecurityException {
+        KeyStore store = KeyStore.getInstance(type);
+        try {
+            store.load(new ByteArrayInputStream(bytes), password.toCharArray());
+        } catch (IOException e) {
+            if (!password.isEmpty() || !isWrongPassword(e)) {
+                throw e;
+            }
+            store.load(new ByteArrayInputStream(bytes), null);
+        }
+        return store;
+    }
+
+    private static boolean isWrongPassword(Exception e) {
+        return e.getCause() instanceof UnrecoverableKeyException;
+    }
+}
