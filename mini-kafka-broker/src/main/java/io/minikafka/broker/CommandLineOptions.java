@@ -170,6 +170,7 @@ record CommandLineOptions(Map<String, String> properties, Map<String, ConfigSour
                         "With dump-log in front it shows what is in the files of a log; see dump-log --help.",
                         "With reset-admin in front it gives the user admin a new password; see reset-admin --help.",
                         "With new-cluster-key in front it makes the key of a secure cluster; see new-cluster-key --help.",
+                        "With rotate-cluster-key in front it changes that key; see rotate-cluster-key --help.",
                         "With leave-cluster in front it saves what is left of a lost cluster; see leave-cluster --help.");
         spec.addOption(
                 option("--broker-id", "ID", "This broker's number; required.").build());

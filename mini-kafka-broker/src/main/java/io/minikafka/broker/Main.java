@@ -39,6 +39,8 @@ public final class Main {
         // Or a stranger could have the broker compute one handshake of TLS 1.2 after the other on a single connection.
         System.setProperty("jdk.tls.rejectClientInitiatedRenegotiation", "true");
         System.getProperties().putIfAbsent("jdk.tls.server.SignatureSchemes", SIGNATURES);
+        // The broker has one certificate for all names. Java would refuse a client that asks for one such as kafka_1.
+        System.getProperties().putIfAbsent("jdk.tls.server.disableExtensions", "server_name");
         // Netty notes where one buffer in 128 is made and freed, to find leaks. That took 2 to 3 % of an event loop's
         // time.
         System.getProperties().putIfAbsent("io.netty.leakDetection.samplingInterval", "4096");
@@ -48,6 +50,8 @@ public final class Main {
             case ResetAdmin.COMMAND -> ResetAdmin.run(Arrays.copyOfRange(args, 1, args.length), System.out, System.err);
             case NewClusterKey.COMMAND ->
                 NewClusterKey.run(Arrays.copyOfRange(args, 1, args.length), System.out, System.err);
+            case RotateClusterKey.COMMAND ->
+                RotateClusterKey.run(Arrays.copyOfRange(args, 1, args.length), System.out, System.err);
             case LeaveCluster.COMMAND ->
                 LeaveCluster.run(Arrays.copyOfRange(args, 1, args.length), System.out, System.err, QuorumJar::opener);
             default -> run(args, System.out, System.err);

@@ -31,7 +31,8 @@ final class NewClusterKey {
         }
         Path file = Path.of(args[0]);
         if (Files.exists(file)) {
-            err.println("new-cluster-key: " + file + " exists already");
+            err.println(
+                    "new-cluster-key: " + file + " exists already; rotate-cluster-key changes the key of a cluster");
             return Main.EXIT_FAILED;
         }
         Path certificate = ClusterKey.certificateOf(file);

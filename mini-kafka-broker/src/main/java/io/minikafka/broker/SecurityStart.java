@@ -149,6 +149,7 @@ final class SecurityStart {
         if (config.tls().mode() == TlsConfig.Mode.AUTO) {
             hints.add(config.tls()
                     .clusterKey()
+                    .filter(key -> config.cluster().isPresent())
                     .map(SecurityStart::clusterCertificate)
                     .orElseGet(() -> "; TLS certificate "
                             + config.dataDir().resolve("tls").resolve("broker.pem")));

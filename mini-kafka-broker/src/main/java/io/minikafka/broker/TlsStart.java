@@ -8,6 +8,7 @@ import io.minikafka.broker.network.ProtocolService;
 import io.minikafka.broker.network.Protocols;
 import io.minikafka.broker.rpc.RpcWithoutTls;
 import io.minikafka.broker.tls.Certificates;
+import io.minikafka.broker.tls.ClusterKey;
 import io.minikafka.broker.tls.Handshakes;
 import io.minikafka.broker.tls.KeyFiles;
 import io.minikafka.broker.tls.MadeCertificate;
@@ -16,8 +17,10 @@ import io.minikafka.broker.turns.EncryptedInbox;
 import io.minikafka.broker.turns.EncryptedOutbox;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,6 +29,7 @@ import java.util.TreeSet;
 /** Gives the port TLS, if the settings want it. Only then are its classes loaded. */
 final class TlsStart {
     private static final Duration RELOAD_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration RENEWAL_INTERVAL = Duration.ofDays(1);
 
     private TlsStart() {}
 
@@ -40,10 +44,9 @@ final class TlsStart {
         if (tls.mode() == TlsConfig.Mode.OFF) {
             return Optional.empty();
         }
-        KeyFiles files = tls.own().isPresent()
-                ? tls.own().get()
-                : MadeCertificate.in(dataFolder.resolve("tls"), names(context.config), context.clusterKey());
+        context.clusterKey().ifPresent(ClusterKey::logAdvice);
         EventExecutor worker = context.threads.start("mini-kafka-tls");
+        KeyFiles files = tls.own().isPresent() ? tls.own().get() : made(context, dataFolder, worker);
         Handshakes handshakes = new Handshakes(worker);
         Certificates certificates = new Certificates(tls, files, handshakes, context.audit());
         context.metrics.with(new CertificateMetrics(certificates, context.clock));
@@ -62,6 +65,22 @@ final class TlsStart {
                 certificates::userOf,
                 plain,
                 brokers));
+    }
+
+    /** Clients check the end of a certificate by the real time, whatever the clock of the broker says in a test. */
+    private static KeyFiles made(StartContext context, Path dataFolder, EventExecutor worker) throws IOException {
+        MadeCertificate made =
+                new MadeCertificate(dataFolder.resolve("tls"), names(context.config), context.clusterKey());
+        KeyFiles files = made.renew(Instant.now());
+        Runnable renew = () -> {
+            try {
+                made.renew(Instant.now());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        };
+        context.threads.periodic().schedule("renew the certificate", renew, worker, RENEWAL_INTERVAL, RENEWAL_INTERVAL);
+        return files;
     }
 
     private static Set<String> names(BrokerConfig config) {

@@ -25,6 +25,7 @@ final class SecurityHintTest {
     @Test
     void aSingleBrokerHasItsOwn() {
         assertThat(hint(Map.of())).isEqualTo("; TLS certificate " + folder.resolve("data/tls/broker.pem"));
+        assertThat(hint(Map.of("cluster.keystore.location", "cluster.p12"))).isEqualTo(hint(Map.of()));
     }
 
     @Test

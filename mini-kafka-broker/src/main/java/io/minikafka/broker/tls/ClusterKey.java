@@ -2,6 +2,7 @@ package io.minikafka.broker.tls;
 
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.tls.ClientTls;
+import io.minikafka.common.tls.KeyStoreFile;
 import io.minikafka.common.tls.TlsRecords;
 import io.minikafka.common.tls.TrustStore;
 import io.netty.channel.Channel;
@@ -13,10 +14,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
@@ -24,7 +22,6 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.KeyManager;
@@ -32,11 +29,13 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The key and the certificate that all brokers of a cluster share. Who has them is a broker of the cluster. Immutable.
  *
- * <p>To replace them without a stop, the file can have the certificates of several keys: all are trusted.
+ * <p>While a cluster {@linkplain ClusterKeyFiles#rotate changes its key}, the file has the certificates of several keys: all are trusted.
  */
 public final class ClusterKey {
     /** What brokers want to speak when they connect to each other: {@code ALPN} of TLS. */
@@ -45,11 +44,12 @@ public final class ClusterKey {
     /** Always the same: the permissions of the file protect the key. */
     static final String PASSWORD = "mini-kafka";
 
-    private static final String ALIAS = "cluster";
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterKey.class);
     private static final String TLS = "TLSv1.3";
 
     private final Path file;
-    private final String alias;
+    private final KeyStore.PrivateKeyEntry entry;
+    private final Set<Certificate> admitted;
     private final KeyManager keys;
     private final TrustManager brokers;
     private final SslContext server;
@@ -65,16 +65,12 @@ public final class ClusterKey {
         this.file = file;
         try {
             KeyStore store = TrustStore.keystore(file, "PKCS12", PASSWORD);
-            List<String> aliases = Collections.list(store.aliases());
-            alias = keyIn(store, aliases);
+            entry = KeyStoreFile.read(file, "PKCS12", PASSWORD, "").get(0);
             KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             factory.init(store, PASSWORD.toCharArray());
             keys = factory.getKeyManagers()[0];
-            Set<Certificate> trusted = new HashSet<>();
-            for (String each : aliases) {
-                trusted.add(store.getCertificate(each));
-            }
-            brokers = new Brokers(trusted);
+            admitted = certificatesIn(store);
+            brokers = new Brokers(admitted);
             server = SslContextBuilder.forServer(keys)
                     .sslProvider(provider.orElse(null))
                     .trustManager(brokers)
@@ -93,17 +89,17 @@ public final class ClusterKey {
                             PROTOCOL))
                     .build());
         } catch (IOException | GeneralSecurityException e) {
-            throw new ConfigException("cluster.keystore.location is " + file + ", which cannot be used: " + e, e);
+            throw new ConfigException(
+                    "the key of the cluster (cluster.keystore.location) cannot be used: " + e.getMessage(), e);
         }
     }
 
-    private static String keyIn(KeyStore store, List<String> aliases) throws IOException, GeneralSecurityException {
-        for (String each : aliases) {
-            if (store.isKeyEntry(each)) {
-                return each;
-            }
+    private static Set<Certificate> certificatesIn(KeyStore store) throws GeneralSecurityException {
+        Set<Certificate> all = new HashSet<>();
+        for (String alias : Collections.list(store.aliases())) {
+            all.add(store.getCertificate(alias));
         }
-        throw new IOException("it has no key");
+        return Set.copyOf(all);
     }
 
     /**
@@ -112,22 +108,7 @@ public final class ClusterKey {
      * @param certificate gets the certificate, by which clients can trust all brokers with {@code tls=auto}
      */
     public static void make(Path file, Path certificate) throws IOException {
-        Path folder = Files.createTempDirectory(file.toAbsolutePath().getParent(), "key"); // others cannot look into it
-        Path draft = folder.resolve("new");
-        try {
-            Keytool.newKey(draft, PASSWORD, ALIAS, "Mini Kafka cluster", List.of("-ext", "bc:critical=ca:true"));
-            Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-------"));
-            byte[] shown = TrustStore.keystore(draft, "PKCS12", PASSWORD)
-                    .getCertificate(ALIAS)
-                    .getEncoded();
-            Files.writeString(certificate, MadeCertificate.pem("CERTIFICATE", shown));
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-        } catch (GeneralSecurityException e) {
-            throw new IOException("the key that keytool has made cannot be read: " + e.getMessage(), e);
-        } finally {
-            Files.deleteIfExists(draft);
-            Files.delete(folder);
-        }
+        ClusterKeyFiles.make(file, certificate);
     }
 
     /** Where {@code new-cluster-key} puts the certificate of a key. */
@@ -139,9 +120,31 @@ public final class ClusterKey {
         return file;
     }
 
-    /** The name of the key in the file. */
-    String alias() {
-        return alias;
+    KeyStore.PrivateKeyEntry entry() {
+        return entry;
+    }
+
+    X509Certificate certificate() {
+        return (X509Certificate) entry.getCertificate();
+    }
+
+    /** The certificates of all keys that admit a broker, this one included. */
+    Set<Certificate> admitted() {
+        return admitted;
+    }
+
+    /** Logs what the operator has yet to do about this file. */
+    public void logAdvice() {
+        if (admitted.size() > 1) {
+            LOG.warn(
+                    "{} admits brokers with another key, too. That ends with step 3 of rotate-cluster-key; see docs/cluster.md",
+                    file);
+        } else if (certificate().getKeyUsage() == null) {
+            LOG.info(
+                    "The certificate in {} has no key usage, so strict clients such as Python 3.13 refuse it with tls=auto."
+                            + " rotate-cluster-key makes one that they accept",
+                    file);
+        }
     }
 
     /** Show this certificate to others. */

@@ -1,35 +1,40 @@
 package io.minikafka.broker.tls;
 
 import io.minikafka.common.config.ConfigException;
+import io.minikafka.common.tls.TrustStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** The program of the JDK that makes keys and certificates. */
 final class Keytool {
     private static final int DAYS = 3650;
     private static final int TIMEOUT_SECONDS = 60;
+    private static final String NEW_ALIAS = "new";
+    private static final String CLUSTER_ALIAS = "cluster";
 
     private Keytool() {}
 
     /**
-     * Adds a new key with its certificate to a keystore of type PKCS12.
+     * Makes a key with its certificate.
      *
-     * @param more options of {@code -genkeypair}
+     * @param extensions values of {@code -ext}
+     * @param signer empty for a certificate that signs itself
      */
-    static void newKey(Path keystore, String password, String alias, String name, List<String> more)
-            throws IOException {
-        Path keytool = Path.of(System.getProperty("java.home"), "bin", "keytool");
-        List<String> command = new ArrayList<>(List.of(
-                keytool.toString(),
-                "-J-XX:+UseSerialGC", // these two halve what it computes, which is mostly its start
-                "-J-XX:TieredStopAtLevel=1",
+    static KeyStore.PrivateKeyEntry newKey(
+            DraftFolder drafts, String name, List<String> extensions, Optional<KeyStore.PrivateKeyEntry> signer)
+            throws IOException, GeneralSecurityException {
+        Path keystore = drafts.draft(keystore(signer));
+        List<String> options = new ArrayList<>(List.of(
                 "-genkeypair",
                 "-alias",
-                alias,
+                NEW_ALIAS,
                 "-keyalg",
                 "EC",
                 "-groupname",
@@ -41,10 +46,39 @@ final class Keytool {
                 "-storetype",
                 "PKCS12",
                 "-storepass",
-                password,
+                ClusterKey.PASSWORD,
                 "-keystore",
                 keystore.toString()));
-        command.addAll(more);
+        extensions.forEach(extension -> options.addAll(List.of("-ext", extension)));
+        if (signer.isPresent()) {
+            options.addAll(List.of("-signer", CLUSTER_ALIAS, "-signerkeypass", ClusterKey.PASSWORD));
+        }
+        run(options);
+        return (KeyStore.PrivateKeyEntry) TrustStore.keystore(keystore, "PKCS12", ClusterKey.PASSWORD)
+                .getEntry(NEW_ALIAS, new KeyStore.PasswordProtection(ClusterKey.PASSWORD.toCharArray()));
+    }
+
+    /** A new keystore in memory, with the key of a cluster if there is one. */
+    static KeyStore keystore(Optional<KeyStore.PrivateKeyEntry> key) throws IOException, GeneralSecurityException {
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        if (key.isPresent()) {
+            store.setKeyEntry(
+                    CLUSTER_ALIAS,
+                    key.get().getPrivateKey(),
+                    ClusterKey.PASSWORD.toCharArray(),
+                    key.get().getCertificateChain());
+        }
+        return store;
+    }
+
+    private static void run(List<String> options) throws IOException {
+        Path keytool = Path.of(System.getProperty("java.home"), "bin", "keytool");
+        List<String> command = new ArrayList<>(List.of(
+                keytool.toString(),
+                "-J-XX:+UseSerialGC", // these two halve what it computes, which is mostly its start
+                "-J-XX:TieredStopAtLevel=1"));
+        command.addAll(options);
         Process process;
         try {
             process = new ProcessBuilder(command).redirectErrorStream(true).start();

@@ -84,9 +84,32 @@ final class ClusterKeyTest {
         assertThat(shown.certificates().get(1))
                 .as("clients can trust this one for all brokers")
                 .isEqualTo(certificate("cluster"));
+        assertThat(certificate("cluster").getKeyUsage())
+                .as("it signs handshakes and certificates")
+                .startsWith(true, false, false, false, false, true);
         own.verify(certificate("cluster").getPublicKey());
         assertThat(own.getSubjectAlternativeNames()).contains(List.of(7, "10.0.0.1"));
         assertThatThrownBy(() -> check(file, own)).isInstanceOf(CertificateException.class);
+    }
+
+    /** Such keys have no key usage, and all have the same name. */
+    @Test
+    void aKeyOfAnOlderReleaseSignsAndCanBeRotated() throws IOException, GeneralSecurityException {
+        Path file = folder.resolve("old.p12");
+        try (DraftFolder drafts = DraftFolder.in(folder)) {
+            KeyStore.PrivateKeyEntry made =
+                    Keytool.newKey(drafts, "Mini Kafka cluster", List.of("bc:critical=ca:true"), Optional.empty());
+            drafts.writeKeystore(Keytool.keystore(Optional.of(made)), file);
+        }
+        ClusterKey old = new ClusterKey(file, Optional.empty());
+
+        KeyFiles signed = MadeCertificate.in(folder.resolve("tls"), Set.of(), Optional.of(old));
+        ClusterKeyFiles.rotate(old, folder.resolve("next"));
+
+        signed.read().certificates().get(0).verify(old.certificate().getPublicKey());
+        check(folder.resolve("next/2/old.p12"), old.certificate());
+        assertThatThrownBy(() -> check(folder.resolve("next/3/old.p12"), old.certificate()))
+                .isInstanceOf(CertificateException.class);
     }
 
     @Test
