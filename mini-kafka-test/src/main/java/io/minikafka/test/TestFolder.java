@@ -1,10 +1,12 @@
 package io.minikafka.test;
 
+import io.minikafka.broker.storage.FileSystem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -18,9 +20,11 @@ import java.util.stream.Stream;
 
 /**
  * The files of one broker, in {@code java.io.tmpdir/mini-kafka-PID-NUMBER}. The first start in a process deletes the folders
- * of processes that have ended without doing so. Threads: any.
+ * of processes that have ended without doing so. It knows them by a mark, not by their name alone. Threads: any.
  */
 final class TestFolder implements AutoCloseable {
+    static final String MARK = "delete-after-test";
+
     private static final AtomicBoolean CLEANED = new AtomicBoolean();
     private static final AtomicInteger CREATED = new AtomicInteger();
 
@@ -33,12 +37,36 @@ final class TestFolder implements AutoCloseable {
         this.keep = keep;
     }
 
-    /** Names a folder that nobody else has. The broker creates it. */
+    /** Creates a folder that nobody else has. */
     static TestFolder create() {
-        Path parent = Path.of(System.getProperty("java.io.tmpdir"));
-        boolean keep = Boolean.getBoolean("minikafka.test.keep");
-        String name = "mini-kafka-" + ProcessHandle.current().pid() + "-" + CREATED.incrementAndGet();
-        return new TestFolder(parent.resolve(name), keep);
+        return create(Path.of(System.getProperty("java.io.tmpdir")), Boolean.getBoolean("minikafka.test.keep"));
+    }
+
+    static TestFolder create(Path parent, boolean keep) {
+        try {
+            if (!Files.isDirectory(parent)) { // it may be a symbolic link
+                Files.createDirectories(parent);
+            }
+            Path path = newFolder(parent);
+            FileSystem.local().restrictToOwner(path);
+            if (!keep) {
+                Files.createFile(path.resolve(MARK));
+            }
+            return new TestFolder(path, keep);
+        } catch (IOException e) {
+            throw new UncheckedIOException("no folder for the broker can be created in " + parent, e);
+        }
+    }
+
+    private static Path newFolder(Path parent) throws IOException {
+        while (true) {
+            String name = "mini-kafka-" + ProcessHandle.current().pid() + "-" + CREATED.incrementAndGet();
+            try {
+                return Files.createDirectory(parent.resolve(name));
+            } catch (FileAlreadyExistsException e) {
+                // An earlier process, or one in another container, had the same id.
+            }
+        }
     }
 
     /** Deletes, in the background, what ended processes have left. The first broker need not wait for that to start. */
@@ -75,11 +103,14 @@ final class TestFolder implements AutoCloseable {
 
     /** Deletes the folders in {@code parent} whose process has ended. */
     static void deleteAbandoned(Path parent) {
-        Pattern expected = Pattern.compile("mini-kafka-(\\d+)-\\d+");
+        Pattern expected = Pattern.compile("mini-kafka-(\\d{1,18})-\\d+");
         try (DirectoryStream<Path> folders = Files.newDirectoryStream(parent)) {
             for (Path folder : folders) {
                 Matcher name = expected.matcher(folder.getFileName().toString());
-                if (name.matches() && hasEnded(Long.parseLong(name.group(1))) && !isLocked(folder)) {
+                if (name.matches()
+                        && Files.exists(folder.resolve(MARK))
+                        && hasEnded(Long.parseLong(name.group(1)))
+                        && !isLocked(folder)) {
                     delete(folder);
                 }
             }

@@ -27,8 +27,11 @@ final class TestFolderTest {
     void foldersOfEndedProcessesAreDeletedAndNoOthers(@TempDir Path parent) throws IOException {
         Path abandoned = Files.createDirectories(parent.resolve("mini-kafka-" + ENDED + "-1/data/orders-0"));
         Files.writeString(abandoned.resolve("00000000000000000000.log"), "records");
+        Files.createFile(parent.resolve("mini-kafka-" + ENDED + "-1").resolve(TestFolder.MARK));
+        Path unmarked = Files.createDirectories(parent.resolve("mini-kafka-" + (ENDED + 1) + "-1/data"));
         Path inUse = Files.createDirectory(
                 parent.resolve("mini-kafka-" + ProcessHandle.current().pid() + "-1"));
+        Files.createFile(inUse.resolve(TestFolder.MARK));
         Path foreign = Files.createDirectory(parent.resolve("mini-kafka-backup"));
 
         TestFolder.deleteAbandoned(parent);
@@ -36,5 +39,19 @@ final class TestFolderTest {
         assertThat(parent).isDirectoryNotContaining(file -> file.toString().contains("" + ENDED));
         assertThat(inUse).exists();
         assertThat(foreign).exists();
+        assertThat(unmarked).exists();
+    }
+
+    @Test
+    void theFolderOfAnotherProcessWithTheSameIdIsNeitherUsedNorDeleted(@TempDir Path parent) throws IOException {
+        String kept = TestFolder.create(parent, true).data().getParent().toString();
+        int dash = kept.lastIndexOf('-') + 1;
+        Path next = Path.of(kept.substring(0, dash) + (Integer.parseInt(kept.substring(dash)) + 1));
+        Path records = Files.writeString(Files.createDirectory(next).resolve("records"), "a");
+
+        TestFolder.create(parent, false).close();
+
+        assertThat(records).exists();
+        assertThat(Path.of(kept)).isEmptyDirectory(); // without the mark, no later process deletes it
     }
 }
