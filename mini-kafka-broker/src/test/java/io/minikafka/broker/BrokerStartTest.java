@@ -41,13 +41,13 @@ final class BrokerStartTest {
     }
 
     @Test
-    void aStartThatFailsBeforeAllLogsAreRecoveredLeavesNoCleanMark() throws IOException {
+    void aLogThatCouldNotBeRecoveredLeavesNoCleanMark() throws IOException {
         Files.delete(folder.resolve(CLEAN_MARK));
         Path log = folder.resolve("__consumer_offsets-7/00000000000000000000.log");
         Files.delete(log);
         Files.createDirectory(log); // a log that cannot be opened
 
-        assertThatThrownBy(this::startAndStop).hasMessageContaining("__consumer_offsets-7");
+        startAndStop();
 
         assertThat(folder.resolve(CLEAN_MARK)).doesNotExist();
     }

@@ -91,6 +91,10 @@ final class BatchWalker {
         return baseOffset() + window.getInt(position - windowStart + RecordBatch.LAST_OFFSET_DELTA_AT);
     }
 
+    int leaderEpoch() {
+        return window.getInt(position - windowStart + RecordBatch.LEADER_EPOCH_AT);
+    }
+
     /** The maximum timestamp in the header. Compaction may have removed the record that had it. */
     long maxTimestamp() {
         return window.getLong(position - windowStart + RecordBatch.MAX_TIMESTAMP_AT);

@@ -4,6 +4,7 @@ import io.minikafka.broker.storage.CheckpointText;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.record.RecordBatch;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +39,26 @@ final class LeaderEpochs {
             }
         }
         return epochs;
+    }
+
+    /** Finds the epochs before {@code endOffset} in the batch headers, for a log that has lost the file. */
+    static LeaderEpochs read(List<Segment> segments, long endOffset) throws IOException {
+        LeaderEpochs epochs = new LeaderEpochs();
+        for (Segment segment : segments) {
+            if (segment.baseOffset() < endOffset && segment.sealedBytes() > 0) {
+                epochs.read(segment, endOffset);
+            }
+        }
+        return epochs;
+    }
+
+    private void read(Segment segment, long endOffset) throws IOException {
+        try (FileChannel channel = segment.openPrivately()) {
+            BatchWalker walker = new BatchWalker(channel, 0, segment.sealedBytes(), BatchWalker.NEAR_BYTES);
+            while (walker.advance() && walker.baseOffset() < endOffset) {
+                appended(walker.leaderEpoch(), walker.baseOffset());
+            }
+        }
     }
 
     /** Adds the epoch of an appended batch, if it is new. */

@@ -7,6 +7,7 @@ import io.minikafka.broker.storage.PartitionFolders;
 import io.minikafka.broker.storage.PartitionMetadata;
 import io.minikafka.common.TopicPartition;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,9 @@ import org.slf4j.LoggerFactory;
 /**
  * The folders of partitions in a data folder. All methods throw KAFKA_STORAGE_ERROR if the disk fails.
  *
+ * <p>Records are deleted only in folders that this process has {@linkplain #adopt adopted}. Any other folder with records that is
+ * in the way is kept under another name, as a stray. A folder counts as that of a partition only if its name has the same case.
+ *
  * <p>Threads: any.
  */
 final class LogFolders {
@@ -36,6 +40,9 @@ final class LogFolders {
     private final ReentrantLock noting = new ReentrantLock(); // guards the writing of the next one
     private volatile Map<TopicPartition, String> noted; // the topic ids in the checkpoint; replaced, never changed
     private final Set<TopicPartition> deleted = ConcurrentHashMap.newKeySet(); // that the checkpoint still has
+    private final ReentrantLock creating = new ReentrantLock(); // two names may lead to one folder
+    private final Set<TopicPartition> named = ConcurrentHashMap.newKeySet(); // whose folder has exactly their name
+    private final Set<TopicPartition> adopted = ConcurrentHashMap.newKeySet();
     private final AtomicLong renames = new AtomicLong(); // of deleted folders
     private final AtomicLong syncedRenames = new AtomicLong();
 
@@ -54,9 +61,45 @@ final class LogFolders {
     Set<TopicPartition> partitions() {
         Set<TopicPartition> partitions = new TreeSet<>();
         for (Path path : list()) {
-            PartitionFolders.partition(path).ifPresent(partitions::add);
+            partitionOf(path).ifPresent(partitions::add);
         }
         return partitions;
+    }
+
+    /** Not for {@code orders-01}, which no broker has created. */
+    private static Optional<TopicPartition> partitionOf(Path path) {
+        String name = path.getFileName().toString();
+        return PartitionFolders.partition(path).filter(partition -> name.equals(partition.toString()));
+    }
+
+    /** Whether there is a folder with exactly this name. The data folder is listed only for one that is not known yet. */
+    boolean exists(TopicPartition partition) {
+        return files.exists(of(partition))
+                && (named.contains(partition) || partitions().contains(partition));
+    }
+
+    /** Creates the folder, unless it exists. Fails if the disk takes the name for that of another folder. */
+    void create(TopicPartition partition) {
+        creating.lock();
+        try {
+            if (!exists(partition)) {
+                if (files.exists(of(partition))) {
+                    throw new IOException("this disk ignores case, and has a folder whose name differs only in case;"
+                            + " delete one of the two topics, or move that folder away");
+                }
+                files.createFolders(of(partition));
+            }
+            named.add(partition);
+        } catch (IOException e) {
+            throw PartitionLog.storageError("opening " + partition + " in " + of(partition), e);
+        } finally {
+            creating.unlock();
+        }
+    }
+
+    /** The folder is known to have the log of this partition, so {@link #remove} may delete its records. */
+    void adopt(TopicPartition partition) {
+        adopted.add(partition);
     }
 
     private List<Path> list() {
@@ -124,20 +167,47 @@ final class LogFolders {
         }
     }
 
-    /** Renames a folder at once, and deletes it on the storage thread. */
-    void delete(TopicPartition partition) {
+    /** Renames a folder at once. The storage thread deletes it if it was adopted or has no records. */
+    void remove(TopicPartition partition) {
         try {
-            if (files.exists(of(partition))) {
-                Path renamed = PartitionFolders.markDeleted(data, partition);
-                renames.incrementAndGet();
-                deleteLater(renamed);
+            if (exists(partition)) {
+                rename(partition);
             }
+            named.remove(partition);
+            adopted.remove(partition);
             if (noted.containsKey(partition)) {
                 deleted.add(partition); // after the rename, see note
             }
         } catch (IOException e) {
             throw PartitionLog.storageError("deleting " + partition + " in " + data.path(), e);
         }
+    }
+
+    private void rename(TopicPartition partition) throws IOException {
+        if (adopted.contains(partition) || isEmptyLog(of(partition))) {
+            Path renamed = PartitionFolders.markDeleted(data, partition);
+            renames.incrementAndGet();
+            deleteLater(renamed);
+        } else {
+            Path stray = PartitionFolders.markStray(data, partition);
+            renames.incrementAndGet();
+            LOG.warn(
+                    "{} does not belong to the topic that has this name now, and is kept as {}. Delete it if you do not"
+                            + " need its records",
+                    of(partition),
+                    stray.getFileName());
+        }
+    }
+
+    /** Whether it has nothing but what the creation of a log leaves. */
+    private boolean isEmptyLog(Path folder) throws IOException {
+        List<Path> content = files.list(folder);
+        for (Path file : content) {
+            if (files.size(file) > 0 && !file.getFileName().toString().startsWith(PartitionMetadata.FILE)) {
+                return false;
+            }
+        }
+        return !content.isEmpty() || !Files.isRegularFile(folder);
     }
 
     /** Deletes what an earlier broker has renamed, and forgets the notes about folders that are gone. */
@@ -147,9 +217,10 @@ final class LogFolders {
             if (PartitionFolders.isToBeDeleted(path)) {
                 deleteLater(path);
             } else {
-                PartitionFolders.partition(path).ifPresent(deleted::remove);
+                partitionOf(path).ifPresent(named::add);
             }
         }
+        deleted.removeAll(named);
     }
 
     private void deleteLater(Path path) {

@@ -10,6 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -37,6 +38,7 @@ final class LogLoader {
     private final FileSystem files;
     private final LogProducers producers;
     private final List<Path> broughtBack = new ArrayList<>(); // marks of segments that are in the log again
+    private long newestSnapshot;
 
     LogLoader(TopicPartition partition, Path folder, LogConfig config, LogContext context) {
         this.partition = partition;
@@ -48,22 +50,27 @@ final class LogLoader {
     }
 
     OpenedLog load(LastStop lastStop, LogCheckpoints checkpoints) throws IOException {
+        if (checkpoints.failure().isPresent()) {
+            return withoutFiles(checkpoints.recoveryPoint(), checkpoints.failure());
+        }
         files.createFolders(folder);
         SegmentSwap.recover(files, folder, partition);
         List<Segment> segments = new ArrayList<>();
         try {
-            findSegments(segments);
             long startOffset = LogStart.load(files, folder, partition);
+            findSegments(segments, startOffset);
             removeBefore(startOffset, segments);
             if (segments.isEmpty()) {
                 segments.add(Segment.create(files, folder, startOffset, config));
             }
-            LeaderEpochs epochs = loadEpochs();
+            long trustedUpTo = lastStop == LastStop.CLEAN ? Long.MAX_VALUE : checkpoints.recoveryPoint();
+            LeaderEpochs epochs = loadEpochs(segments, trustedUpTo);
             LogRecovery recovery = new LogRecovery(partition, segments, epochs, producers, config, context);
             OpenedLog found = recovery.run(lastStop, checkpoints);
             if (found.lostRecords() && checkpoints.replicated()) {
                 new LossMark(files, folder).leave(); // before the recovery point is lowered, which would hide the loss
             }
+            reportLostEnd(found, checkpoints);
             boolean isLost =
                     found.endOffset() < startOffset && found.outOfService().isEmpty();
             OpenedLog opened = isLost ? beginAnew(startOffset, found) : found.startingAt(startOffset);
@@ -76,6 +83,35 @@ final class LogLoader {
             producers.states().close();
             throw e;
         }
+    }
+
+    /** A snapshot may show a loss that the recovery point does not. A follower has such snapshots after each truncation. */
+    private void reportLostEnd(OpenedLog found, LogCheckpoints checkpoints) {
+        if (found.endOffset() < newestSnapshot
+                && !found.lostRecords()
+                && !checkpoints.replicated()
+                && found.outOfService().isEmpty()) {
+            LOG.warn(
+                    "{}: the log ends at offset {}, although it had been written up to {}",
+                    partition,
+                    found.endOffset(),
+                    newestSnapshot);
+        }
+    }
+
+    /** An empty log at the recovery point, so that the checkpoint keeps that for the next start. */
+    private OpenedLog withoutFiles(long recoveryPoint, Optional<String> failure) {
+        Segment none = new Segment(files, folder, recoveryPoint, config.indexIntervalBytes(), SegmentEntries.NONE);
+        producers.loadNone(recoveryPoint);
+        return new OpenedLog(
+                List.of(none),
+                new SegmentAppender(none, config, context.clock().millis()),
+                recoveryPoint,
+                producers,
+                new LeaderEpochs(),
+                recoveryPoint,
+                false,
+                failure);
     }
 
     /** No snapshot of the producers after this offset knows of what was brought back. */
@@ -95,8 +131,9 @@ final class LogLoader {
         }
     }
 
-    private void findSegments(List<Segment> segments) throws IOException {
+    private void findSegments(List<Segment> segments, long startOffset) throws IOException {
         Set<Path> paths = new LinkedHashSet<>(files.list(folder));
+        MissingOffsets.reportFirst(partition, paths, startOffset);
         List<Path> logs = new ArrayList<>();
         for (Path path : paths) {
             String name = path.getFileName().toString();
@@ -105,8 +142,9 @@ final class LogLoader {
             } else if (SegmentFiles.baseOffset(path, SegmentFiles.LOG).isPresent()) {
                 logs.add(path);
             } else if (SegmentFiles.baseOffset(path, SegmentFiles.SNAPSHOT).isPresent()) {
-                producers.found(
-                        SegmentFiles.baseOffset(path, SegmentFiles.SNAPSHOT).getAsLong());
+                newestSnapshot =
+                        SegmentFiles.baseOffset(path, SegmentFiles.SNAPSHOT).getAsLong();
+                producers.found(newestSnapshot);
             } else if (SegmentFiles.baseOffset(path, SegmentFiles.SET_ASIDE_MARK)
                     .isPresent()) {
                 if (!isOrphan(path, SegmentFiles.SET_ASIDE_MARK, paths)) {
@@ -235,7 +273,12 @@ final class LogLoader {
                 lost.outOfService());
     }
 
-    private LeaderEpochs loadEpochs() {
+    private LeaderEpochs loadEpochs(List<Segment> segments, long trustedUpTo) throws IOException {
+        LeaderEpochs stored = storedEpochs();
+        return stored.entries().isEmpty() ? LeaderEpochs.read(segments, trustedUpTo) : stored;
+    }
+
+    private LeaderEpochs storedEpochs() {
         try {
             return LeaderEpochs.load(files, folder);
         } catch (IOException | NumberFormatException e) {

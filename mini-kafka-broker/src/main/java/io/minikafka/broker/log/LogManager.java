@@ -3,6 +3,7 @@ package io.minikafka.broker.log;
 import io.minikafka.broker.health.FailureLog;
 import io.minikafka.broker.log.LogLoader.LastStop;
 import io.minikafka.broker.storage.DataFolder;
+import io.minikafka.broker.storage.PartitionFolders;
 import io.minikafka.broker.storage.RecoveryPoints;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
@@ -45,9 +46,12 @@ public final class LogManager {
     private final Set<TopicPartition> truncated = ConcurrentHashMap.newKeySet(); // since the start
     private final Set<TopicPartition> prepared = new HashSet<>(); // only for the thread that creates logs
     private final CleanerOffsets cleanerOffsets;
+    private final Map<TopicPartition, String> losses = new ConcurrentHashMap<>(); // since the start
+    private final boolean wasInCluster; // before this start
 
     private LogManager(DataFolder folder, LogContext context, Map<TopicPartition, Long> recoveryPoints) {
         this.folder = folder;
+        this.wasInCluster = folder.isInCluster();
         this.cleanerOffsets = CleanerOffsets.load(folder);
         this.context = context.with(this::storeSoon, cleanerOffsets);
         this.folders = new LogFolders(folder, context.storage());
@@ -65,6 +69,22 @@ public final class LogManager {
     /** The partitions that have a folder, whether their log is open or not. */
     public Set<TopicPartition> onDisk() {
         return folders.partitions();
+    }
+
+    /** See {@link PartitionFolders#ignoresCase}. Waits for the disk. */
+    public boolean ignoresCase() {
+        return PartitionFolders.ignoresCase(folder);
+    }
+
+    /** What the partition has lost, or may have lost, since the broker started; empty if nothing. */
+    public Optional<String> loss(TopicPartition partition) {
+        return Optional.ofNullable(losses.get(partition));
+    }
+
+    /** Logs a warning, and keeps it for {@link #loss}. */
+    public void reportLoss(TopicPartition partition, String loss) {
+        LOG.warn("{}: {}", partition, loss);
+        losses.put(partition, loss);
     }
 
     public Optional<PartitionLog> log(TopicPartition partition) {
@@ -96,8 +116,7 @@ public final class LogManager {
     }
 
     /**
-     * Creates the log of a new partition. A folder that exists belongs to an older topic of the same name, or an earlier replica,
-     * and is deleted.
+     * Creates the log of a new partition. A folder that exists is put away as by {@link #deleteLog}.
      *
      * @throws BrokerException KAFKA_STORAGE_ERROR
      */
@@ -110,8 +129,7 @@ public final class LogManager {
 
     /**
      * Opens the log of a partition, or creates it. Returns the log if it is already open. Only one thread at a time may
-     * open the same partition. If the folder belongs to a deleted topic of the same name, it is renamed and deleted
-     * first.
+     * open the same partition. If the folder names another topic id, it is put away first.
      *
      * @throws BrokerException KAFKA_STORAGE_ERROR
      */
@@ -121,7 +139,9 @@ public final class LogManager {
     }
 
     private PartitionLog openAnew(TopicPartition partition, LogSpec spec) {
-        boolean claimed = isClaimed(partition, spec.topicId());
+        boolean claimed = folders.exists(partition) && isClaimed(partition, spec.topicId());
+        folders.create(partition);
+        folders.adopt(partition);
         long recoveryPoint = recoveryPoint(partition);
         boolean isAsStopped = folder.stoppedCleanly() && !truncated.contains(partition);
         LastStop lastStop = isAsStopped ? LastStop.CLEAN : LastStop.UNCLEAN;
@@ -135,7 +155,18 @@ public final class LogManager {
                 throw e;
             }
         }
+        if (log.hasLostRecords() && !spec.replicated() && log.outOfService().isEmpty()) {
+            // recovery has logged it
+            losses.put(partition, lossOf(log, recoveryPoint));
+        }
         return opened(log, recoveryPoint);
+    }
+
+    private static String lossOf(PartitionLog log, long recoveryPoint) {
+        return log.logEndOffset() < recoveryPoint
+                ? "it begins again at offset " + log.logEndOffset() + ", although it had records up to offset "
+                        + (recoveryPoint - 1)
+                : "recovery has taken damaged records out of it";
     }
 
     private PartitionLog open(
@@ -180,15 +211,12 @@ public final class LogManager {
         return new IOException("the recovery points cannot be written");
     }
 
-    /** Whether the folder names this topic's id. A folder of another topic is renamed and deleted. */
+    /** Whether the folder names this topic's id. One with another id is put away. */
     private boolean isClaimed(TopicPartition partition, String topicId) {
         Optional<String> written = folders.topicId(partition);
         Optional<String> owner = written.or(() -> folders.notedTopicId(partition));
         if (owner.isPresent() && !owner.get().equals(topicId)) {
-            LOG.warn(
-                    "{} belongs to a deleted topic of the same name, with id {}, and is deleted",
-                    folders.of(partition),
-                    owner.get());
+            LOG.info("{} has the topic id {}, not {}", folders.of(partition), owner.get(), topicId);
             deleteLog(partition);
             return false;
         }
@@ -272,25 +300,84 @@ public final class LogManager {
         }
     }
 
-    /** Opens many logs, several at a time. If one fails, all are closed. */
+    /** Opens the logs at a start, several at a time. One that cannot be opened is {@link PartitionLog#outOfService}. */
     public Map<TopicPartition, PartitionLog> openLogs(Map<TopicPartition, LogSpec> specs) {
         if (specs.isEmpty()) { // a new broker needs no threads for them
             return Map.of();
         }
         try {
-            return LogOpener.open(specs, this::openLog);
+            return LogOpener.open(specs, this::openAtStart);
         } catch (RuntimeException e) {
             closeAll();
             throw e;
         }
     }
 
+    private PartitionLog openAtStart(TopicPartition partition, LogSpec spec) {
+        try {
+            if (!folder.isInCluster() && !folders.exists(partition) && recoveryPoint(partition) == 0) {
+                folders.create(partition);
+                reportLoss(partition, "its folder was missing, so it begins at offset 0; records that it had are lost");
+            }
+            return openLog(partition, spec);
+        } catch (BrokerException e) {
+            return outOfService(partition, spec, e.getMessage());
+        } catch (RuntimeException e) {
+            LOG.error("{}: recovery has failed", partition, e);
+            return outOfService(partition, spec, "opening " + folders.of(partition) + ": " + e);
+        }
+    }
+
+    private PartitionLog outOfService(TopicPartition partition, LogSpec spec, String failure) {
+        long recoveryPoint = recoveryPoint(partition);
+        LogCheckpoints known = LogCheckpoints.failed(recoveryPoint, failure + "; repair that");
+        return opened(
+                PartitionLog.open(partition, folders.of(partition), spec.config(), context, LastStop.UNCLEAN, known),
+                recoveryPoint);
+    }
+
     /**
-     * Renames the folder of a partition at once, and deletes it later. The log need not be open.
+     * Handles the folders of partitions that the metadata does not give to this broker. A folder is deleted only if this broker
+     * has had its log open as a member of its cluster: then the cluster has deleted or moved the partition meanwhile.
+     */
+    public void deleteMovedLogs(Set<TopicPartition> assigned) {
+        for (TopicPartition partition : onDisk()) {
+            if (assigned.contains(partition)) {
+                continue;
+            }
+            if (wasInCluster && stored.containsKey(partition)) {
+                LOG.info("{} was deleted, or has moved to other brokers, while this one did not run", partition);
+                folders.adopt(partition);
+                deleteQuietly(partition);
+            } else {
+                LOG.warn("{} belongs to no partition of this broker, and is left as it is", folders.of(partition));
+                forget(partition); // or a later start in a cluster would take it for a moved one
+            }
+        }
+    }
+
+    /** The same as {@link #deleteLog}, but a failure is only logged. */
+    public void deleteQuietly(TopicPartition partition) {
+        try {
+            deleteLog(partition);
+        } catch (BrokerException e) {
+            LOG.warn("The folder of the deleted partition {} could not be removed", partition, e);
+        }
+    }
+
+    /**
+     * Renames the folder of a partition at once, and deletes it later. If it has records and this process has never taken it for
+     * the log of the partition, it is only renamed.
      *
      * @throws BrokerException KAFKA_STORAGE_ERROR
      */
     public void deleteLog(TopicPartition partition) {
+        forget(partition);
+        cleanerOffsets.remove(partition);
+        folders.remove(partition);
+    }
+
+    private void forget(TopicPartition partition) {
         PartitionLog log;
         lock.lock();
         try {
@@ -300,11 +387,10 @@ public final class LogManager {
             lock.unlock();
         }
         truncated.remove(partition);
+        losses.remove(partition);
         if (log != null) {
             log.close();
         }
-        cleanerOffsets.remove(partition);
-        folders.delete(partition);
     }
 
     /**

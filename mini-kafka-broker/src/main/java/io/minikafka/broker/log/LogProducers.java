@@ -31,6 +31,7 @@ final class LogProducers {
     private final LogContext context;
     private final ProducerStates states;
     private final ProducerSnapshots snapshots;
+    private final AbortedCounts abortedCounts;
     private long readFrom = -1;
     private boolean anyTransactions; // in what recovery has read
     private ProducerRebuild older; // written once, before the log is published
@@ -42,6 +43,7 @@ final class LogProducers {
         this.states =
                 new ProducerStates(partition, context.producerIdExpiration().toMillis(), context.producerRoom());
         this.snapshots = new ProducerSnapshots(partition, folder, context.files());
+        this.abortedCounts = new AbortedCounts(partition, folder, context.files());
     }
 
     private ProducerStates noProducers() {
@@ -70,12 +72,13 @@ final class LogProducers {
     /**
      * Loads the state before the offset of {@link #readFrom}. Deletes snapshots after {@code trustedUpTo}, because
      * they may contain lost batches, and the entries of transaction indexes after the newest snapshot, which are made anew.
+     * If such an index has lost entries, the snapshots after the start of its segment are deleted, too.
      *
      * @param trustedUpTo the log is unchanged up to this offset
      */
     void load(OpenedLog log, long trustedUpTo, TimestampType timestampType) throws IOException {
         long startOffset = log.segments().get(0).baseOffset();
-        snapshots.removeAbove(trustedUpTo);
+        snapshots.removeAbove(Math.min(trustedUpTo, abortedCounts.completeUpTo(log.segments())));
         Optional<Loaded> newest = snapshots.newest(startOffset, trustedUpTo, timestampType);
         ProducerStates loaded = noProducers();
         if (newest.isPresent()) {
@@ -85,10 +88,18 @@ final class LogProducers {
         for (Segment segment : log.segments()) {
             segment.transactionIndex().truncateFrom(loadedUpTo);
         }
+        abortedCounts.forgetIfOutdated(log.segments());
         states.missesOlder();
         long rebuildUpTo = anyTransactions ? log.endOffset() : readFrom;
         older = new ProducerRebuild(
                 partition, loaded, loadedUpTo, rebuildUpTo, context.clock().millis());
+    }
+
+    /** In place of {@link #load}, for a log whose files cannot be used. */
+    void loadNone(long endOffset) {
+        states.missesOlder();
+        older = new ProducerRebuild(
+                partition, noProducers(), endOffset, endOffset, context.clock().millis());
     }
 
     /**
@@ -149,11 +160,14 @@ final class LogProducers {
     /** The snapshots that have to be written before the recovery point moves to the end of {@code now}. */
     List<Taken> take(LogView now) {
         states.forgetExpired(context.ageClock().millis());
+        abortedCounts.take(now);
         return snapshots.take(states, now.segment(0).baseOffset(), now.logEndOffset());
     }
 
+    /** After the transaction indexes are on the disk. */
     void write(List<Taken> taken) {
         snapshots.write(taken);
+        abortedCounts.write();
     }
 
     /**
@@ -173,5 +187,6 @@ final class LogProducers {
     void close() {
         closed = true;
         snapshots.close();
+        abortedCounts.close();
     }
 }

@@ -7,6 +7,8 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.OptionalLong;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,20 +30,63 @@ final class MissingOffsets {
         this.files = files;
     }
 
+    /**
+     * Logs an error if an index shows that segments are missing at the start of a log. The broker itself deletes an index before
+     * its segment, or renames the segment first.
+     *
+     * @param paths all files in the folder of the log, sorted by name
+     */
+    static void reportFirst(TopicPartition partition, Set<Path> paths, long startOffset) {
+        long from = Long.MAX_VALUE;
+        for (Path path : paths) {
+            OptionalLong first = SegmentFiles.baseOffset(path, SegmentFiles.LOG);
+            if (first.isPresent()) {
+                if (Math.max(from, startOffset) < first.getAsLong()) {
+                    report(partition, Math.max(from, startOffset), first.getAsLong(), path.getParent());
+                }
+                return;
+            }
+            from = path.getFileName().toString().endsWith(SegmentFiles.DELETED)
+                    ? Long.MAX_VALUE
+                    : Math.min(
+                            from,
+                            SegmentFiles.baseOffset(path, SegmentFiles.INDEX).orElse(from));
+        }
+    }
+
+    private static void report(TopicPartition partition, long from, long upTo, Path folder) {
+        LOG.error(
+                "{}: offsets {} to {} are missing: no segment has them. Consumers skip them. To bring them"
+                        + " back, stop the broker and put the missing segment into {}",
+                partition,
+                from,
+                upTo - 1,
+                folder);
+    }
+
     /** Logs an error for each gap between two segments of {@code view}. */
     void report(LogView view) {
         for (int i = 0; i < view.segmentCount() - 1; i++) {
             Segment segment = view.segment(i);
             long nextBaseOffset = view.endOffsetOf(i);
             try {
-                long endOffset = endOffset(segment);
-                if (endOffset < nextBaseOffset && !segment.isDeleted()) {
+                End end = end(segment);
+                if (end.position() < segment.sealedBytes() && !segment.isDeleted()) {
                     LOG.error(
-                            "{}: offsets {} to {} are missing: no segment has them. Consumers skip them. To bring them"
-                                    + " back, stop the broker and put the missing segment into {}",
+                            "{}: offsets {} to {} cannot be read: {} has no valid batch at position {}. Consumers stop"
+                                    + " there. Stop the broker and put the file back from a backup, or cut it to {} bytes"
+                                    + " to give these offsets up",
                             partition,
-                            endOffset,
+                            end.offset(),
                             nextBaseOffset - 1,
+                            segment.path(),
+                            end.position(),
+                            end.position());
+                } else if (end.offset() < nextBaseOffset && !segment.isDeleted()) {
+                    report(
+                            partition,
+                            end.offset(),
+                            nextBaseOffset,
                             segment.path().getParent());
                 }
             } catch (IOException e) {
@@ -56,23 +101,26 @@ final class MissingOffsets {
         }
     }
 
-    /** The offset after the last batch of a segment that takes no more appends. */
-    private long endOffset(Segment segment) throws IOException {
-        try (FileChannel batches = files.open(segment.path(), StandardOpenOption.READ)) {
+    /** The offset and the position after the last whole batch. */
+    private record End(long offset, int position) {}
+
+    /** For a segment that takes no more appends. */
+    private End end(Segment segment) throws IOException {
+        try (FileChannel batches = segment.openPrivately()) {
             int position = lastIndexedPosition(segment);
-            BatchWalker walker = new BatchWalker(batches, position, segment.sealedBytes(), BatchWalker.NEAR_BYTES);
-            if (position > 0 && (!walker.advance() || walker.baseOffset() < segment.baseOffset())) {
-                walker = new BatchWalker(batches, 0, segment.sealedBytes(), BatchWalker.FAR_BYTES);
-            }
-            boolean more = true;
-            while (more) {
-                more = walker.advance();
-            }
-            if (!walker.atLimit()) {
-                throw new IOException("there is no valid batch at position " + walker.nextPosition());
-            }
-            return walker.lastOffset() + 1;
+            End end = walk(segment, batches, position, BatchWalker.NEAR_BYTES);
+            boolean isMisled = position > 0 && end.offset() <= segment.baseOffset();
+            return isMisled ? walk(segment, batches, 0, BatchWalker.FAR_BYTES) : end;
         }
+    }
+
+    private static End walk(Segment segment, FileChannel batches, int from, int windowBytes) throws IOException {
+        BatchWalker walker = new BatchWalker(batches, from, segment.sealedBytes(), windowBytes);
+        long offset = segment.baseOffset();
+        while (walker.advance()) {
+            offset = walker.lastOffset() + 1;
+        }
+        return new End(offset, walker.nextPosition());
     }
 
     /** 0 if the index is empty or leads nowhere. */

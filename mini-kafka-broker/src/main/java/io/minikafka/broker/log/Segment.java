@@ -7,6 +7,7 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -103,6 +104,11 @@ final class Segment {
 
     FileChannel channel() throws IOException {
         return log.get();
+    }
+
+    /** For reading the batches once, without keeping the file open. The caller closes it. */
+    FileChannel openPrivately() throws IOException {
+        return files.open(path(), StandardOpenOption.READ);
     }
 
     OffsetIndex offsetIndex() {

@@ -2,7 +2,10 @@ package io.minikafka.broker.metadata;
 
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /** The names of internal topics, and the rule that names must not collide. */
 public final class TopicNames {
@@ -41,6 +44,22 @@ public final class TopicNames {
         return other.length() == name.length()
                 && !other.equals(name)
                 && other.replace('.', '_').equals(name.replace('.', '_'));
+    }
+
+    /**
+     * Refuses a new name that differs only in case from another one, if both would lead to the same folders. Other disks take
+     * both names, as with Kafka.
+     *
+     * @throws BrokerException {@link ErrorCode#INVALID_TOPIC_EXCEPTION}
+     */
+    public static void checkCase(String name, MetadataImage image, BooleanSupplier diskIgnoresCase) {
+        Optional<String> other = Stream.concat(INTERNAL.stream(), image.topics().keySet().stream())
+                .filter(name::equalsIgnoreCase)
+                .findFirst();
+        if (other.isPresent() && image.topic(name).isEmpty() && diskIgnoresCase.getAsBoolean()) {
+            throw invalid("topic name \"" + name + "\" collides with topic " + other.get()
+                    + ": the broker's disk ignores case, so names that differ only in case are not allowed");
+        }
     }
 
     static BrokerException invalid(String message) {

@@ -28,6 +28,9 @@ public final class CheckpointText {
         if (!all.get(1).equals(Integer.toString(all.size() - 2))) {
             throw new IOException("\"" + all.get(1) + "\" lines announced, " + (all.size() - 2) + " are there");
         }
+        if (content[content.length - 1] != '\n') { // a number without its last digits is still a number
+            throw new IOException("the last line is not complete");
+        }
         return all.subList(2, all.size());
     }
 }

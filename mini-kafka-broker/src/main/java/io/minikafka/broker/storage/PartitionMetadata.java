@@ -16,8 +16,9 @@ import org.slf4j.LoggerFactory;
  * this topic or to a deleted one of the same name.
  */
 public final class PartitionMetadata {
+    public static final String FILE = "partition.metadata";
+
     private static final Logger LOG = LoggerFactory.getLogger(PartitionMetadata.class);
-    private static final String FILE = "partition.metadata";
     private static final String VERSION = "version: 0";
     private static final String TOPIC_ID = "topic_id: ";
 

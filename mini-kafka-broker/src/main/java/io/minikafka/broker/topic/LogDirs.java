@@ -75,7 +75,7 @@ public final class LogDirs {
                         names -> names.stream().flatMap(this::ofTopic).toList())
                 .orElseGet(() -> registry.partitions().stream()
                         .sorted(Comparator.comparing(Partition::id))
-                        .map(LogDirs::of)
+                        .map(this::of)
                         .toList());
         return new DescribeLogDirs.Result(
                 folder.toAbsolutePath().toString(), space.totalBytes(), space.usableBytes(), partitions);
@@ -91,16 +91,17 @@ public final class LogDirs {
                 : IntStream.range(0, count)
                         .mapToObj(partition -> registry.replica(new TopicPartition(topic, partition)))
                         .flatMap(Optional::stream)
-                        .map(LogDirs::of);
+                        .map(this::of);
     }
 
-    private static DescribeLogDirs.Partition of(Partition partition) {
+    private DescribeLogDirs.Partition of(Partition partition) {
         return new DescribeLogDirs.Partition(
                 partition.id(),
                 partition.log().logEndOffset(),
                 partition.offsets(),
                 partition.log().sizeInBytes(),
                 partition.log().segmentCount(),
+                registry.loss(partition.id()),
                 Optional.empty());
     }
 }

@@ -27,6 +27,7 @@ import java.util.UUID;
  */
 public final class TopicRegistry {
     private final EventExecutor owner;
+    private final LogManager logs;
     private final ReplicaRoles roles;
     private final TopicReplicas replicas;
     private final LeadershipChanges leadership = new LeadershipChanges();
@@ -45,6 +46,7 @@ public final class TopicRegistry {
             EventExecutor owner,
             ReplicaRoles roles) {
         this.owner = owner;
+        this.logs = logs;
         this.roles = roles;
         this.replicas = new TopicReplicas(logs, defaults, internal, owner, roles);
     }
@@ -113,9 +115,8 @@ public final class TopicRegistry {
     }
 
     /**
-     * Opens the logs of all existing topics. Called before the first {@link #apply}.
-     *
-     * @throws BrokerException naming the first partition whose log cannot be opened
+     * Opens the logs of all existing topics. Called before the first {@link #apply}. A partition whose log cannot be opened is
+     * out of service.
      */
     public void open(MetadataImage image) {
         roles.onDelayed(topic -> owner.execute(() -> assignAgain(topic)));
@@ -224,6 +225,16 @@ public final class TopicRegistry {
             partitions.addAll(topic.partitions());
         }
         return partitions;
+    }
+
+    /** See {@link LogManager#loss}. */
+    Optional<String> loss(TopicPartition id) {
+        return logs.loss(id);
+    }
+
+    /** See {@link LogManager#ignoresCase}. */
+    boolean ignoresCase() {
+        return logs.ignoresCase();
     }
 
     /** A partition that this broker has, whether it leads it or not. */

@@ -4,6 +4,7 @@ import io.minikafka.broker.log.LogManager;
 import io.minikafka.broker.log.LogSpec;
 import io.minikafka.broker.log.PartitionLog;
 import io.minikafka.broker.metadata.MetadataImage;
+import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.stats.TopicTraffic;
 import io.minikafka.common.TopicPartition;
@@ -57,22 +58,13 @@ final class TopicReplicas {
                 }
             }
         }
-        if (roles != ReplicaRoles.ALONE) {
-            logs.onDisk().stream()
-                    .filter(partition -> !specs.containsKey(partition))
-                    .forEach(this::deleteMoved);
-        }
+        logs.deleteMovedLogs(specs.keySet());
         Map<TopicPartition, PartitionLog> opened = logs.openLogs(specs);
         Map<String, ServedTopic> topics = new HashMap<>();
         for (TopicImage topic : image.topics().values()) {
             topics.put(topic.name(), served(topic, opened));
         }
         return topics;
-    }
-
-    private void deleteMoved(TopicPartition partition) {
-        LOG.info("{} was deleted, or has moved to other brokers, while this one did not run", partition);
-        deleteQuietly(partition);
     }
 
     /**
@@ -119,11 +111,30 @@ final class TopicReplicas {
             TopicLog.reconfigured(before, topic);
         }
         if (roles != ReplicaRoles.ALONE) {
-            return topic.equals(served.image)
-                    ? served
-                    : withRoles(topic, served.traffic, moved(topic, served.replicas, served.traffic));
+            if (topic.equals(served.image)) {
+                return served;
+            }
+            ServedTopic next = withRoles(topic, served.traffic, moved(topic, served.replicas, served.traffic));
+            next.partitions().stream()
+                    .filter(replica -> served.has(replica.id().partition()))
+                    .forEach(replica -> reportLossyElection(replica, served.image, topic));
+            return next;
         }
         return topic.partitionCount() > served.replicas.length ? grown(topic, served) : served;
+    }
+
+    /** Each replica reports it, because any of them may lead when somebody asks. */
+    private void reportLossyElection(Partition replica, TopicImage before, TopicImage topic) {
+        int number = replica.id().partition();
+        PartitionImage now = topic.replicas().get(number);
+        if (now.lossyEpoch() <= before.replicas().get(number).lossyEpoch()) {
+            return;
+        }
+        String loss = "no replica was left that surely had all records, so it may have lost some in leader epoch "
+                + now.lossyEpoch();
+        long endOffset = replica.log().logEndOffset();
+        String goesOn = endOffset == 0 ? "; it begins again at offset 0" : "; it goes on at offset " + endOffset;
+        logs.reportLoss(replica.id(), roles.leads(replica) || now.replicas().size() == 1 ? loss + goesOn : loss);
     }
 
     /** Gives the replicas the roles that they could not get before. */
@@ -136,18 +147,10 @@ final class TopicReplicas {
         if (deleted != null) {
             deleted.partitions().forEach(roles::remove);
         }
-        topic.partitions().forEach(this::deleteQuietly);
+        topic.partitions().forEach(logs::deleteQuietly);
         if (deleted != null) {
             deleted.partitions().forEach(Partition::wakeWaiters);
             TopicLog.deleted(topic);
-        }
-    }
-
-    private void deleteQuietly(TopicPartition partition) {
-        try {
-            logs.deleteLog(partition);
-        } catch (BrokerException e) {
-            LOG.warn("The folder of the deleted partition {} could not be removed", partition, e);
         }
     }
 
@@ -197,7 +200,7 @@ final class TopicReplicas {
                 replicas[id.partition()] = newReplica(topic, id, traffic);
             } else if (replica != null && !isReplica(topic, id)) {
                 roles.remove(replica);
-                deleteQuietly(id);
+                logs.deleteQuietly(id);
                 replicas[id.partition()] = null;
                 LOG.info("{} has moved to other brokers", id);
             }
@@ -230,7 +233,7 @@ final class TopicReplicas {
             return withRoles(topic, served.traffic, all);
         } catch (BrokerException e) {
             LOG.error("Topic {} keeps {} partitions: {}", topic.name(), before, e.getMessage(), e);
-            added.forEach(this::deleteQuietly);
+            added.forEach(logs::deleteQuietly);
             return served;
         }
     }

@@ -99,6 +99,7 @@ public final class Topics {
     private MetadataCommand creation(Spec spec) {
         TopicName.check(spec.name());
         TopicNames.checkNotInternal(spec.name(), "create");
+        TopicNames.checkCase(spec.name(), metadata.image(), registry::ignoresCase);
         settings.nameRule().check(spec.name());
         if (spec.partitions() != -1 && (spec.partitions() < 1 || spec.partitions() > MAX_PARTITIONS)) {
             throw BrokerException.ofElement(

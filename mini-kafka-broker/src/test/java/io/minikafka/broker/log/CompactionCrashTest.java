@@ -192,7 +192,7 @@ final class CompactionCrashTest {
             int swaps = swapsIn(Content.of(test), true);
             assertThat(FileSystem.local().list(test.folder))
                     .extracting(Path::toString)
-                    .allMatch(name -> name.matches(".*([.]log|index|checkpoint|snapshot)"));
+                    .allMatch(name -> name.matches(".*([.]log|index|checkpoint|snapshot|aborted-counts)"));
             test.compact();
             assertThat(Content.of(test)).isEqualTo(after);
             return swaps;

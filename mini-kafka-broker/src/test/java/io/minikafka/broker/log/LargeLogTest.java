@@ -85,6 +85,7 @@ final class LargeLogTest {
     private void writeSegments() throws IOException {
         DataFolder.open(data, 1, disk).close(); // only a folder of a broker is opened
         Path folder = Files.createDirectories(data.resolve(PARTITION.toString()));
+        Files.writeString(folder.resolve(LeaderEpochs.FILE), "0\n1\n0 0\n");
         int batchBytes = SEGMENT_BYTES / BATCHES;
         for (int i = 0; i < SEGMENTS; i++) {
             long baseOffset = (long) i * BATCHES;

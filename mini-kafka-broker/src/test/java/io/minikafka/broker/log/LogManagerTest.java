@@ -329,7 +329,9 @@ final class LogManagerTest {
         crash();
         disk.failOpen(path -> path.toString().contains("many-17/"));
         start();
-        assertThatThrownBy(() -> logs.openLogs(configs)).hasMessageStartingWith("opening many-17 in ");
+        assertThat(logs.openLogs(configs).values().stream().flatMap(log -> log.outOfService().stream()))
+                .singleElement()
+                .satisfies(state -> assertThat(state.reason()).startsWith("opening many-17 in "));
         disk.failOpen(path -> false);
     }
 }

@@ -61,6 +61,9 @@ public final class DescribeLogDirs {
         public final long sizeBytes;
 
         public final int segments;
+        /** What the partition has lost, or may have lost, since its broker started; a text for people. */
+        public final Optional<String> loss;
+
         public final Optional<RpcError> error;
 
         public Partition(
@@ -70,6 +73,17 @@ public final class DescribeLogDirs {
                 long sizeBytes,
                 int segments,
                 Optional<RpcError> error) {
+            this(partition, logEndOffset, offsets, sizeBytes, segments, Optional.empty(), error);
+        }
+
+        public Partition(
+                TopicPartition partition,
+                long logEndOffset,
+                Fetch.Offsets offsets,
+                long sizeBytes,
+                int segments,
+                Optional<String> loss,
+                Optional<RpcError> error) {
             this.partition = partition;
             this.logStartOffset = offsets.logStartOffset;
             this.logEndOffset = logEndOffset;
@@ -77,6 +91,7 @@ public final class DescribeLogDirs {
             this.lastStableOffset = offsets.lastStableOffset;
             this.sizeBytes = sizeBytes;
             this.segments = segments;
+            this.loss = loss;
             this.error = error;
         }
 
@@ -91,6 +106,7 @@ public final class DescribeLogDirs {
                     Fetch.Offsets.read(in),
                     in.int64("sizeBytes"),
                     in.int32("segments"),
+                    in.has("loss") ? Optional.of(in.string("loss")) : Optional.empty(),
                     RpcError.readFrom(in));
         }
 
@@ -103,6 +119,9 @@ public final class DescribeLogDirs {
             out.writeNumberField("lastStableOffset", lastStableOffset);
             out.writeNumberField("sizeBytes", sizeBytes);
             out.writeNumberField("segments", segments);
+            if (loss.isPresent()) {
+                out.writeStringField("loss", loss.get());
+            }
             RpcError.writeInto(out, error);
         }
     }
