@@ -1,6 +1,7 @@
 package io.minikafka.admin;
 
 import io.minikafka.common.api.DescribeLogDirs;
+import java.util.Optional;
 
 /** The log of one partition. Immutable. */
 public final class LogDescription {
@@ -10,6 +11,7 @@ public final class LogDescription {
     private final long lastStableOffset;
     private final long sizeBytes;
     private final int segments;
+    private final Optional<String> loss;
 
     LogDescription(DescribeLogDirs.Partition told) {
         this.logStartOffset = told.logStartOffset;
@@ -18,6 +20,7 @@ public final class LogDescription {
         this.lastStableOffset = told.lastStableOffset;
         this.sizeBytes = told.sizeBytes;
         this.segments = told.segments;
+        this.loss = told.loss;
     }
 
     /** The offset of the first record. */
@@ -48,6 +51,11 @@ public final class LogDescription {
     /** The number of segments, including the active one. */
     public int segments() {
         return segments;
+    }
+
+    /** What the partition has lost, or may have lost, since its broker started, as a text for people. Empty if nothing. */
+    public Optional<String> loss() {
+        return loss;
     }
 
     @Override

@@ -14,7 +14,9 @@ import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.ApiVersions;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Checks the broker over its protocol, so it may run on any machine. */
@@ -49,6 +51,7 @@ final class BrokerChecks {
         LogDirDescription logs = session.get(session.admin().describeLogDirs());
         findings.add(disk(logs.path(), logs.usableBytes(), logs.totalBytes()));
         findings.add(partitions(described, logs));
+        findings.addAll(losses(logs));
         findings.addAll(replicas(topics));
         if (broker.methods.contains(ApiMethod.LIST_TRANSACTIONS.wireName())) { // not in older brokers
             findings.addAll(new TransactionChecks(session).findings(logs));
@@ -162,6 +165,23 @@ final class BrokerChecks {
                 "not available: " + String.join(", ", out),
                 "the broker's log says why. Repair that and restart the broker;"
                         + " mini-kafka dump-log --check FOLDER finds damaged files");
+    }
+
+    /** One finding for all partitions that have lost the same, because a lost disk has many. */
+    private static List<Finding> losses(LogDirDescription logs) {
+        Map<String, List<String>> partitions = new LinkedHashMap<>();
+        logs.logs()
+                .forEach((id, log) -> log.loss()
+                        .ifPresent(loss -> partitions
+                                .computeIfAbsent(loss, first -> new ArrayList<>())
+                                .add(id.toString())));
+        return partitions.entrySet().stream()
+                .map(loss -> Finding.warn(
+                        "records",
+                        String.join(", ", loss.getValue()) + ": " + loss.getKey(),
+                        "the broker's log says more. Write lost records again, and check the offsets of the groups that"
+                                + " read them. This warning ends when the broker restarts"))
+                .toList();
     }
 
     private Finding exposure() {

@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Checks the data folder of a broker without changing it. */
 final class FolderChecks {
@@ -34,6 +36,7 @@ final class FolderChecks {
                                 folder + " is not writable for you",
                                 "start the broker as the owner of the folder"));
         try {
+            findings.addAll(strays(folder));
             FileStore store = Files.getFileStore(folder);
             if (store.type().equals("tmpfs") || store.type().equals("ramfs")) {
                 findings.add(Finding.warn(
@@ -45,6 +48,24 @@ final class FolderChecks {
             findings.add(unknownDisk(folder, e));
         }
         return findings;
+    }
+
+    private static List<Finding> strays(Path folder) throws IOException {
+        if (!Files.isReadable(folder)) {
+            return List.of();
+        }
+        try (Stream<Path> paths = Files.list(folder)) {
+            String names = paths.map(path -> path.getFileName().toString())
+                    .filter(name -> name.endsWith("-stray"))
+                    .sorted()
+                    .collect(Collectors.joining(", "));
+            return names.isEmpty()
+                    ? List.of()
+                    : List.of(Finding.warn(
+                            "folder",
+                            folder + " has records that belong to no partition: " + names,
+                            "look at them with mini-kafka dump-log, and delete these folders if you do not need them"));
+        }
     }
 
     /** For a broker that does not run. A running broker reports its disk itself. */

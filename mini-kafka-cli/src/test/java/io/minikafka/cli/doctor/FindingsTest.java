@@ -173,5 +173,9 @@ final class FindingsTest {
         Files.writeString(folder.resolve("meta.json"), "{}");
 
         assertThat(FolderChecks.findings(folder).get(0).level()).isEqualTo(Level.OK);
+
+        Files.createDirectory(folder.resolve("orders-0.0-stray"));
+
+        assertThat(FolderChecks.findings(folder).get(1).found()).endsWith("no partition: orders-0.0-stray");
     }
 }

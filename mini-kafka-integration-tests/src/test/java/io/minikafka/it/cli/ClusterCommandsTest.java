@@ -3,16 +3,27 @@ package io.minikafka.it.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.minikafka.broker.Broker;
+import io.minikafka.broker.BrokerConfig;
 import io.minikafka.broker.TestCluster;
+import io.minikafka.broker.log.Batches;
+import io.minikafka.broker.log.CapturedLog;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.PartitionImage;
+import io.minikafka.broker.security.Access;
+import io.minikafka.broker.topic.Topics;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.Terminals;
+import io.minikafka.common.TopicPartition;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -95,6 +106,55 @@ final class ClusterCommandsTest extends CliTestBase {
             Ran removed = ask(four, "cluster", "remove", "4", "--yes");
             assertThat(removed.out()).isEqualTo("broker 4 does not belong to the cluster any more\n");
             assertThat(four.quorum().image().brokers()).containsOnlyKeys(1, 2, 3);
+        }
+    }
+
+    @Test
+    void theDoctorNamesAPartitionThatBeginsAgainOnAnEmptyDisk() throws IOException {
+        try (TestCluster three = TestCluster.start(folder.resolve("replaced"), 3);
+                CapturedLog said = new CapturedLog()) {
+            Topics.Spec alone = new Topics.Spec("alone", 1, 1, Map.of(), List.of(List.of(3)), Optional.empty());
+            three.broker(3).state().topics().create(Access.BROKER, alone).join();
+            assertThat(ask(three, "doctor").out()).doesNotContain("lost some");
+            three.stop(3);
+            three.awaitState(3, BrokerImage.State.FENCED);
+            Files.move(three.dataFolder(3), folder.resolve("lost-disk"));
+
+            three.start(3);
+
+            await().atMost(Duration.ofSeconds(60))
+                    .untilAsserted(() -> assertThat(ask(three, "doctor").out())
+                            .containsPattern("WARN +records +alone-0: .*it begins again at offset 0"));
+            assertThat(said.warnings()).anyMatch(warning -> warning.matches("alone-0: .*begins again at offset 0"));
+        }
+    }
+
+    @Test
+    void theDoctorNamesAPartitionOfASingleBrokerWhoseFolderIsGone() throws IOException {
+        Path data = folder.resolve("single");
+        BrokerConfig config = BrokerConfig.of(Map.of("broker.id", "1", "port", "0", "data.dir", data.toString()));
+        try (Broker broker = Broker.start(config)) {
+            broker.state()
+                    .topics()
+                    .create(Access.BROKER, new Topics.Spec("gone", 2, 1, Map.of()))
+                    .join();
+            broker.state()
+                    .registry()
+                    .replica(new TopicPartition("gone", 0))
+                    .orElseThrow()
+                    .log()
+                    .append(Batches.batch(1, "a", "b"), 0);
+        }
+        Files.move(data.resolve("gone-0"), folder.resolve("gone-0"));
+        Files.move(data.resolve("gone-1"), folder.resolve("gone-1"));
+
+        try (Broker broker = Broker.start(config)) {
+            String address = "127.0.0.1:" + broker.address().getPort();
+            Ran doctor = runAsIs("", Terminals.NONE, new Interrupts(), "doctor", "--bootstrap-server", address);
+
+            assertThat(doctor.out())
+                    .contains("gone-0: it begins again at offset 0, although it had records up to offset 1")
+                    .contains("gone-1: its folder was missing, so it begins at offset 0");
         }
     }
 
