@@ -1,22 +1,53 @@
 package io.minikafka.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.minikafka.broker.Broker;
 import io.minikafka.doubles.RawClient;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.GroupAuthorizationException;
+import org.apache.kafka.common.security.scram.ScramLoginModule;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** An upgrade: data folders that earlier versions have written, among the resources of this class. */
+@Timeout(180)
 final class OlderFoldersTest extends BrokerTestBase {
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final String[] WITHOUT_RETENTION = {
+        "log.retention.ms=-1",
+        "offsets.retention.minutes=" + Integer.MAX_VALUE,
+        "transactional.id.expiration.ms=" + Long.MAX_VALUE
+    };
+
+    /** The metadata of the cluster has them. No other test takes ports as low as these. */
+    private static final List<Integer> CLUSTER_PORTS = List.of(11391, 11392, 11393);
+
     /** Written by commit 7656b216, whose broker was stopped. */
     @Test
     void topicsGroupsAndCompactedLogsAreAsTheyWere() throws IOException {
@@ -33,6 +64,7 @@ final class OlderFoldersTest extends BrokerTestBase {
 
         produceJson(client, "orders", 2, "one more");
         assertThat(values(fetchJson(client, "orders", 2, 5))).containsExactly("one more");
+        assertFormat(folder.resolve("data"), 1);
     }
 
     /** Written by commit 96ef53a3, whose broker was killed while a transaction was open. */
@@ -61,6 +93,113 @@ final class OlderFoldersTest extends BrokerTestBase {
                 .hasSize(4));
     }
 
+    /** Written by commit 26a612fe, whose broker was stopped. It left format 1, so commit 7656b216 would open the folder. */
+    @Test
+    void usersPermissionsAndTransactionsAreAsTheyWereAndRaiseTheFormat() throws Exception {
+        unpack("with-transactions-and-users.zip");
+        Path data = folder.resolve("data");
+        assertFormat(data, 1);
+
+        String[] secure = Stream.concat(
+                        Stream.of(WITHOUT_RETENTION), Stream.of("authentication=required", "authorization=acl"))
+                .toArray(String[]::new);
+        try (Broker broker = TestBroker.start(data, secure)) {
+            assertFormat(data, 3);
+            Map<String, Object> ann = login(broker, "ann", "ann-secret-12");
+            assertThat(readBills(ann, 2)).containsExactly("paid", "paid too");
+            assertThatThrownBy(() -> committed(ann)).hasCauseInstanceOf(GroupAuthorizationException.class);
+            assertBillsGoOn(login(broker, "admin", "admin-secret-1"));
+        }
+        startWithoutRetention();
+    }
+
+    /** Written by commit 26a612fe, whose brokers were stopped one after the other. */
+    @Test
+    void aClusterGoesOnAndKeepsItsFormatUntilItStoresSomethingNewer() throws Exception {
+        unpack("cluster-of-three.zip");
+        await().atMost(LIMIT).ignoreExceptions().untilAsserted(OlderFoldersTest::requireFreePorts); // of another build
+
+        try (RatisCluster cluster = new RatisCluster(folder.resolve("data"), CLUSTER_PORTS, WITHOUT_RETENTION)) {
+            cluster.start(1, 2, 3);
+
+            assertBillsGoOn(Map.of("bootstrap.servers", cluster.address(3)));
+            IntStream.of(1, 2, 3).forEach(id -> assertFormat(cluster.dataFolder(id), 2));
+
+            try (RawClient client = cluster.connect(2)) {
+                createTopic(client, "audit", 1, "{'flush.ms':'0'}");
+            }
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> IntStream.of(1, 2, 3).forEach(id -> assertFormat(cluster.dataFolder(id), 3)));
+        }
+        Files.move(folder.resolve("data"), folder.resolve("cluster"));
+        start(); // each test of the base class ends with a broker
+    }
+
+    private static void requireFreePorts() throws IOException {
+        for (int port : CLUSTER_PORTS) {
+            new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+        }
+    }
+
+    /** Producer copier has committed, aborted and committed a record, and the classic group billing has read the first. */
+    private static void assertBillsGoOn(Map<String, Object> client) throws Exception {
+        assertThat(committed(client)).isEqualTo(2);
+
+        Map<String, Object> settings = new HashMap<>(client);
+        settings.put("transactional.id", "copier");
+        try (KafkaProducer<String, String> producer =
+                new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("bills", "one more"));
+            producer.commitTransaction();
+        }
+
+        assertThat(readBills(client, 3)).containsExactly("paid", "paid too", "one more");
+    }
+
+    private static List<String> readBills(Map<String, Object> client, int count) {
+        Map<String, Object> settings = new HashMap<>(client);
+        settings.putAll(Map.of("isolation.level", "read_committed", "auto.offset.reset", "earliest"));
+        List<String> values = new ArrayList<>();
+        try (KafkaConsumer<String, String> consumer =
+                new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            consumer.assign(List.of(new TopicPartition("bills", 0)));
+            await().pollInSameThread().atMost(LIMIT).until(() -> {
+                consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(record.value()));
+                return values.size() >= count;
+            });
+        }
+        return values;
+    }
+
+    private static long committed(Map<String, Object> client) throws Exception {
+        try (Admin admin = Admin.create(client)) {
+            return admin.listConsumerGroupOffsets("billing")
+                    .partitionsToOffsetAndMetadata()
+                    .get()
+                    .get(new TopicPartition("bills", 0))
+                    .offset();
+        }
+    }
+
+    private static Map<String, Object> login(Broker broker, String user, String password) {
+        return Map.of(
+                "bootstrap.servers",
+                TestBroker.addressOf(broker),
+                "security.protocol",
+                "SASL_PLAINTEXT",
+                "sasl.mechanism",
+                "SCRAM-SHA-256",
+                "sasl.jaas.config",
+                ScramLoginModule.class.getName() + " required username=\"" + user + "\" password=\"" + password
+                        + "\";");
+    }
+
+    private static void assertFormat(Path data, int format) {
+        assertThat(data.resolve("meta.json")).content().contains("\"formatVersion\" : " + format + ",");
+    }
+
     private void unpack(String resource) throws IOException {
         Path data = Files.createDirectory(folder.resolve("data"));
         try (InputStream archive = OlderFoldersTest.class.getResourceAsStream("folders/" + resource);
@@ -74,10 +213,7 @@ final class OlderFoldersTest extends BrokerTestBase {
     }
 
     private void startWithoutRetention() throws IOException {
-        start(
-                "log.retention.ms=-1",
-                "offsets.retention.minutes=" + Integer.MAX_VALUE,
-                "transactional.id.expiration.ms=" + Long.MAX_VALUE);
+        start(WITHOUT_RETENTION);
     }
 
     private static int committed(RawClient client, String topic, int partition) throws IOException {
