@@ -9,10 +9,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.TrustManagerFactory;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A file with certificates that are trusted, and whatever they have signed. */
 public final class TrustStore {
     public static final String PEM = "PEM";
+
+    private static final Logger LOG = LoggerFactory.getLogger(TrustStore.class);
 
     private final Path file;
     private final String type;
@@ -53,17 +57,18 @@ public final class TrustStore {
         return store;
     }
 
-    /** Or each handshake would fail, with a message that names no file. */
+    /** Or each handshake would fail, with a message that names no file. But an empty store may be meant to admit nobody. */
     private KeyStore withCertificates(KeyStore store) throws IOException, GeneralSecurityException {
         for (String alias : Collections.list(store.aliases())) {
             if (store.getCertificate(alias) != null) {
                 return store;
             }
         }
-        throw new IOException(file + " has no certificate that Java "
-                + (password.isEmpty()
-                        ? "can read without ssl.truststore.password"
-                        : "trusts; add them with keytool -importcert, or name a PEM file"));
+        if (password.isEmpty()) {
+            throw new IOException(file + " has no certificate that Java can read without ssl.truststore.password");
+        }
+        LOG.warn("{} has no certificate that Java trusts; add them with keytool -importcert, or name a PEM file", file);
+        return store;
     }
 
     /**

@@ -83,6 +83,18 @@ final class ClientTlsTest {
     }
 
     @Test
+    void anEmptyTruststoreTrustsNobody() throws Exception {
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        Path path = folder.resolve("empty.p12");
+        try (OutputStream out = Files.newOutputStream(path)) {
+            store.store(out, "secret".toCharArray());
+        }
+
+        assertThat(trusted(path, "PKCS12", "secret")).isEmpty();
+    }
+
+    @Test
     void aCertificateMayBeInDer() throws Exception {
         Path path = Files.write(folder.resolve("ca.der"), certificate("ec").getEncoded());
 
