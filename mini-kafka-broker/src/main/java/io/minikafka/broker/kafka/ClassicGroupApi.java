@@ -129,7 +129,7 @@ final class ClassicGroupApi {
     private static JoinGroupResponse notJoined(
             JoinGroupRequest request, KafkaCall<JoinGroupResponse> call, BrokerException failure) {
         JoinGroupResponse answer = new JoinGroupResponse();
-        answer.errorCode = call.coordinatorCode(failure.code());
+        answer.errorCode = call.code(failure.code());
         answer.memberId = request.memberId;
         answer.protocolName = call.version() >= 7 ? null : "";
         return answer;
@@ -162,7 +162,7 @@ final class ClassicGroupApi {
     private static SyncGroupResponse notSynced(
             SyncGroupRequest request, KafkaCall<SyncGroupResponse> call, BrokerException failure) {
         SyncGroupResponse answer = new SyncGroupResponse();
-        answer.errorCode = call.coordinatorCode(failure.code());
+        answer.errorCode = call.code(failure.code());
         return answer;
     }
 
@@ -187,7 +187,7 @@ final class ClassicGroupApi {
     private static HeartbeatResponse refused(
             HeartbeatRequest request, KafkaCall<HeartbeatResponse> call, BrokerException failure) {
         HeartbeatResponse answer = new HeartbeatResponse();
-        answer.errorCode = call.coordinatorCode(failure.code());
+        answer.errorCode = call.code(failure.code());
         return answer;
     }
 
@@ -206,7 +206,7 @@ final class ClassicGroupApi {
     private static LeaveGroupResponse left(List<LeavingMember.Result> left, KafkaCall<?> call) {
         LeaveGroupResponse answer = new LeaveGroupResponse();
         if (call.version() < SEVERAL_MEMBERS) {
-            answer.errorCode = left.get(0).error().map(call::coordinatorCode).orElse(KafkaErrors.NONE);
+            answer.errorCode = left.get(0).error().map(call::code).orElse(KafkaErrors.NONE);
             return answer;
         }
         answer.members = left.stream()
@@ -214,8 +214,7 @@ final class ClassicGroupApi {
                     MemberResponse element = new MemberResponse();
                     element.memberId = member.memberId();
                     element.groupInstanceId = member.instanceId().orElse(null);
-                    element.errorCode =
-                            member.error().map(call::coordinatorCode).orElse(KafkaErrors.NONE);
+                    element.errorCode = member.error().map(call::code).orElse(KafkaErrors.NONE);
                     return element;
                 })
                 .toList();
@@ -225,7 +224,7 @@ final class ClassicGroupApi {
     private static LeaveGroupResponse notLeft(
             LeaveGroupRequest request, KafkaCall<LeaveGroupResponse> call, BrokerException failure) {
         LeaveGroupResponse answer = new LeaveGroupResponse();
-        answer.errorCode = call.coordinatorCode(failure.code());
+        answer.errorCode = call.code(failure.code());
         return answer;
     }
 }

@@ -135,7 +135,7 @@ final class ConsumerGroupApi {
             KafkaCall<ConsumerGroupHeartbeatResponse> call,
             BrokerException failure) {
         ConsumerGroupHeartbeatResponse answer = new ConsumerGroupHeartbeatResponse();
-        answer.errorCode = call.coordinatorCode(failure.code());
+        answer.errorCode = call.code(failure.code());
         answer.errorMessage = failure.getMessage();
         return answer;
     }
@@ -216,7 +216,7 @@ final class ConsumerGroupApi {
                 .map(id -> {
                     var group = new ConsumerGroupDescribeResponse.DescribedGroup();
                     group.groupId = id;
-                    group.errorCode = call.coordinatorCode(failure.code());
+                    group.errorCode = call.code(failure.code());
                     group.errorMessage = failure.getMessage();
                     return group;
                 })

@@ -129,7 +129,7 @@ final class CoordinatorApi {
     private static InitProducerIdResponse noProducerId(
             InitProducerIdRequest request, KafkaCall<InitProducerIdResponse> call, BrokerException failure) {
         InitProducerIdResponse answer = new InitProducerIdResponse();
-        answer.errorCode = call.transactionCode(failure.code());
+        answer.errorCode = call.code(failure.code());
         return answer;
     }
 }

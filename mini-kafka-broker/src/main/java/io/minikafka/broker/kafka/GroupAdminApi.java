@@ -91,7 +91,7 @@ final class GroupAdminApi {
     private static ListGroupsResponse notListed(
             ListGroupsRequest request, KafkaCall<ListGroupsResponse> call, BrokerException failure) {
         ListGroupsResponse answer = new ListGroupsResponse();
-        answer.errorCode = call.coordinatorCode(failure.code());
+        answer.errorCode = call.code(failure.code());
         return answer;
     }
 
@@ -154,7 +154,7 @@ final class GroupAdminApi {
                 .map(id -> {
                     DescribedGroup group = new DescribedGroup();
                     group.groupId = id;
-                    group.errorCode = call.coordinatorCode(failure.code());
+                    group.errorCode = call.code(failure.code());
                     return group;
                 })
                 .toList();
@@ -173,7 +173,7 @@ final class GroupAdminApi {
                             .map(deleted -> deleted(
                                     deleted.groupId,
                                     deleted.error
-                                            .map(error -> call.coordinatorCode(error.code))
+                                            .map(error -> call.code(error.code))
                                             .orElse(KafkaErrors.NONE)))
                             .toList();
                     return answer;
@@ -192,7 +192,7 @@ final class GroupAdminApi {
         DeleteGroupsResponse answer = new DeleteGroupsResponse();
         answer.results = request.groupsNames.stream()
                 .distinct()
-                .map(id -> deleted(id, call.coordinatorCode(failure.code())))
+                .map(id -> deleted(id, call.code(failure.code())))
                 .toList();
         return answer;
     }

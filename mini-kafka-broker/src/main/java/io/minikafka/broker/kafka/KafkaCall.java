@@ -204,27 +204,6 @@ final class KafkaCall<R> implements Responder<R> {
         return error.map(failure -> code(failure.code)).orElse(KafkaErrors.NONE);
     }
 
-    /** The same for an error of the coordinator. */
-    short coordinatorCode(ErrorCode error) {
-        return code(KafkaErrors.ofCoordinator(error));
-    }
-
-    short coordinatorCode(Optional<RpcError> error) {
-        return error.map(failure -> coordinatorCode(failure.code)).orElse(KafkaErrors.NONE);
-    }
-
-    /**
-     * The same for an error of the transaction coordinator. Clients do not expect TRANSACTION_ABORTABLE for a transaction that
-     * was aborted after its timeout: Kafka Streams would give up, but after PRODUCER_FENCED it begins again.
-     */
-    short transactionCode(ErrorCode error) {
-        if (error != ErrorCode.PRODUCER_FENCED && error != ErrorCode.TRANSACTION_ABORTABLE) {
-            return coordinatorCode(error);
-        }
-        int firstWithFenced = head.apiKey() == KafkaApi.INIT_PRODUCER_ID.key ? 4 : 2;
-        return code(version() < firstWithFenced ? ErrorCode.INVALID_PRODUCER_EPOCH : ErrorCode.PRODUCER_FENCED);
-    }
-
     void reply(R answer) {
         exchange.reply(answer);
     }

@@ -17,20 +17,4 @@ final class KafkaErrors {
             default -> (short) error.number();
         };
     }
-
-    /** Kafka's clients give up on a failed disk, unless a coordinator tells them that it is not available now. */
-    static ErrorCode ofCoordinator(ErrorCode error) {
-        return error == ErrorCode.KAFKA_STORAGE_ERROR ? ErrorCode.COORDINATOR_NOT_AVAILABLE : error;
-    }
-
-    /** What the transaction coordinator has refused, in codes that clients expect from the leader of a partition. */
-    static ErrorCode ofProduce(ErrorCode error, int version) {
-        return switch (error) {
-            case COORDINATOR_LOAD_IN_PROGRESS, COORDINATOR_NOT_AVAILABLE, NOT_COORDINATOR ->
-                ErrorCode.NOT_ENOUGH_REPLICAS; // all versions try again
-            case CONCURRENT_TRANSACTIONS -> version < 12 ? ErrorCode.NOT_ENOUGH_REPLICAS : error;
-            case TRANSACTION_ABORTABLE -> ErrorCode.INVALID_PRODUCER_EPOCH; // all versions abort and go on
-            default -> error;
-        };
-    }
 }

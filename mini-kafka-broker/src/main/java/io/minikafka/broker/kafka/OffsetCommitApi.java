@@ -46,8 +46,7 @@ final class OffsetCommitApi {
                         KafkaApi.OFFSET_COMMIT,
                         OffsetCommitRequest::new,
                         this::commit,
-                        (request, call, failure) ->
-                                committed(request, partition -> call.coordinatorCode(failure.code())),
+                        (request, call, failure) -> committed(request, partition -> call.code(failure.code())),
                         OffsetCommitResponse::write)
                 .with(
                         KafkaApi.OFFSET_DELETE,
@@ -96,7 +95,7 @@ final class OffsetCommitApi {
                     Integer index = sent.get(asked);
                     return index == null
                             ? call.code(ErrorCode.UNKNOWN_TOPIC_ID)
-                            : call.coordinatorCode(result.partitions.get(index).error);
+                            : call.code(result.partitions.get(index).error);
                 }));
     }
 
@@ -134,7 +133,7 @@ final class OffsetCommitApi {
                     result.partitions.forEach(deleted -> {
                         OffsetDeleteResponsePartition partition = new OffsetDeleteResponsePartition();
                         partition.partitionIndex = deleted.partition.partition();
-                        partition.errorCode = call.coordinatorCode(deleted.error);
+                        partition.errorCode = call.code(deleted.error);
                         byTopic.computeIfAbsent(deleted.partition.topic(), name -> new ArrayList<>())
                                 .add(partition);
                     });
@@ -169,7 +168,7 @@ final class OffsetCommitApi {
     private static OffsetDeleteResponse notDeleted(
             OffsetDeleteRequest request, KafkaCall<OffsetDeleteResponse> call, BrokerException failure) {
         OffsetDeleteResponse answer = new OffsetDeleteResponse();
-        answer.errorCode = call.coordinatorCode(failure.code());
+        answer.errorCode = call.code(failure.code());
         return answer;
     }
 }

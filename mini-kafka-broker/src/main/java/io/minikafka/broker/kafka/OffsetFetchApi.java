@@ -96,7 +96,7 @@ final class OffsetFetchApi {
                         partition.committedOffset = offset.offset;
                         partition.committedLeaderEpoch = offset.leaderEpoch;
                         partition.metadata = offset.metadata;
-                        partition.errorCode = call.coordinatorCode(offset.error);
+                        partition.errorCode = call.code(offset.error);
                         return partition;
                     })
                     .toList();
@@ -136,8 +136,7 @@ final class OffsetFetchApi {
             OffsetFetchResponseGroup answer = new OffsetFetchResponseGroup();
             answer.groupId = group.groupId;
             if (failure != null) {
-                answer.errorCode =
-                        call.coordinatorCode(BrokerException.of(failure).code());
+                answer.errorCode = call.code(BrokerException.of(failure).code());
                 return answer;
             }
             answer.topics = unknown;
@@ -171,7 +170,7 @@ final class OffsetFetchApi {
                     partition.committedOffset = offset.offset;
                     partition.committedLeaderEpoch = offset.leaderEpoch;
                     partition.metadata = offset.metadata;
-                    partition.errorCode = call.coordinatorCode(offset.error);
+                    partition.errorCode = call.code(offset.error);
                     return partition;
                 })
                 .toList();
@@ -185,7 +184,7 @@ final class OffsetFetchApi {
     private static OffsetFetchResponse notFetched(
             OffsetFetchRequest request, KafkaCall<OffsetFetchResponse> call, BrokerException failure) {
         OffsetFetchResponse answer = new OffsetFetchResponse();
-        short code = call.coordinatorCode(failure.code());
+        short code = call.code(failure.code());
         if (call.version() >= SEVERAL_GROUPS) {
             answer.groups = request.groups.stream()
                     .map(asked -> {

@@ -108,7 +108,7 @@ final class ProduceApi {
     }
 
     private static void fail(PartitionProduceResponse answer, KafkaCall<?> call, BrokerException failure) {
-        answer.errorCode = call.code(KafkaErrors.ofProduce(failure.code(), call.version()));
+        answer.errorCode = call.code(failure.code());
         answer.errorMessage = failure.getMessage();
         answer.baseOffset = -1;
     }

@@ -48,7 +48,7 @@ final class TransactionAdminApi {
                         this::list,
                         (request, call, failure) -> {
                             ListTransactionsResponse answer = new ListTransactionsResponse();
-                            answer.errorCode = call.coordinatorCode(failure.code());
+                            answer.errorCode = call.code(failure.code());
                             return answer;
                         },
                         ListTransactionsResponse::write)
@@ -117,7 +117,7 @@ final class TransactionAdminApi {
     private static DescribeTransactionsResponse.TransactionState described(
             DescribeTransactions.Transaction transaction, KafkaCall<?> call) {
         DescribeTransactionsResponse.TransactionState state = new DescribeTransactionsResponse.TransactionState();
-        state.errorCode = call.coordinatorCode(transaction.error);
+        state.errorCode = call.code(transaction.error);
         state.transactionalId = transaction.producer.transactionalId;
         state.transactionState = kafkaName(transaction.state);
         state.transactionTimeoutMs = transaction.transactionTimeoutMs;
@@ -148,7 +148,7 @@ final class TransactionAdminApi {
                 .map(id -> {
                     DescribeTransactionsResponse.TransactionState state =
                             new DescribeTransactionsResponse.TransactionState();
-                    state.errorCode = call.coordinatorCode(failure.code());
+                    state.errorCode = call.code(failure.code());
                     state.transactionalId = id;
                     return state;
                 })

@@ -47,7 +47,7 @@ final class TransactionApi {
                         AddPartitionsToTxnRequest::new,
                         (request, call) -> call.slowlyIfLarge(() -> addPartitions(request, call)),
                         (request, call, failure) -> {
-                            int code = call.transactionCode(failure.code());
+                            int code = call.code(failure.code());
                             return added(request, (topic, partition) -> code);
                         },
                         AddPartitionsToTxnResponse::write)
@@ -55,7 +55,7 @@ final class TransactionApi {
                         KafkaApi.ADD_OFFSETS_TO_TXN,
                         AddOffsetsToTxnRequest::new,
                         this::addOffsets,
-                        (request, call, failure) -> offsetsAdded(call.transactionCode(failure.code())),
+                        (request, call, failure) -> offsetsAdded(call.code(failure.code())),
                         AddOffsetsToTxnResponse::write)
                 .with(
                         KafkaApi.END_TXN,
@@ -63,7 +63,7 @@ final class TransactionApi {
                         this::end,
                         (request, call, failure) -> {
                             EndTxnResponse answer = new EndTxnResponse();
-                            answer.errorCode = call.transactionCode(failure.code());
+                            answer.errorCode = call.code(failure.code());
                             return answer;
                         },
                         EndTxnResponse::write);

@@ -6,7 +6,6 @@ import io.minikafka.broker.transaction.TransactionVersion;
 import io.minikafka.broker.transaction.TransactionalOffsets;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.OffsetCommit;
-import io.minikafka.common.error.ErrorCode;
 import io.minikafka.wire.message.TxnOffsetCommitRequest;
 import io.minikafka.wire.message.TxnOffsetCommitRequest.TxnOffsetCommitRequestPartition;
 import io.minikafka.wire.message.TxnOffsetCommitResponse;
@@ -34,7 +33,7 @@ final class TxnOffsetCommitApi {
                 TxnOffsetCommitRequest::new,
                 this::commit,
                 (request, call, failure) -> {
-                    short code = code(failure.code(), call);
+                    short code = call.code(failure.code());
                     return committed(request, () -> code);
                 },
                 TxnOffsetCommitResponse::write);
@@ -56,9 +55,7 @@ final class TxnOffsetCommitApi {
                 partitions);
         call.replyWith(offsets.commit(call.client().access(), sender, commit), result -> {
             Iterator<OffsetCommit.Committed> next = result.partitions.iterator();
-            return committed(
-                    request,
-                    () -> next.next().error.map(error -> code(error.code, call)).orElse(KafkaErrors.NONE));
+            return committed(request, () -> call.code(next.next().error));
         });
     }
 
@@ -69,16 +66,6 @@ final class TxnOffsetCommitApi {
                 partition.committedOffset,
                 partition.committedLeaderEpoch,
                 partition.committedMetadata == null ? "" : partition.committedMetadata);
-    }
-
-    /** Clients do not expect all errors here that other requests get. */
-    private static short code(ErrorCode error, KafkaCall<?> call) {
-        return switch (error) {
-            case CONCURRENT_TRANSACTIONS -> call.code(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS); // they try again
-            case STALE_MEMBER_EPOCH, REBALANCE_IN_PROGRESS ->
-                call.code(ErrorCode.ILLEGAL_GENERATION); // they abort and go on
-            default -> call.transactionCode(error);
-        };
     }
 
     /** @param code of each partition, in the order of the request */
