@@ -74,11 +74,20 @@ public record LogContext(
     /** Runs a slow task of a log on the storage thread. Returns false if that takes no more tasks now. */
     boolean onStorageThread(TopicPartition partition, Runnable task) {
         try {
-            storage.execute(task);
+            storage.execute(() -> runAlone(partition, task));
             return true;
         } catch (RejectedExecutionException e) {
             LOG.debug("{}: the storage thread takes no more tasks now", partition, e);
             return false;
+        }
+    }
+
+    /** An exception would end the thread, which all logs share. */
+    private static void runAlone(TopicPartition partition, Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException e) {
+            LOG.error("{}: a task in the background has failed", partition, e);
         }
     }
 

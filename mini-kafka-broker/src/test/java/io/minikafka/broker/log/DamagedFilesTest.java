@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.TestCluster;
+import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.storage.FileSystem;
@@ -12,6 +13,8 @@ import io.minikafka.broker.topic.Topics;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.RecordBatch;
+import io.netty.util.concurrent.DefaultEventExecutor;
+import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -24,6 +27,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -251,6 +255,21 @@ final class DamagedFilesTest {
                     .untilAsserted(() -> assertThat(said.warnings())
                             .filteredOn(warning -> warning.contains("all requests for it are refused"))
                             .hasSize(2));
+        }
+    }
+
+    @Test
+    void anExceptionInATaskOfOneLogLeavesTheStorageThreadRunning() {
+        EventExecutor storage = new DefaultEventExecutor();
+        try (CapturedLog said = new CapturedLog()) {
+            new LogContext(disk, BrokerClock.system(), storage).onStorageThread(TestLog.PARTITION, () -> {
+                throw new IndexOutOfBoundsException();
+            });
+
+            assertThat(storage.submit(() -> {})).succeedsWithin(Duration.ofSeconds(30));
+            assertThat(said.warnings()).containsExactly("orders-0: a task in the background has failed");
+        } finally {
+            storage.shutdownGracefully(0, 5, TimeUnit.SECONDS).syncUninterruptibly();
         }
     }
 
