@@ -6,6 +6,8 @@ import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,60 +25,79 @@ import org.slf4j.LoggerFactory;
 final class LogRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(LogRecovery.class);
 
-    private static final Pattern OPEN = Pattern.compile("log_inprogress_\\d+");
-    private static final Pattern CLOSED = Pattern.compile("log_(\\d+)-(\\d+)");
+    private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_(\\d+)|(\\d+)-\\d+)");
 
-    private LogRecovery() {}
+    private final Path folder;
+
+    private record Segment(Path file, long firstIndex, boolean isOpen) {}
+
+    private LogRecovery(Path folder) {
+        this.folder = folder;
+    }
 
     /**
      * @param folder of the log; may be new
      * @throws IOException that names a damaged file and the remedy; the file stays as it is
      */
     static void run(Path folder) throws IOException {
-        if (!Files.exists(folder)) {
-            return;
+        if (Files.exists(folder)) {
+            new LogRecovery(folder).checkAll();
         }
-        List<Path> files;
-        try (Stream<Path> all = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
-            files = all.filter(Files::isRegularFile).sorted().toList();
-        }
-        for (Path file : files) {
-            String name = file.getFileName().toString();
-            Matcher closed = CLOSED.matcher(name);
-            if (closed.matches()) {
-                requireWhole(folder, file, Long.parseLong(closed.group(2)) - Long.parseLong(closed.group(1)) + 1);
-            } else if (OPEN.matcher(name).matches()) {
-                dropTornTail(folder, file);
+    }
+
+    /** Counts the entries, because a crash while Ratis truncates a segment leaves it with fewer than its name says. */
+    private void checkAll() throws IOException {
+        Segment before = null;
+        long nextIndex = 0;
+        for (Segment segment : segments()) {
+            int entries = recover(segment);
+            if (entries > 0) { // Ratis deletes the others
+                if (before != null && segment.firstIndex != nextIndex) {
+                    throw refused(before.file + " ends before entry " + nextIndex
+                            + ", but the next segment begins with entry " + segment.firstIndex);
+                }
+                before = segment;
+                nextIndex = segment.firstIndex + entries;
             }
         }
     }
 
-    /** A segment was on the disk before it was closed, so no part of it is torn. */
-    private static void requireWhole(Path folder, Path file, long entries) throws IOException {
-        SegmentScan scan = SegmentScan.of(Files.readAllBytes(file));
-        if (scan.entries() != entries || scan.rest() != SegmentScan.Rest.NOTHING) {
-            throw damaged(folder, file, scan);
+    private List<Segment> segments() throws IOException {
+        List<Segment> segments = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
+            for (Path file : files.toList()) {
+                Matcher name = SEGMENT.matcher(file.getFileName().toString());
+                if (name.matches()) {
+                    boolean isOpen = name.group(1) != null;
+                    segments.add(new Segment(file, Long.parseLong(name.group(isOpen ? 1 : 2)), isOpen));
+                }
+            }
         }
+        segments.sort(Comparator.comparingLong(Segment::firstIndex));
+        return segments;
     }
 
-    private static void dropTornTail(Path folder, Path file) throws IOException {
-        SegmentScan scan = SegmentScan.of(Files.readAllBytes(file));
-        if (scan.rest() == SegmentScan.Rest.INTACT_ENTRIES) {
-            throw damaged(folder, file, scan);
+    /** Returns the number of its entries. A segment is on the disk before it is closed, so only an open one can be torn. */
+    private int recover(Segment segment) throws IOException {
+        SegmentScan scan = SegmentScan.of(Files.readAllBytes(segment.file));
+        boolean isDamaged = segment.isOpen
+                ? scan.rest() == SegmentScan.Rest.INTACT_ENTRIES
+                : scan.rest() != SegmentScan.Rest.NOTHING || scan.entries() == 0;
+        if (isDamaged) {
+            throw refused(segment.file + " is damaged at position " + scan.end());
         }
         if (scan.rest() == SegmentScan.Rest.FRAGMENT) {
-            try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            try (FileChannel channel = FileChannel.open(segment.file, StandardOpenOption.WRITE)) {
                 channel.truncate(scan.end()).force(true);
             }
-            LOG.warn("{} is cut at position {}: its last entry was not written completely", file, scan.end());
+            LOG.warn("{} is cut at position {}: its last entry was not written completely", segment.file, scan.end());
         }
+        return scan.entries();
     }
 
-    private static IOException damaged(Path folder, Path file, SegmentScan scan) {
-        return new IOException(file + " is damaged at position " + scan.end()
-                + ". If the other brokers have a controller, move " + folder
-                + " out of the data folder and start again: this"
-                + " broker keeps its records and gets the metadata from them. If they cannot elect one, bring back a copy of"
-                + " the file, or see leave-cluster in docs/cluster.md");
+    private IOException refused(String damage) {
+        return new IOException(damage + ". If the other brokers have a controller, move " + folder
+                + " out of the data folder and start again: this broker keeps its records and gets the metadata from them."
+                + " If they cannot elect one, bring back a copy of the file, or see leave-cluster in docs/cluster.md");
     }
 }

@@ -14,9 +14,13 @@ import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 import org.apache.ratis.util.SizeInBytes;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The newest metadata in the files of a voter, for a cluster that will never elect a controller again. */
 final class StoredImage {
+    private static final Logger LOG = LoggerFactory.getLogger(StoredImage.class);
+
     private MetadataImage image = MetadataImage.EMPTY;
 
     private StoredImage() {}
@@ -40,15 +44,28 @@ final class StoredImage {
                 .filter(Objects::nonNull)
                 .sorted(Comparator.comparing(LogSegmentPath::getStartEnd))
                 .toList()) {
+            stored.replay(segment);
+        }
+        return stored.image;
+    }
+
+    /** The entries of later segments are skipped after damage: they are for a later version. */
+    private void replay(LogSegmentPath segment) {
+        try {
             LogSegment.readSegmentFile(
                     segment.getPath().toFile(),
                     segment.getStartEnd(),
                     SizeInBytes.valueOf(RatisSettings.MAX_ENTRY_BYTES + (64L << 10)),
-                    CorruptionPolicy.WARN_AND_RETURN,
+                    CorruptionPolicy.EXCEPTION,
                     null, // no metrics
-                    stored::apply);
+                    this::apply);
+        } catch (IOException e) {
+            LOG.warn(
+                    "{} cannot be read to its end; changes of the metadata after version {} may be lost: {}",
+                    segment.getPath(),
+                    image.version(),
+                    e.getMessage());
         }
-        return stored.image;
     }
 
     private void take(MetadataImage snapshot) {

@@ -81,7 +81,8 @@ final class LogRecoveryTest {
         byte[] preallocated = Arrays.copyOf(whole, whole.length + ZEROS);
 
         assertThat(recovered(open, preallocated)).isEqualTo(preallocated);
-        assertThat(recovered(folder.resolve("log_0-2"), whole)).isEqualTo(whole);
+        assertThat(recovered(Files.move(open, folder.resolve("log_0-2")), whole))
+                .isEqualTo(whole);
     }
 
     @Test
@@ -121,6 +122,25 @@ final class LogRecoveryTest {
         int last = ends.get(ENTRIES - 1);
 
         assertRefused(folder.resolve("log_0-2"), Arrays.copyOf(whole, last + 6), last);
-        assertRefused(folder.resolve("log_0-2"), Arrays.copyOf(whole, last), last);
+        assertRefused(folder.resolve("log_0-2"), new byte[0], 0);
+    }
+
+    @Test
+    void entriesThatAreMissingBetweenSegmentsAreRefused() throws IOException {
+        Path first = Files.move(open, folder.resolve("log_7-9"));
+        Files.write(folder.resolve("log_inprogress_10"), whole);
+        LogRecovery.run(folder);
+
+        assertThatThrownBy(() -> recovered(first, Arrays.copyOf(whole, ends.get(ENTRIES - 1))))
+                .hasMessageStartingWith(first + " ends before entry 9, but the next segment begins with entry 10. If ");
+    }
+
+    /** Ratis cuts the file first, and renames it then. */
+    @Test
+    void aCrashWhileASegmentIsTruncatedIsNoDamage() throws IOException {
+        byte[] truncated = Arrays.copyOf(whole, ends.get(1));
+
+        assertThat(recovered(Files.move(open, folder.resolve("log_0-2")), truncated))
+                .isEqualTo(truncated);
     }
 }

@@ -1,5 +1,6 @@
 package io.minikafka.quorum;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -84,12 +85,7 @@ final class RatisFilesTest {
         voter.decide("a");
         MetadataImage before = voter.image();
         voter.log.close();
-        try (Stream<Path> files = Files.walk(machines.folder(1))) {
-            Path open = files.filter(file -> file.getFileName().toString().startsWith("log_inprogress_"))
-                    .findAny()
-                    .orElseThrow();
-            Files.write(open, Arrays.copyOf(new byte[] {90, 8, 1, 16, 5, 26}, 4096), StandardOpenOption.APPEND);
-        }
+        Files.write(openSegment(), Arrays.copyOf(new byte[] {90, 8, 1, 16, 5, 26}, 4096), StandardOpenOption.APPEND);
 
         open();
 
@@ -97,6 +93,36 @@ final class RatisFilesTest {
         voter.decide("b");
         restart();
         assertThat(voter.image().brokers().get(9).host()).isEqualTo("b");
+    }
+
+    @Test
+    void leavingTheClusterTakesWhatIsBeforeDamage() throws Exception {
+        voter.decide("in a snapshot");
+        restart();
+        voter.decide("intact");
+        MetadataImage before = voter.image();
+        voter.decide("damaged");
+        voter.decide("later");
+        voter.log.close();
+        List<Path> kept = snapshots();
+        Files.delete(kept.get(kept.size() - 1)); // as after a crash
+        Path segment = openSegment();
+        Files.writeString(segment, Files.readString(segment, ISO_8859_1).replace("damaged", "DAMAGED"), ISO_8859_1);
+
+        assertThatThrownBy(this::open).hasMessageContainingAll(segment + " is damaged", "leave-cluster");
+        assertThat(new RatisOpener().read(machines.folder(1))).isEqualTo(before);
+
+        Files.writeString(segment, Files.readString(segment, ISO_8859_1).replace("DAMAGED", "damaged"), ISO_8859_1);
+        open(); // with a copy of the file
+        assertThat(voter.image().brokers().get(9).host()).isEqualTo("later");
+    }
+
+    private Path openSegment() throws IOException {
+        try (Stream<Path> files = Files.walk(machines.folder(1))) {
+            return files.filter(file -> file.getFileName().toString().startsWith("log_inprogress_"))
+                    .findAny()
+                    .orElseThrow();
+        }
     }
 
     @Test
