@@ -3,10 +3,7 @@ package io.minikafka.broker.kafka;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.ConfigViews;
-import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.common.TopicPartition;
-import io.minikafka.common.acl.AclOperation;
-import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.DeleteRecords;
 import io.minikafka.common.error.BrokerException;
@@ -27,11 +24,9 @@ import java.util.Optional;
  * interfaces offer to empty any topic. The method {@code deleteRecords} of JSON-RPC deletes their records, too.
  */
 final class DeleteRecordsApi {
-    private final TopicRegistry registry;
     private final ConfigViews configs;
 
-    DeleteRecordsApi(TopicRegistry registry, ConfigViews configs) {
-        this.registry = registry;
+    DeleteRecordsApi(ConfigViews configs) {
         this.configs = configs;
     }
 
@@ -68,11 +63,7 @@ final class DeleteRecordsApi {
     /** Leaves partitions that are unknown or forbidden to the handler, which has other errors for them. */
     private DeleteRecords.Partition checkPolicy(Access access, DeleteRecords.Partition asked) {
         String topic = asked.partition.topic();
-        int index = asked.partition.partition();
-        if (index >= 0
-                && index < registry.partitionCount(topic)
-                && access.allows(AclOperation.DELETE, ResourceType.TOPIC, topic)
-                && configs.isOnlyCompacted(topic)) {
+        if (configs.isOnlyCompacted(access, asked.partition)) {
             TopicNames.checkNotInternal(topic, "delete records of");
             throw BrokerException.ofElement(
                     ErrorCode.POLICY_VIOLATION,

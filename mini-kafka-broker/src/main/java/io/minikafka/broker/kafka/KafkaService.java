@@ -77,7 +77,7 @@ public final class KafkaService implements ProtocolService {
         new CreateTopicsApi(configs, assignments).addTo(handlers);
         new CreatePartitionsApi(topics, assignments).addTo(handlers);
         new DeleteTopicsApi(topics).addTo(handlers);
-        new DeleteRecordsApi(topics, configs).addTo(handlers);
+        new DeleteRecordsApi(configs).addTo(handlers);
         TopicPartitionsApi.addTo(handlers);
         new DescribeConfigsApi(configs, addresses, logins).addTo(handlers);
         new AlterConfigsApi(configs).addTo(handlers);

@@ -4,7 +4,9 @@ import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.security.Access;
+import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.api.DescribeConfigs.Entry;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -75,10 +77,15 @@ public final class ConfigViews {
                 .toList();
     }
 
-    /** Whether the {@code cleanup.policy} of a topic has {@code compact} without {@code delete}; false for an unknown topic. */
-    public boolean isOnlyCompacted(String name) {
+    /**
+     * Whether the {@code cleanup.policy} of a partition has {@code compact} without {@code delete}. False if it does not exist, or the
+     * client may not delete its records.
+     */
+    public boolean isOnlyCompacted(Access access, TopicPartition partition) {
         return metadata.image()
-                .topic(name)
+                .topic(partition.topic())
+                .filter(topic -> partition.partition() >= 0 && partition.partition() < topic.partitionCount())
+                .filter(topic -> access.allows(AclOperation.DELETE, ResourceType.TOPIC, topic.name()))
                 .filter(topic -> TopicConfig.isOnlyCompacted(internal.of(topic), broker))
                 .isPresent();
     }
