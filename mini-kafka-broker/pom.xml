@@ -129,6 +129,7 @@
                                 <include>io/minikafka/broker/cluster/**</include>
                                 <include>io/minikafka/broker/disk/**</include>
                                 <include>io/minikafka/broker/log/Batches*.class</include>
+                                <include>io/minikafka/broker/log/CapturedLog.class</include>
                             </includes>
                             <excludes>
                                 <exclude>**/*Test.class</exclude>
