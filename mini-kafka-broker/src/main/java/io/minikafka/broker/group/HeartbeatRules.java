@@ -11,6 +11,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -166,12 +167,17 @@ final class HeartbeatRules {
         if (next == now && !now.hasNewAssignment(member)) {
             return new Outcome(member.id(), now, Cause.revoked(member), "");
         }
-        Set<TopicPartition> assignable = next.assignable(updated).keySet();
+        SortedMap<TopicPartition, String> assignment = next.assignable(updated);
+        Set<TopicPartition> assignable = assignment.keySet();
         Set<TopicPartition> nowOwned = updated.owned().keySet();
+        if (heartbeat.client() == MemberHeartbeat.Client.KAFKA && !assignable.containsAll(nowOwned)) {
+            assignable.retainAll(
+                    nowOwned); // librdkafka keeps what comes with a revocation, even after it has unsubscribed
+        }
         boolean releasedUnasked = assignable.stream()
                 .anyMatch(partition -> member.owned().containsKey(partition) && !nowOwned.contains(partition));
         if (releasedUnasked || !assignable.equals(member.assigned())) {
-            next = next.answered(updated, nowNanos());
+            next = next.answered(updated, assignment, nowNanos());
         }
         return new Outcome(member.id(), next, Cause.revoked(member), "");
     }

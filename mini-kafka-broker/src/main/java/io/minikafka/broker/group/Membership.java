@@ -170,7 +170,12 @@ final class Membership {
 
     /** The state after an answer to this member that lists all assignable partitions, under a new epoch. */
     Membership answered(Member member, long nowNanos) {
-        Member answered = member.answered(epoch + 1, assignable(member), nowNanos);
+        return answered(member, assignable(member), nowNanos);
+    }
+
+    /** The state after a response that lists {@code assignment}, which is a part of the assignable partitions. */
+    Membership answered(Member member, Map<TopicPartition, String> assignment, long nowNanos) {
+        Member answered = member.answered(epoch + 1, assignment, nowNanos);
         Membership next = with(answered);
         return new Membership(groupId, epoch + 1, next.members, next.owners, target);
     }

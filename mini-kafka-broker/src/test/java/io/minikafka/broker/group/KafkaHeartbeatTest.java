@@ -99,6 +99,22 @@ final class KafkaHeartbeatTest {
     }
 
     @Test
+    void aMemberGetsNewPartitionsOnlyAfterItHasRevokedItsOldOnes() {
+        harness.setTopic("refunds", 1);
+        join("a", topics("orders"));
+
+        ConsumerGroupHeartbeat.Result revoke = send("a", 1, Optional.empty(), topics("refunds"), Optional.empty());
+        ConsumerGroupHeartbeat.Result meanwhile = beat("a", revoke.memberEpoch);
+        ConsumerGroupHeartbeat.Result revoked =
+                send("a", revoke.memberEpoch, Optional.empty(), AS_BEFORE, Optional.of(Set.of()));
+
+        assertThat(revoke.assignment).contains(List.of());
+        assertThat(meanwhile.assignment).isEmpty();
+        assertThat(meanwhile.memberEpoch).isEqualTo(revoke.memberEpoch);
+        assertThat(revoked.assignment).contains(List.of(new TopicPartition("refunds", 0)));
+    }
+
+    @Test
     void aRegularExpressionFollowsTheTopics() {
         harness.setTopic("order-archive", 1);
         assertThat(join("a", regex("order.*")).assignment.orElseThrow()).hasSize(5);
@@ -108,7 +124,12 @@ final class KafkaHeartbeatTest {
         harness.deleteTopic("order-archive");
         harness.restart();
 
-        assertThat(beat("a", 1).assignment.orElseThrow())
+        ConsumerGroupHeartbeat.Result revoke = beat("a", 1);
+        assertThat(revoke.assignment).contains(orders(0, 1, 2, 3));
+        Set<TopicPartition> kept = Set.copyOf(orders(0, 1, 2, 3));
+        assertThat(send("a", revoke.memberEpoch, Optional.empty(), AS_BEFORE, Optional.of(kept))
+                        .assignment
+                        .orElseThrow())
                 .extracting(TopicPartition::topic)
                 .containsOnly("orders", "orders-eu")
                 .hasSize(6);
