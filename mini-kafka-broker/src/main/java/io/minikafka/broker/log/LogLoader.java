@@ -37,6 +37,7 @@ final class LogLoader {
     private final LogContext context;
     private final FileSystem files;
     private final LogProducers producers;
+    private final MissingOffsets missing;
     private final List<Path> broughtBack = new ArrayList<>(); // marks of segments that are in the log again
     private long newestSnapshot;
 
@@ -47,6 +48,12 @@ final class LogLoader {
         this.context = context;
         this.files = context.files();
         this.producers = new LogProducers(partition, folder, context);
+        this.missing = new MissingOffsets(partition, files);
+    }
+
+    /** Has the gap at the start of the log, if {@link #load} has found one. */
+    MissingOffsets missing() {
+        return missing;
     }
 
     OpenedLog load(LastStop lastStop, LogCheckpoints checkpoints) throws IOException {
@@ -133,7 +140,7 @@ final class LogLoader {
 
     private void findSegments(List<Segment> segments, long startOffset) throws IOException {
         Set<Path> paths = new LinkedHashSet<>(files.list(folder));
-        MissingOffsets.reportFirst(partition, paths, startOffset);
+        missing.reportFirst(paths, startOffset);
         List<Path> logs = new ArrayList<>();
         for (Path path : paths) {
             String name = path.getFileName().toString();

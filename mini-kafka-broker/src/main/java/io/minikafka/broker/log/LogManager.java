@@ -78,7 +78,8 @@ public final class LogManager {
 
     /** What the partition has lost, or may have lost, since the broker started; empty if nothing. */
     public Optional<String> loss(TopicPartition partition) {
-        return Optional.ofNullable(losses.get(partition));
+        return Optional.ofNullable(losses.get(partition))
+                .or(() -> log(partition).flatMap(PartitionLog::gap));
     }
 
     /** Logs a warning, and keeps it for {@link #loss}. */

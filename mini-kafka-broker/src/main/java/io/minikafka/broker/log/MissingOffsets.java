@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -24,6 +25,7 @@ final class MissingOffsets {
 
     private final TopicPartition partition;
     private final FileSystem files;
+    private volatile Optional<String> found = Optional.empty(); // written by the thread that reports
 
     MissingOffsets(TopicPartition partition, FileSystem files) {
         this.partition = partition;
@@ -36,13 +38,13 @@ final class MissingOffsets {
      *
      * @param paths all files in the folder of the log, sorted by name
      */
-    static void reportFirst(TopicPartition partition, Set<Path> paths, long startOffset) {
+    void reportFirst(Set<Path> paths, long startOffset) {
         long from = Long.MAX_VALUE;
         for (Path path : paths) {
             OptionalLong first = SegmentFiles.baseOffset(path, SegmentFiles.LOG);
             if (first.isPresent()) {
                 if (Math.max(from, startOffset) < first.getAsLong()) {
-                    report(partition, Math.max(from, startOffset), first.getAsLong(), path.getParent());
+                    report(Math.max(from, startOffset), first.getAsLong(), path.getParent());
                 }
                 return;
             }
@@ -54,14 +56,20 @@ final class MissingOffsets {
         }
     }
 
-    private static void report(TopicPartition partition, long from, long upTo, Path folder) {
-        LOG.error(
-                "{}: offsets {} to {} are missing: no segment has them. Consumers skip them. To bring them"
-                        + " back, stop the broker and put the missing segment into {}",
-                partition,
-                from,
-                upTo - 1,
-                folder);
+    private void report(long from, long upTo, Path folder) {
+        report("offsets " + from + " to " + (upTo - 1)
+                + " are missing: no segment has them. Consumers skip them. To bring them"
+                + " back, stop the broker and put the missing segment into " + folder);
+    }
+
+    private void report(String gap) {
+        LOG.error("{}: {}", partition, gap);
+        found = found.or(() -> Optional.of(gap));
+    }
+
+    /** The first gap that was reported, with its remedy; empty if there was none. */
+    Optional<String> found() {
+        return found;
     }
 
     /** Logs an error for each gap between two segments of {@code view}. */
@@ -72,22 +80,14 @@ final class MissingOffsets {
             try {
                 End end = end(segment);
                 if (end.position() < segment.sealedBytes() && !segment.isDeleted()) {
-                    LOG.error(
-                            "{}: offsets {} to {} cannot be read: {} has no valid batch at position {}. Consumers stop"
-                                    + " there. Stop the broker and put the file back from a backup, or cut it to {} bytes"
-                                    + " to give these offsets up",
-                            partition,
-                            end.offset(),
-                            nextBaseOffset - 1,
-                            segment.path(),
-                            end.position(),
-                            end.position());
+                    report("offsets " + end.offset() + " to " + (nextBaseOffset - 1) + " cannot be read: "
+                            + segment.path()
+                            + " has no valid batch at position " + end.position()
+                            + ". Consumers stop there. Stop the broker and put the file back from a backup, or cut it to "
+                            + end.position()
+                            + " bytes to give these offsets up");
                 } else if (end.offset() < nextBaseOffset && !segment.isDeleted()) {
-                    report(
-                            partition,
-                            end.offset(),
-                            nextBaseOffset,
-                            segment.path().getParent());
+                    report(end.offset(), nextBaseOffset, segment.path().getParent());
                 }
             } catch (IOException e) {
                 if (!segment.isDeleted()) {

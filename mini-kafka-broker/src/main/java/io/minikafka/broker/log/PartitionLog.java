@@ -43,10 +43,17 @@ public final class PartitionLog implements AutoCloseable {
     private final LogTransactions transactions;
     private final LogEpochs epochs;
     private final boolean lostRecords;
+    private final MissingOffsets missing;
     private volatile long storedRecoveryPoint; // written by whoever writes the checkpoint file
 
     private PartitionLog(
-            TopicPartition partition, Path folder, LogConfig config, LogContext context, OpenedLog opened) {
+            TopicPartition partition,
+            Path folder,
+            LogConfig config,
+            LogContext context,
+            OpenedLog opened,
+            MissingOffsets missing) {
+        this.missing = missing;
         boolean mayBeNew = opened.endOffset() == 0; // then the folder's name may not be on the disk yet
         this.partition = partition;
         this.files = new LogFiles(folder);
@@ -78,8 +85,9 @@ public final class PartitionLog implements AutoCloseable {
             LastStop lastStop,
             LogCheckpoints checkpoints) {
         try {
-            OpenedLog opened = new LogLoader(partition, folder, config, context).load(lastStop, checkpoints);
-            PartitionLog log = new PartitionLog(partition, folder, config, context, opened);
+            LogLoader loader = new LogLoader(partition, folder, config, context);
+            OpenedLog opened = loader.load(lastStop, checkpoints);
+            PartitionLog log = new PartitionLog(partition, folder, config, context, opened, loader.missing());
             opened.outOfService().ifPresent(log.sync::takeOutOfService);
             try {
                 log.start();
@@ -101,7 +109,6 @@ public final class PartitionLog implements AutoCloseable {
             scheduler.appended(logEndOffset()); // the flush policy applies to what recovery found, too
         }
         if (segmentCount() > 1) {
-            MissingOffsets missing = new MissingOffsets(partition, context.files());
             context.onStorageThread(partition, () -> missing.report(view()));
         }
     }
@@ -115,7 +122,12 @@ public final class PartitionLog implements AutoCloseable {
         return lostRecords;
     }
 
-    /** Lets the next start forget that, or returns false if the log is closed. Waits for the disk. */
+    /** The first range of offsets that the files lacked when the log was opened. A check in the background finds it. */
+    Optional<String> gap() {
+        return missing.found();
+    }
+
+    /** Lets the next start forget the lost records, or returns false if the log is closed. Waits for the disk. */
     public boolean forgetLostRecords() throws IOException {
         return files.whileOpen(new LossMark(context.files(), folder())::remove);
     }

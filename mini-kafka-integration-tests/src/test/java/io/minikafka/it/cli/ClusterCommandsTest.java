@@ -21,12 +21,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands that show and change a cluster. */
 final class ClusterCommandsTest extends CliTestBase {
@@ -155,6 +158,44 @@ final class ClusterCommandsTest extends CliTestBase {
             assertThat(doctor.out())
                     .contains("gone-0: it begins again at offset 0, although it had records up to offset 1")
                     .contains("gone-1: its folder was missing, so it begins at offset 0");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, offsets 0 to 0 are missing", "100, offsets 0 to 0 cannot be read"})
+    void theDoctorNamesAPartitionWhoseOldestSegmentIsCut(int bytes, String finding) throws IOException {
+        Path data = folder.resolve("cut-to-" + bytes);
+        BrokerConfig config = BrokerConfig.of(Map.of("broker.id", "1", "port", "0", "data.dir", data.toString()));
+        try (Broker broker = Broker.start(config)) {
+            broker.state()
+                    .topics()
+                    .create(Access.BROKER, new Topics.Spec("cut", 1, 1, Map.of("segment.bytes", "1024")))
+                    .join();
+            for (int i = 0; i < 3; i++) {
+                broker.state()
+                        .registry()
+                        .replica(new TopicPartition("cut", 0))
+                        .orElseThrow()
+                        .log()
+                        .append(Batches.batch(System.currentTimeMillis(), "x".repeat(600)), 0);
+            }
+        }
+        Path oldest = data.resolve("cut-0/00000000000000000000.log");
+        Files.write(oldest, Arrays.copyOf(Files.readAllBytes(oldest), bytes));
+
+        try (Broker broker = Broker.start(config)) {
+            String address = "127.0.0.1:" + broker.address().getPort();
+
+            await().atMost(Duration.ofSeconds(60))
+                    .untilAsserted(() -> assertThat(runAsIs(
+                                            "",
+                                            Terminals.NONE,
+                                            new Interrupts(),
+                                            "doctor",
+                                            "--bootstrap-server",
+                                            address)
+                                    .out())
+                            .containsPattern("WARN +records +cut-0: " + finding));
         }
     }
 
