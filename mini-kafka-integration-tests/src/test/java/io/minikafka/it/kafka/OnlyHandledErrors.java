@@ -25,7 +25,6 @@ public final class OnlyHandledErrors extends AppenderBase<ILoggingEvent>
 
     private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
 
-    /** Before each test, because some tests set up the logging anew. */
     @Override
     public void beforeEach(ExtensionContext test) {
         start();
@@ -34,6 +33,7 @@ public final class OnlyHandledErrors extends AppenderBase<ILoggingEvent>
 
     @Override
     public void afterEach(ExtensionContext test) {
+        ((Logger) LoggerFactory.getLogger(LOGGER)).detachAppender(this);
         List<String> logged = new ArrayList<>();
         lines.drainTo(logged);
         assertThat(logged).noneMatch(line -> line.contains(BrokerProcess.UNHANDLED_ERROR));
