@@ -37,9 +37,9 @@ final class TestTopicTest {
     void recordsOfAllPartitionsComeInTheOrderInWhichTheyWereSent(MiniKafka kafka) throws InterruptedException {
         List<String> sent = IntStream.range(0, 9).mapToObj(String::valueOf).toList();
         for (String value : sent) {
-            long before = System.currentTimeMillis();
             kafka.send("orders", null, value);
-            while (System.currentTimeMillis() == before) {
+            long sentMs = System.currentTimeMillis();
+            while (System.currentTimeMillis() == sentMs) {
                 Thread.onSpinWait(); // the next timestamp is a later one
             }
         }
