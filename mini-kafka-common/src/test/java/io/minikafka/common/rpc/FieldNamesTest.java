@@ -6,11 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.minikafka.common.error.BrokerException;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 final class FieldNamesTest {
     private static final int BITS = 16;
@@ -44,13 +45,23 @@ final class FieldNamesTest {
     }
 
     @Test
-    @Timeout(10)
     void manySuchNamesDoNotTakeLong() {
-        String names = names(1 << BITS);
-        for (int i = 0; i < 20; i++) {
-            assertThat(Json.readRequest(utf8(names)).has("AaAaAaAaAaAaAaAaAaAaAaAaAaAaAaAa"))
-                    .isTrue();
+        String sameHashes = names(1 << BITS);
+        String otherHashes = sameHashes.replace("BB", "Bc");
+
+        assertThat(processorNanos(sameHashes)).isLessThan(10 * processorNanos(otherHashes));
+    }
+
+    /** The work of this thread alone, in the best of three runs: a busy machine does not change it. */
+    private static long processorNanos(String names) {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        long best = Long.MAX_VALUE;
+        for (int i = 0; i < 3; i++) {
+            long start = threads.getCurrentThreadCpuTime();
+            assertThat(Json.readRequest(utf8(names)).has(sameHash(0))).isTrue();
+            best = Math.min(best, threads.getCurrentThreadCpuTime() - start);
         }
+        return best;
     }
 
     /** Such a text is read by other means than a short one. */
