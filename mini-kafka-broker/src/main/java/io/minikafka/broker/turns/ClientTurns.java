@@ -45,7 +45,7 @@ public final class ClientTurns {
     /** Clients whose large requests take longer leave room for those of others. */
     private static final long SLOW_REQUEST_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    private static final AttributeKey<ClientTurns> OF_CHANNEL = AttributeKey.valueOf(ClientTurns.class, "of channel");
+    static final AttributeKey<ClientTurns> OF_CHANNEL = AttributeKey.valueOf(ClientTurns.class, "of channel");
 
     private final EventExecutor loop;
     private final SocketAddress peer;

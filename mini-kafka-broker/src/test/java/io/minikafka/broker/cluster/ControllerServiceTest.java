@@ -12,9 +12,9 @@ import io.minikafka.broker.metadata.BrokerImage.State;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.QuorumLog;
 import io.minikafka.broker.security.SecurityImage;
+import io.minikafka.broker.turns.TestTurns;
 import io.minikafka.common.client.ClientThread;
 import io.netty.channel.ConnectTimeoutException;
-import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.util.concurrent.DefaultEventExecutor;
 import io.netty.util.concurrent.EventExecutor;
 import java.net.ConnectException;
@@ -63,9 +63,7 @@ final class ControllerServiceTest {
                 1, log, quorum::image, loop, new PortProbe(connections.loop()), Duration.ofMillis(1), thread);
 
         service.heartbeat(
-                        new ControllerRequest.Heartbeat(2, 1, 1, false, Set.of(), Map.of()),
-                        true,
-                        new EmbeddedChannel())
+                        new ControllerRequest.Heartbeat(2, 1, 1, false, Set.of(), Map.of()), true, TestTurns.channel())
                 .join();
 
         await().until(() -> quorum.image().brokers().get(2).state() == State.FENCED);

@@ -8,6 +8,7 @@ import io.minikafka.broker.network.Peer;
 import io.minikafka.broker.network.TestPeer;
 import io.minikafka.broker.request.SlowWork;
 import io.minikafka.broker.security.LoginPolicy;
+import io.minikafka.broker.turns.TestTurns;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.netty.buffer.ByteBuf;
@@ -30,7 +31,7 @@ final class FailingAnswerTest {
     private static final HttpConfig CONFIG =
             new HttpConfig(1 << 14, 1 << 20, Duration.ofSeconds(30), 1, Duration.ofSeconds(15), List.of());
 
-    private final EmbeddedChannel channel = new EmbeddedChannel();
+    private final EmbeddedChannel channel = TestTurns.channel();
 
     /** What came back for one request. */
     private String answerOf(RouteHandler handler) {

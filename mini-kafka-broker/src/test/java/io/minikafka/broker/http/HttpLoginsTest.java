@@ -8,6 +8,7 @@ import io.minikafka.broker.network.Peer;
 import io.minikafka.broker.network.TestPeer;
 import io.minikafka.broker.security.Authorizer;
 import io.minikafka.broker.security.LoginPolicy;
+import io.minikafka.broker.turns.TestTurns;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -26,12 +27,12 @@ final class HttpLoginsTest {
     private static final HttpConfig CONFIG =
             new HttpConfig(1 << 14, 1 << 20, Duration.ofSeconds(30), 1, Duration.ofSeconds(15), List.of());
 
-    private final EmbeddedChannel channel = new EmbeddedChannel() {
+    private final EmbeddedChannel channel = TestTurns.timeless(new EmbeddedChannel() {
         @Override
         protected SocketAddress remoteAddress0() {
             return new InetSocketAddress("192.0.2.1", 1234);
         }
-    };
+    });
 
     @ParameterizedTest
     @ValueSource(strings = {"Accept: text/html", "Authorization: Bearer mk_token", "Cookie: a=b"})

@@ -6,7 +6,7 @@ import io.minikafka.broker.network.ConnectionMemory;
 import io.minikafka.broker.network.MemoryBudget;
 import io.minikafka.broker.network.Peer;
 import io.minikafka.broker.network.TestPeer;
-import io.minikafka.broker.turns.ClientTurns;
+import io.minikafka.broker.turns.TestTurns;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -20,6 +20,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** Others have used up the memory for requests. */
@@ -29,14 +30,14 @@ final class HttpMemoryTest {
             new HttpConfig(16 * KB, 1 << 20, Duration.ofSeconds(30), 1, Duration.ofSeconds(15), List.of());
 
     private final MemoryBudget budget = new MemoryBudget(1 << 20); // 256 KB for short requests, and a reserve
-    private final EmbeddedChannel channel = new EmbeddedChannel();
-    private final EmbeddedChannel other = new EmbeddedChannel();
+    private final EmbeddedChannel channel = TestTurns.channel();
+    private final EmbeddedChannel other = TestTurns.channel();
     private final StringBuilder sent = new StringBuilder();
 
     @Test
     void aRequestThatHadToWaitForItsTurnIsRefusedAsAnyOther() {
         new ConnectionMemory(other, TestPeer.of(other), budget).takeForRead(256 * KB);
-        ClientTurns.of(other).run(HttpMemoryTest::useTheLoop);
+        useTheLoop();
         openConnection();
 
         channel.writeInbound(Unpooled.copiedBuffer(
@@ -68,10 +69,8 @@ final class HttpMemoryTest {
     }
 
     /** For so long that busy clients have to wait. */
-    private static void useTheLoop() {
-        long startNanos = System.nanoTime();
-        while (System.nanoTime() - startNanos < TimeUnit.MILLISECONDS.toNanos(6)) {
-            Thread.onSpinWait();
-        }
+    private void useTheLoop() {
+        AtomicLong nanos = new AtomicLong();
+        TestTurns.of(other, nanos::get).run(() -> nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(6)));
     }
 }

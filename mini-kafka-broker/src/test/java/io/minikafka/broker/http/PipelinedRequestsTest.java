@@ -6,6 +6,7 @@ import io.minikafka.broker.network.ConnectionMemory;
 import io.minikafka.broker.network.MemoryBudget;
 import io.minikafka.broker.network.Peer;
 import io.minikafka.broker.network.TestPeer;
+import io.minikafka.broker.turns.TestTurns;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
@@ -23,7 +24,7 @@ final class PipelinedRequestsTest {
     private static final HttpConfig CONFIG =
             new HttpConfig(1 << 14, 1 << 20, Duration.ofSeconds(30), 1, Duration.ofSeconds(15), List.of());
 
-    private final EmbeddedChannel channel = new EmbeddedChannel();
+    private final EmbeddedChannel channel = TestTurns.channel();
     private int flushes; // that have sent something
 
     /** Sending takes longer than all the rest of a short request. */

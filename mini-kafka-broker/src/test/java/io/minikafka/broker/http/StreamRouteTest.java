@@ -10,6 +10,7 @@ import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.SlowWork;
 import io.minikafka.broker.request.WaitingRequests;
 import io.minikafka.broker.stats.RequestStats;
+import io.minikafka.broker.turns.TestTurns;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.HttpServerCodec;
@@ -36,7 +37,7 @@ final class StreamRouteTest {
                 new SlowWork(worker::add, worker::add),
                 new WaitingRequests(Long.MAX_VALUE));
         StreamRoute route = new StreamRoute(dispatcher, null, CONFIG, System::nanoTime);
-        EmbeddedChannel channel = new EmbeddedChannel();
+        EmbeddedChannel channel = TestTurns.channel();
         Peer peer = TestPeer.of(channel);
         ConnectionMemory memory = new ConnectionMemory(channel, peer, new MemoryBudget(-1));
         Router router = new Router(

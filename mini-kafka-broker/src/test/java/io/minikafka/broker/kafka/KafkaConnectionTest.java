@@ -12,6 +12,7 @@ import io.minikafka.broker.request.RequestFlow;
 import io.minikafka.broker.request.SlowWork;
 import io.minikafka.broker.request.WaitingRequests;
 import io.minikafka.broker.stats.RequestStats;
+import io.minikafka.broker.turns.TestTurns;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -42,7 +43,7 @@ final class KafkaConnectionTest {
     /** A large request is served later than it comes. */
     @Test
     void aFetchOfAClientThatHasGoneTakesNoRoomForSessions() {
-        EmbeddedChannel channel = new EmbeddedChannel();
+        EmbeddedChannel channel = TestTurns.channel();
         Peer peer = TestPeer.of(channel);
         Client client = Client.ofConnection(channel, peer, Client.Notifier.NONE);
         KafkaHandlers handlers = new KafkaHandlers(new Dispatcher(

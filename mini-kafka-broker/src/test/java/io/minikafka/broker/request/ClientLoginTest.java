@@ -8,6 +8,7 @@ import io.minikafka.broker.security.Audit;
 import io.minikafka.broker.security.Authorizer;
 import io.minikafka.broker.security.LoginPolicy;
 import io.minikafka.broker.security.Logins;
+import io.minikafka.broker.turns.TestTurns;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -17,12 +18,12 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 final class ClientLoginTest {
-    private final EmbeddedChannel channel = new EmbeddedChannel() {
+    private final EmbeddedChannel channel = TestTurns.timeless(new EmbeddedChannel() {
         @Override
         protected SocketAddress remoteAddress0() {
             return new InetSocketAddress(InetAddress.getLoopbackAddress(), 1234);
         }
-    };
+    });
 
     /** Otherwise the client would wait for ever, and so would its other requests. */
     @Test

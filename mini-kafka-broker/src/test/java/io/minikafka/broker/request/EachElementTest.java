@@ -3,6 +3,7 @@ package io.minikafka.broker.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.network.TestPeer;
+import io.minikafka.broker.turns.TestTurns;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -43,7 +44,7 @@ final class EachElementTest {
     /** A client could otherwise leave behind work for seconds. */
     @Test
     void whatIsLeftForAClientThatHasGoneIsDropped() {
-        EmbeddedChannel channel = new EmbeddedChannel();
+        EmbeddedChannel channel = TestTurns.channel();
         Client client = Client.ofConnection(channel, TestPeer.of(channel), Client.Notifier.NONE);
         List<CompletableFuture<Integer>> begun = new ArrayList<>();
 

@@ -8,6 +8,7 @@ import io.minikafka.broker.network.Peer;
 import io.minikafka.broker.network.TestPeer;
 import io.minikafka.broker.stats.RequestStats;
 import io.minikafka.broker.turns.ClientTurns;
+import io.minikafka.broker.turns.TestTurns;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.netty.buffer.Unpooled;
@@ -18,7 +19,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class ExchangeTest {
-    private final Client client = client(new EmbeddedChannel());
+    private final Client client = client(TestTurns.channel());
     private final RequestStats stats = new RequestStats(System::nanoTime);
     private final List<ErrorCode> errors = new ArrayList<>();
 

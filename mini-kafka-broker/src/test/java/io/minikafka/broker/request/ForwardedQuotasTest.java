@@ -10,6 +10,7 @@ import io.minikafka.broker.security.QuotaEntity;
 import io.minikafka.broker.security.Quotas;
 import io.minikafka.broker.security.SecurityImage;
 import io.minikafka.broker.stats.RequestStats;
+import io.minikafka.broker.turns.TestTurns;
 import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.TopicOutcomes;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** Requests that other brokers of the cluster serve. */
 final class ForwardedQuotasTest {
-    private final EmbeddedChannel channel = new EmbeddedChannel();
+    private final EmbeddedChannel channel = TestTurns.channel();
     private final Peer peer = TestPeer.of(channel);
     private final Client client = Client.ofConnection(channel, peer, Client.Notifier.NONE);
     private long nowNanos;

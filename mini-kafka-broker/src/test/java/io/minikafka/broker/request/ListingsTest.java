@@ -6,6 +6,7 @@ import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.network.Peer;
 import io.minikafka.broker.network.TestPeer;
 import io.minikafka.broker.stats.RequestStats;
+import io.minikafka.broker.turns.TestTurns;
 import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.ListGroups;
@@ -33,7 +34,7 @@ final class ListingsTest {
                     ApiMethod.LIST_GROUPS, (request, exchange) -> served.add(exchange));
 
     private final class Asking implements Responder<ApiMessage> {
-        final EmbeddedChannel channel = new EmbeddedChannel();
+        final EmbeddedChannel channel = TestTurns.channel();
         final Client client;
 
         Asking(Function<Channel, Peer> peer) {

@@ -6,6 +6,7 @@ import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.network.ClientName;
 import io.minikafka.broker.network.TestPeer;
 import io.minikafka.broker.stats.RequestStats;
+import io.minikafka.broker.turns.TestTurns;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.ApiMethod;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Otherwise one client could fill the queues of the threads that serve all others. */
 final class OneRequestAtATimeTest {
-    private final EmbeddedChannel channel = new EmbeddedChannel();
+    private final EmbeddedChannel channel = TestTurns.channel();
     private final Client client = Client.ofConnection(channel, TestPeer.of(channel), Client.Notifier.NONE);
     private final Dispatcher dispatcher = new Dispatcher(
             new RequestStats(System::nanoTime),

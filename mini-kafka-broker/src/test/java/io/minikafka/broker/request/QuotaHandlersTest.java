@@ -7,6 +7,7 @@ import io.minikafka.broker.network.TestPeer;
 import io.minikafka.broker.security.QuotaEntity;
 import io.minikafka.broker.security.SecurityImage;
 import io.minikafka.broker.stats.RequestStats;
+import io.minikafka.broker.turns.TestTurns;
 import io.minikafka.common.api.AlterQuotas;
 import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.ApiMethod;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.Test;
 final class QuotaHandlersTest implements Responder<ApiMessage> {
     private static final Map<String, Double> RATE = Map.of(QuotaEntity.PRODUCER_BYTE_RATE, 1.0);
 
-    private final EmbeddedChannel channel = new EmbeddedChannel();
+    private final EmbeddedChannel channel = TestTurns.channel();
     private final List<CompletableFuture<Void>> writes = new ArrayList<>();
     private SecurityImage image = SecurityImage.EMPTY;
     private AlterQuotas.Result result;

@@ -6,6 +6,7 @@ import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.network.ClientName;
 import io.minikafka.broker.network.TestPeer;
 import io.minikafka.broker.stats.RequestStats;
+import io.minikafka.broker.turns.TestTurns;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.AlterOffsets;
 import io.minikafka.common.error.BrokerException;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** Work that one client causes must not hold up the others. */
 final class SlowWorkTest {
-    private final EmbeddedChannel channel = new EmbeddedChannel();
+    private final EmbeddedChannel channel = TestTurns.channel();
     private final Client client = Client.ofConnection(channel, TestPeer.of(channel), Client.Notifier.NONE);
     private final RequestStats stats = new RequestStats(System::nanoTime);
     private final Deque<Runnable> worker = new ArrayDeque<>();

@@ -6,6 +6,7 @@ import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.network.Peer;
 import io.minikafka.broker.network.TestPeer;
 import io.minikafka.broker.stats.RequestStats;
+import io.minikafka.broker.turns.TestTurns;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.InflateBudget;
@@ -32,7 +33,7 @@ final class SlowWritesTest {
     private final List<Object> answers = new ArrayList<>();
 
     private EmbeddedChannel writeSlowly(int bytes) {
-        EmbeddedChannel channel = new EmbeddedChannel();
+        EmbeddedChannel channel = TestTurns.channel();
         return writeSlowly(channel, TestPeer.of(channel), bytes);
     }
 
@@ -98,7 +99,7 @@ final class SlowWritesTest {
     /** The broker would not notice if the client of the first one had gone. */
     @Test
     void aWriteThatHasWaitedForLongIsDroppedWithItsConnectionIfTheClientIsNotRead() {
-        EmbeddedChannel ahead = new EmbeddedChannel();
+        EmbeddedChannel ahead = TestTurns.channel();
         writeSlowly(ahead, TestPeer.ahead(ahead), 1).advanceTimeBy(6, TimeUnit.SECONDS);
         writeSlowly(1).advanceTimeBy(6, TimeUnit.SECONDS);
 

@@ -7,6 +7,7 @@ import io.minikafka.broker.network.TestPeer;
 import io.minikafka.broker.security.QuotaEntity;
 import io.minikafka.broker.security.Quotas;
 import io.minikafka.broker.security.SecurityImage;
+import io.minikafka.broker.turns.TestTurns;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** On one connection, each request may have another client id. */
 final class ThrottleTest {
     private long nowNanos;
-    private final EmbeddedChannel channel = new EmbeddedChannel();
+    private final EmbeddedChannel channel = TestTurns.channel();
     private final Peer peer = TestPeer.of(channel);
     private final Client client = Client.ofConnection(channel, peer, Client.Notifier.NONE);
     private final Quotas quotas = new Quotas(() -> nowNanos);

@@ -12,6 +12,7 @@ import io.minikafka.broker.stats.RequestStats;
 import io.minikafka.broker.transaction.TransactionConfig;
 import io.minikafka.broker.transaction.TransactionContext;
 import io.minikafka.broker.transaction.TransactionCoordinator;
+import io.minikafka.broker.turns.TestTurns;
 import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.ListTransactions;
@@ -28,7 +29,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class TransactionHandlersTest {
-    private final EmbeddedChannel channel = new EmbeddedChannel();
+    private final EmbeddedChannel channel = TestTurns.channel();
     private final Client client = Client.ofConnection(channel, TestPeer.of(channel), Client.Notifier.NONE);
     private int answered;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.network.TestPeer;
 import io.minikafka.broker.stats.RequestStats;
+import io.minikafka.broker.turns.TestTurns;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.netty.buffer.Unpooled;
@@ -15,7 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class WaitingFetchTest {
-    private final EmbeddedChannel channel = new EmbeddedChannel();
+    private final EmbeddedChannel channel = TestTurns.channel();
     private final Client client = Client.ofConnection(channel, TestPeer.of(channel), Client.Notifier.NONE);
     private final RequestStats stats = new RequestStats(System::nanoTime);
     private final List<String> ends = new ArrayList<>();

@@ -37,7 +37,8 @@ final class EncryptedInboxTest {
     }
 
     private final class Connection {
-        final EmbeddedChannel channel = new EmbeddedChannel();
+        long nowNanos;
+        final EmbeddedChannel channel = TestTurns.withClock(new EmbeddedChannel(), () -> nowNanos);
         int decrypted;
         int reads; // of the socket
 
@@ -57,10 +58,7 @@ final class EncryptedInboxTest {
                         @Override
                         protected void channelRead0(ChannelHandlerContext ctx, ByteBuf records) {
                             decrypted += records.readableBytes();
-                            long start = System.nanoTime();
-                            while (System.nanoTime() - start < nanosForAPart) {
-                                Thread.onSpinWait();
-                            }
+                            nowNanos += nanosForAPart;
                         }
                     });
         }
@@ -76,7 +74,7 @@ final class EncryptedInboxTest {
 
     @Test
     void manyShortRecordsWaitForTheTurnOfTheirClient() throws NoSuchAlgorithmException {
-        Connection connection = new Connection(TimeUnit.MILLISECONDS.toNanos(1));
+        Connection connection = new Connection(TimeUnit.MILLISECONDS.toNanos(2));
 
         connection.channel.writeInbound(records(1000, 1));
 
@@ -90,7 +88,7 @@ final class EncryptedInboxTest {
 
     @Test
     void whatAClientSendsBeforeItHangsUpIsNotLost() throws NoSuchAlgorithmException {
-        Connection connection = new Connection(TimeUnit.MILLISECONDS.toNanos(1));
+        Connection connection = new Connection(TimeUnit.MILLISECONDS.toNanos(2));
 
         connection.channel.writeInbound(records(1000, 1));
         assertThat(connection.decrypted).isLessThan(6000);
