@@ -1,0 +1,145 @@
+package io.minikafka.common.text;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.StringReader;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.regex.Pattern;
+
+/**
+ * Reads a user's whole text, in the forms that {@link TextInput} takes. The message of each exception names the input and the cause,
+ * and never shows the text, which may be a secret. A missing file gives a {@link NoSuchFileException}.
+ */
+public final class UserText {
+    /** The length of the longest input. */
+    public static final int MAX_BYTES = 16 << 20;
+
+    /** In a line that is no comment: an odd number of backslashes, and a {@code u} without four hexadecimal digits. */
+    private static final Pattern WRONG_ESCAPE =
+            Pattern.compile("^(?!\\s*[#!]).*?(?<!\\\\)(?:\\\\\\\\)*+\\\\u(?!\\p{XDigit}{4})", Pattern.DOTALL);
+
+    private UserText() {}
+
+    /** Returns the text of a file, with line feeds as line ends. */
+    public static String read(Path file) throws IOException {
+        return decode(file.toString(), readBytes(file));
+    }
+
+    /**
+     * Returns the text up to the end of a stream, which stays open.
+     *
+     * @param name what messages call the input, such as "standard input"
+     */
+    public static String read(String name, InputStream in) throws IOException {
+        return decode(name, limited(name, in.readNBytes(MAX_BYTES + 1)));
+    }
+
+    /** Returns the one value that a file holds, such as a password: its text without the empty lines and line ends around it. */
+    public static String readValue(Path file) throws IOException {
+        String text = read(file);
+        int start = 0;
+        int end = text.length();
+        while (start < end && text.charAt(start) == '\n') {
+            start++;
+        }
+        while (start < end && text.charAt(end - 1) == '\n') {
+            end--;
+        }
+        return text.substring(start, end);
+    }
+
+    /**
+     * Reads a file in the format of {@link Properties}. A line that is not UTF-8 is read as ISO 8859-1, as Java does, with the
+     * characters that Windows-1252 adds to it.
+     */
+    public static Properties readSettings(Path file) throws IOException {
+        String[] lines = lines(file.toString(), readBytes(file));
+        for (int i = 0; i < lines.length; i++) {
+            byte[] line = lines[i].getBytes(StandardCharsets.ISO_8859_1);
+            lines[i] = utf8(line).orElseGet(() -> new String(line, Charset.forName("windows-1252")));
+        }
+        Properties settings = new Properties();
+        try {
+            settings.load(new StringReader(String.join("\n", lines)));
+        } catch (IllegalArgumentException e) {
+            int line = 1;
+            while (line < lines.length && !WRONG_ESCAPE.matcher(lines[line - 1]).lookingAt()) {
+                line++;
+            }
+            throw new TextException(
+                    file + " has \\u without four hexadecimal digits in line " + line
+                            + "; in a path, write / or \\\\ for each backslash",
+                    e);
+        }
+        return settings;
+    }
+
+    /** Returns the bytes of a file as they are, for a file that may be text or not. */
+    public static byte[] readBytes(Path file) throws IOException {
+        byte[] bytes;
+        try (InputStream in = Files.newInputStream(file)) {
+            bytes = in.readNBytes(MAX_BYTES + 1);
+        } catch (NoSuchFileException e) {
+            throw new NoSuchFileException(file.toString(), null, "no such file");
+        } catch (AccessDeniedException e) {
+            throw new IOException(file + " cannot be read: this user has no permission", e);
+        } catch (IOException e) {
+            throw new IOException(file + " cannot be read: " + e.getMessage(), e);
+        }
+        return limited(file.toString(), bytes);
+    }
+
+    /** Returns the text of bytes that have been read already. */
+    public static String decode(String name, byte[] bytes) throws IOException {
+        String[] lines = lines(name, bytes);
+        for (int i = 0; i < lines.length; i++) {
+            Optional<String> line = utf8(lines[i].getBytes(StandardCharsets.ISO_8859_1));
+            if (line.isEmpty()) {
+                throw new TextException(name + " is not UTF-8 in line " + (i + 1) + "; save it as UTF-8");
+            }
+            lines[i] = line.get();
+        }
+        return String.join("\n", lines);
+    }
+
+    /** Each character of a line stands for one byte. */
+    private static String[] lines(String name, byte[] bytes) throws IOException {
+        byte[] text = new TextInput(name, new ByteArrayInputStream(bytes)).readAllBytes();
+        String[] lines = new String(text, StandardCharsets.ISO_8859_1).split("\n", -1);
+        for (int i = 0; i < lines.length; i++) {
+            if (lines[i].indexOf('\0') >= 0) {
+                throw new TextException(name + " has a zero byte in line " + (i + 1)
+                        + ", so it is not text, or partly UTF-16; save it as UTF-8");
+            }
+        }
+        return lines;
+    }
+
+    private static Optional<String> utf8(byte[] line) {
+        try {
+            return Optional.of(StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(line))
+                    .toString());
+        } catch (CharacterCodingException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static byte[] limited(String name, byte[] bytes) throws TextException {
+        if (bytes.length > MAX_BYTES) {
+            throw new TextException(name + " is too long; allowed: " + MAX_BYTES + " bytes");
+        }
+        return bytes;
+    }
+}

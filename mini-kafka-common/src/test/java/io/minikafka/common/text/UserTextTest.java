@@ -1,0 +1,80 @@
+package io.minikafka.common.text;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class UserTextTest {
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+    void readsSettingsAndValuesWithAMarkAndTheLineEndsOfWindows(String encoding) throws IOException {
+        Charset charset = Charset.forName(encoding);
+
+        assertThat(UserText.readSettings(file("\uFEFFa=zoë\r\n\r\nb=1,\\\r\n  2\r\n", charset)))
+                .isEqualTo(Map.of("a", "zoë", "b", "1,2"));
+        assertThat(UserText.readValue(file("\uFEFF\r\n sécret \r\n\r\n", charset)))
+                .isEqualTo(" sécret ");
+    }
+
+    @Test
+    void readsEachLineOfSettingsInItsOwnEncoding() throws IOException {
+        Path file = file("# Zoë\na=é\u0080\nb=\u00c3\u00a9\nc=\\u00e9\n", ISO_8859_1);
+
+        assertThat(UserText.readSettings(file)).isEqualTo(Map.of("a", "é€", "b", "é", "c", "é"));
+    }
+
+    @Test
+    void namesTheLineWithAPathThatLooksLikeAnEscape() throws IOException {
+        Path file = file("# C:\\users\na=C:\\\\users\nb=C:\\users\nc=1\n", UTF_8);
+
+        assertThatThrownBy(() -> UserText.readSettings(file))
+                .hasMessageStartingWith(file + " has \\u without four hexadecimal digits in line 3;");
+    }
+
+    @Test
+    void doesNotGuessTheEncodingOfAPassword() throws IOException {
+        Path file = file("\nsécret\n", ISO_8859_1);
+
+        assertThatThrownBy(() -> UserText.readValue(file))
+                .hasMessage(file + " is not UTF-8 in line 2; save it as UTF-8");
+    }
+
+    @Test
+    void namesUtf16WithoutAMarkAlsoWhereItWasAppended() throws IOException {
+        Path whole = file("a=1\r\n", UTF_16LE);
+        Path appended = file("a=" + "1".repeat(9000) + "\nb\0=\0", UTF_8);
+
+        assertThatThrownBy(() -> UserText.readSettings(whole))
+                .hasMessage(whole + " looks like UTF-16 without a byte-order mark; save it as UTF-8");
+        assertThatThrownBy(() -> UserText.readSettings(appended)).hasMessageContaining("zero byte in line 2");
+    }
+
+    @Test
+    void namesAMissingFileAFolderAndTheLimit() {
+        assertThatThrownBy(() -> UserText.read(folder.resolve("none"))).isInstanceOf(NoSuchFileException.class);
+        assertThatThrownBy(() -> UserText.read(folder)).hasMessageStartingWith(folder + " cannot be read: ");
+        assertThatThrownBy(() -> UserText.read("it", new ByteArrayInputStream(new byte[UserText.MAX_BYTES + 1])))
+                .hasMessage("it is too long; allowed: 16777216 bytes");
+    }
+
+    private Path file(String text, Charset charset) throws IOException {
+        return Files.write(Files.createTempFile(folder, "saved", ".txt"), text.getBytes(charset));
+    }
+}
