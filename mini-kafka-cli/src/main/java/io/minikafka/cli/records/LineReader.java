@@ -15,7 +15,6 @@ final class LineReader {
     private int position;
     private int limit;
     private long lines;
-    private long bytesRead;
 
     /** @param maxBytes the length of the longest line that is accepted */
     LineReader(InputStream in, int maxBytes) {
@@ -55,10 +54,6 @@ final class LineReader {
         return lines;
     }
 
-    long bytesRead() {
-        return bytesRead;
-    }
-
     private byte[] counted(ByteArrayOutputStream line) {
         lines++;
         return line.toByteArray();
@@ -67,7 +62,6 @@ final class LineReader {
     private boolean fill() throws IOException {
         position = 0;
         limit = Math.max(0, in.read(buffer));
-        bytesRead += limit;
         return limit > 0;
     }
 }

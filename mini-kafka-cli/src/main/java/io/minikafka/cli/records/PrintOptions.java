@@ -24,7 +24,7 @@ final class PrintOptions {
             names = "--separator",
             paramLabel = "TEXT",
             defaultValue = "\t",
-            description = "Separates the parts of a line. Default: a tab.")
+            description = "Separates the parts of a line; \\t is a tab. Default: a tab.")
     private String separator;
 
     RecordPrinter printer(Output out, boolean json) {
@@ -41,6 +41,6 @@ final class PrintOptions {
         if (headers) {
             parts.add(Part.HEADERS);
         }
-        return new RecordPrinter(out, parts, separator, json);
+        return new RecordPrinter(out, parts, Separator.of(separator), json);
     }
 }

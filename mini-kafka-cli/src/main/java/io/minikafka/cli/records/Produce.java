@@ -8,6 +8,7 @@ import io.minikafka.cli.connection.PartitionNumber;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.Progress;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.error.BrokerException;
@@ -17,9 +18,7 @@ import io.minikafka.common.serialization.ByteArraySerializer;
 import io.minikafka.producer.MiniKafkaProducer;
 import io.minikafka.producer.ProducerConfig;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,10 +32,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code produce}. */
-@Command(name = "produce", description = "Writes each line of standard input or of a file to a topic, as a record.")
+@Command(
+        name = "produce",
+        description = {
+            "Writes each line of standard input or of a file to a topic, as a record.",
+            "With --json it reads objects as consume --json prints them, or an array of them. A key or value may be an object itself.",
+            "A file is checked before its first record is written; a pipe is written as it comes. The text of a record has at most 64 MiB."
+        })
 public final class Produce implements Callable<Integer> {
-    private static final int MAX_LINE_BYTES = 64 * 1024 * 1024;
-
     private final Streams streams;
 
     @Mixin
@@ -54,11 +57,8 @@ public final class Produce implements Callable<Integer> {
             description = "Reads this file instead of standard input.")
     private Path file;
 
-    @Option(
-            names = {"-k", "--key-separator"},
-            paramLabel = "TEXT",
-            description = "Text between key and value in each line. Without this option, records have no keys.")
-    private String separator;
+    @Mixin
+    private InputFormat format;
 
     @Option(
             names = {"-H", "--header"},
@@ -81,19 +81,20 @@ public final class Produce implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (common.json() && separator != null) {
-            throw CliException.usage(
-                    "--json and --key-separator cannot be combined", "the key is \"key\" in the JSON object");
-        }
-        LineFormat format = new LineFormat(topic, partition, separator, parsedHeaders(), common.json());
+        InputFormat.Reader reader = format.reader(
+                new RecordTemplate(topic, partition, parsedHeaders()), common.json(), new InputWarnings(streams.err()));
         Map<String, String> producerSettings = settings.over(common, common.producerTimeouts(), ProducerConfig.KEYS);
-        try (InputStream in = file == null ? streams.in() : open()) {
+        try (ProduceInput input = file == null ? ProduceInput.standard(streams.in()) : ProduceInput.open(file)) {
+            if (input.isRegularFile()) {
+                new FileCheck(new Progress(streams), producerSettings).run(input.records(reader));
+                input.rewind();
+            }
             checkTopic();
             ByteArraySerializer bytes = new ByteArraySerializer();
             try (MiniKafkaProducer<byte[], byte[]> producer = new MiniKafkaProducer<>(producerSettings, bytes, bytes)) {
                 SentRecords records = new SentRecords(producer, Duration.ofMillis(common.timeoutMs()));
                 return new ProduceLoop(streams, new Prompt(streams, file == null), records)
-                        .run(new LineReader(in, MAX_LINE_BYTES), format, file == null ? 0 : Files.size(file));
+                        .run(input.records(reader), input);
             }
         }
     }
@@ -131,14 +132,6 @@ public final class Produce implements Callable<Integer> {
                 throw e;
             }
         }
-    }
-
-    private InputStream open() throws IOException {
-        if (Files.isDirectory(file) || !Files.isReadable(file)) {
-            throw CliException.usage(
-                    "--file: " + file + (Files.exists(file) ? " cannot be read as a file" : " does not exist"), "");
-        }
-        return Files.newInputStream(file);
     }
 
     private List<Header> parsedHeaders() {

@@ -5,9 +5,12 @@ import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Progress;
 import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.text.TextException;
+import io.minikafka.producer.ProducerRecord;
 import java.io.IOException;
+import java.util.Optional;
 
-/** Sends lines as records until they end or one cannot be written. Shows the progress, or prompts a person. */
+/** Sends records until they end or one cannot be written. Shows the progress, or prompts a person. */
 final class ProduceLoop {
     private final Streams streams;
     private final Prompt prompt;
@@ -24,17 +27,19 @@ final class ProduceLoop {
     /**
      * Returns the exit code.
      *
-     * @param totalBytes of all lines; 0 if unknown
+     * @param input from which {@code source} reads
      * @throws CliException that names the wrong line or the failed record, and how many records were written
      */
-    int run(LineReader lines, LineFormat format, long totalBytes) throws IOException {
+    int run(RecordSource source, ProduceInput input) throws IOException {
         CliException badLine = null;
         boolean allRead = false;
         prompt.begin();
         try {
-            allRead = sendAll(lines, format, totalBytes);
+            allRead = sendAll(source, input);
         } catch (CliException e) {
             badLine = e;
+        } catch (TextException e) {
+            badLine = new CliException(ExitCode.USAGE, e.getMessage(), InputFormat.RAW_HINT, e);
         }
         prompt.end();
         progress.clear();
@@ -52,27 +57,26 @@ final class ProduceLoop {
     }
 
     /** Returns whether all lines were read, because none failed before. */
-    private boolean sendAll(LineReader lines, LineFormat format, long totalBytes) throws IOException {
+    private boolean sendAll(RecordSource source, ProduceInput input) throws IOException {
         while (!records.hasFailed()) {
             prompt.next();
-            byte[] line = lines.next();
-            if (line == null) {
+            Optional<ProducerRecord<byte[], byte[]>> record = source.next();
+            if (record.isEmpty()) {
                 return true;
             }
-            records.send(format.record(line, lines.lineNumber()), lines.lineNumber());
+            records.send(record.get(), source.place());
             if (prompt.isInteractive()) {
                 records.flush(); // so that a failure is reported before the next line
             } else {
-                progress.show(() -> shown(lines, totalBytes));
+                progress.show(() -> input.withBar(counts()));
             }
         }
         return false;
     }
 
-    private String shown(LineReader lines, long totalBytes) {
-        String count = Amount.count(records.written(), "record") + ", "
+    private String counts() {
+        return Amount.count(records.written(), "record") + ", "
                 + Amount.count((long) (records.written() / progress.seconds())) + "/s";
-        return totalBytes == 0 ? count : Progress.bar(lines.bytesRead(), totalBytes) + "  " + count;
     }
 
     /** Scripts look at the exit status instead. */

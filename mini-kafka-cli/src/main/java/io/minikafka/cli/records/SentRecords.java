@@ -2,6 +2,7 @@ package io.minikafka.cli.records;
 
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.Failures;
+import io.minikafka.cli.records.RecordSource.Place;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.producer.MiniKafkaProducer;
@@ -25,7 +26,7 @@ final class SentRecords {
     private final AtomicLong written = new AtomicLong();
     private final LongStream.Builder failedLines = LongStream.builder(); // guarded by this
     private volatile CliException failure; // written under the lock; null until a record fails
-    private long lastLine;
+    private Place last; // null until a record is sent
 
     /** @param timeout longest wait for the acknowledgement of a record */
     SentRecords(MiniKafkaProducer<byte[], byte[]> producer, Duration timeout) {
@@ -33,20 +34,20 @@ final class SentRecords {
         this.timeout = timeout;
     }
 
-    /** @param lineNumber named in the error if the record cannot be written */
-    void send(ProducerRecord<byte[], byte[]> record, long lineNumber) {
-        lastLine = lineNumber;
+    /** @param place named in the error if the record cannot be written */
+    void send(ProducerRecord<byte[], byte[]> record, Place place) {
+        last = place;
         long sentNanos = System.nanoTime();
         try {
             producer.send(record, (metadata, exception) -> {
                 if (exception == null) {
                     written.incrementAndGet();
                 } else {
-                    failed(lineNumber, sentNanos, exception);
+                    failed(place, sentNanos, exception);
                 }
             });
         } catch (RuntimeException e) {
-            failed(lineNumber, sentNanos, e);
+            failed(place, sentNanos, e);
         }
     }
 
@@ -75,26 +76,25 @@ final class SentRecords {
         if (first != null) {
             throw new CliException(
                     first.exitCode(),
-                    first.getMessage() + "; " + Amount.count(written.get(), "line") + " written, not acknowledged: "
-                            + unwritten().text(lastLine, !allRead),
+                    first.getMessage() + "; " + Amount.count(written.get(), last.unit())
+                            + " written, not acknowledged: " + unwritten().text(last.number(), !allRead),
                     first.next(),
                     first);
         }
     }
 
     private synchronized UnwrittenLines unwritten() {
-        return new UnwrittenLines(failedLines.build().toArray());
+        return new UnwrittenLines(last.unit(), failedLines.build().toArray());
     }
 
-    private void failed(long lineNumber, long sentNanos, Exception exception) {
+    private void failed(Place place, long sentNanos, Exception exception) {
         synchronized (this) {
-            failedLines.add(lineNumber);
+            failedLines.add(place.number());
             if (failure != null) {
                 return;
             }
             CliException told = Failures.of(exception, AclOperation.WRITE);
-            failure = new CliException(
-                    told.exitCode(), "line " + lineNumber + ": " + told.getMessage(), told.next(), told);
+            failure = new CliException(told.exitCode(), place + ": " + told.getMessage(), told.next(), told);
         }
         Duration left = timeout.minusNanos(System.nanoTime() - sentNanos);
         producer.close(left.isNegative() ? Duration.ZERO : left);

@@ -9,10 +9,15 @@ import java.util.List;
 final class UnwrittenLines {
     private static final int MOST_RANGES = 5;
 
+    private final String unit;
     private final long[] lines;
 
-    /** @param lines in any order, each once */
-    UnwrittenLines(long... lines) {
+    /**
+     * @param unit what the numbers count: "line" or "record"
+     * @param lines in any order, each once
+     */
+    UnwrittenLines(String unit, long... lines) {
+        this.unit = unit;
         this.lines = lines.clone();
         Arrays.sort(this.lines);
     }
@@ -40,10 +45,10 @@ final class UnwrittenLines {
             ranges.add(lines[first] + (next - first == 1 ? "" : " to " + lines[next - 1]));
         }
         if (next < end) {
-            ranges.add(Amount.count(end - next) + " more up to line " + lines[end - 1]);
+            ranges.add(Amount.count(end - next) + " more up to " + unit + " " + lines[end - 1]);
         }
         if (unreadFollow) {
-            ranges.add("all from line " + unread + " on");
+            ranges.add("all from " + unit + " " + unread + " on");
         }
         return joined(ranges);
     }

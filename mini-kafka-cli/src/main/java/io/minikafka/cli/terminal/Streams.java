@@ -1,7 +1,9 @@
 package io.minikafka.cli.terminal;
 
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.FileDescriptor;
+import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,15 +12,20 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** The streams and signals of the process. Tests pass their own. */
+/**
+ * The streams and signals of the process. Tests pass their own.
+ *
+ * @param in a {@link FileInputStream} only if it is a regular file, which can be read twice
+ */
 public record Streams(InputStream in, Output out, PrintStream err, Terminals terminals, Interrupts interrupts) {
     /** The standard streams of this process. */
     public static Streams standard(Terminals terminals, Interrupts interrupts) {
         Output out = new Output(new FileOutputStream(FileDescriptor.out), terminals.out());
-        return new Streams(System.in, out, System.err, terminals, interrupts);
+        InputStream in = new File("/dev/stdin").isFile() ? new FileInputStream(FileDescriptor.in) : System.in;
+        return new Streams(in, out, System.err, terminals, interrupts);
     }
 
-    /** Reads one line of standard input, and nothing after it. Empty at the end of the input. */
+    /** Reads a line that a person types, and nothing after it. Empty at the end of the input. */
     public Optional<String> readLine() {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         try {
@@ -32,6 +39,6 @@ public record Streams(InputStream in, Output out, PrintStream err, Terminals ter
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return Optional.of(line.toString(StandardCharsets.UTF_8).replaceFirst("\r$", ""));
+        return Optional.of(line.toString(StandardCharsets.UTF_8));
     }
 }

@@ -29,7 +29,6 @@ final class LineReaderTest {
         assertThat(reader.next()).hasSize(49_999).startsWith((byte) 0xff);
         assertThat(reader.next()).isNull();
         assertThat(reader.lineNumber()).isEqualTo(2);
-        assertThat(reader.bytesRead()).isEqualTo(200_000);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.minikafka.common.text;
 
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
@@ -58,20 +59,28 @@ public final class UserText {
         return text.substring(start, end);
     }
 
-    /**
-     * Reads a file in the format of {@link Properties}. A line that is not UTF-8 is read as ISO 8859-1, as Java does, with the
-     * characters that Windows-1252 adds to it.
-     */
-    public static Properties readSettings(Path file) throws IOException {
-        String[] lines = lines(file.toString(), readBytes(file));
-        for (int i = 0; i < lines.length; i++) {
-            byte[] line = lines[i].getBytes(StandardCharsets.ISO_8859_1);
-            lines[i] = utf8(line).orElseGet(() -> new String(line, Charset.forName("windows-1252")));
+    /** Returns the first line that is not empty, and waits for no more. The stream stays open, but more may have been read of it. */
+    public static Optional<String> readFirstLine(String name, InputStream in) throws IOException {
+        InputStream text = new TextInput(name, in);
+        ByteArrayOutputStream line = new ByteArrayOutputStream();
+        int next = text.read();
+        while (next == '\n') {
+            next = text.read();
         }
+        for (; next >= 0 && next != '\n' && line.size() <= MAX_BYTES; next = text.read()) {
+            line.write(next);
+        }
+        return line.size() == 0 ? Optional.empty() : Optional.of(decode(name, limited(name, line.toByteArray())));
+    }
+
+    /** Reads a file in the format of {@link Properties}, in the encodings of {@link #decodeLeniently}. */
+    public static Properties readSettings(Path file) throws IOException {
+        String text = decodeLeniently(file.toString(), readBytes(file));
         Properties settings = new Properties();
         try {
-            settings.load(new StringReader(String.join("\n", lines)));
+            settings.load(new StringReader(text));
         } catch (IllegalArgumentException e) {
+            String[] lines = text.split("\n", -1);
             int line = 1;
             while (line < lines.length && !WRONG_ESCAPE.matcher(lines[line - 1]).lookingAt()) {
                 line++;
@@ -110,6 +119,29 @@ public final class UserText {
             lines[i] = line.get();
         }
         return String.join("\n", lines);
+    }
+
+    /**
+     * As {@link #decode}, but a line that is not UTF-8 is read as ISO 8859-1, as Java reads properties, with the characters that
+     * Windows-1252 adds to it.
+     */
+    public static String decodeLeniently(String name, byte[] bytes) throws IOException {
+        String[] lines = lines(name, bytes);
+        for (int i = 0; i < lines.length; i++) {
+            byte[] line = lines[i].getBytes(StandardCharsets.ISO_8859_1);
+            lines[i] = utf8(line).orElseGet(() -> new String(line, Charset.forName("windows-1252")));
+        }
+        return String.join("\n", lines);
+    }
+
+    /** Whether the bytes are UTF-8 without a zero, which no text has. */
+    public static boolean isUtf8Text(byte[] bytes) {
+        for (byte next : bytes) {
+            if (next <= 0) {
+                return utf8(bytes).filter(text -> text.indexOf('\0') < 0).isPresent();
+            }
+        }
+        return true;
     }
 
     /** Each character of a line stands for one byte. */

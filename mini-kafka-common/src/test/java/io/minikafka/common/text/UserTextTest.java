@@ -67,6 +67,16 @@ final class UserTextTest {
     }
 
     @Test
+    void takesTheFirstLineThatIsNotEmpty() throws IOException {
+        byte[] saved = "\uFEFF\r\n sécret\r\nmore\r\n".getBytes(UTF_16LE);
+
+        assertThat(UserText.readFirstLine("it", new ByteArrayInputStream(saved)))
+                .contains(" sécret");
+        assertThat(UserText.readFirstLine("it", new ByteArrayInputStream(saved, 0, 6)))
+                .isEmpty();
+    }
+
+    @Test
     void namesAMissingFileAFolderAndTheLimit() {
         assertThatThrownBy(() -> UserText.read(folder.resolve("none"))).isInstanceOf(NoSuchFileException.class);
         assertThatThrownBy(() -> UserText.read(folder)).hasMessageStartingWith(folder + " cannot be read: ");

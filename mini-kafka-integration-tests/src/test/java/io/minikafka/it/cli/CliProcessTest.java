@@ -11,6 +11,7 @@ import io.minikafka.it.TestBroker;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,6 +43,20 @@ final class CliProcessTest extends CliTestBase {
         assertThat(new String(consume.getInputStream().readAllBytes(), UTF_8)).isEqualTo("k\tv\nl\tw\n");
         assertThat(endOf(consume)).isZero();
         assertThat(errors(consume)).isEmpty();
+    }
+
+    @Test
+    void aFileAsStandardInputIsCheckedBeforeItIsWritten() throws Exception {
+        create("redirected", 1);
+        Path wrong = Files.writeString(folder.resolve("wrong.txt"), "a:1\nb\n");
+        Path right = Files.writeString(folder.resolve("right.txt"), "c:3\nd:4\n");
+
+        Process refused = start(Redirect.from(wrong.toFile()), "produce", "redirected", "-k", ":");
+        Process written = start(Redirect.from(right.toFile()), "produce", "redirected", "-k", ":");
+
+        assertThat(endOf(refused)).isEqualTo(2);
+        assertThat(endOf(written)).isZero();
+        assertThat(ok(run("consume", "redirected")).out()).isEqualTo("3\n4\n");
     }
 
     @Test
@@ -124,6 +139,10 @@ final class CliProcessTest extends CliTestBase {
     }
 
     private Process start(String... args) throws IOException {
+        return start(Redirect.PIPE, args);
+    }
+
+    private Process start(Redirect input, String... args) throws IOException {
         List<String> command = new ArrayList<>();
         if (System.getProperty("os.name").equals("Linux")) {
             // A shell has what it starts in the background ignore Ctrl-C, and all that this starts in turn.
@@ -138,7 +157,7 @@ final class CliProcessTest extends CliTestBase {
                 System.getProperty("java.class.path"),
                 Main.class.getName()));
         command.addAll(List.of(args));
-        ProcessBuilder builder = new ProcessBuilder(command);
+        ProcessBuilder builder = new ProcessBuilder(command).redirectInput(input);
         builder.environment().put("MINI_KAFKA_BOOTSTRAP", address());
         builder.redirectError(folder.resolve("err-" + System.nanoTime()).toFile());
         Process process = builder.start();

@@ -1,0 +1,68 @@
+package io.minikafka.cli.records;
+
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.Progress;
+import io.minikafka.common.config.Key;
+import io.minikafka.common.config.References;
+import io.minikafka.common.config.Settings;
+import io.minikafka.common.record.RecordBatchBuilder;
+import io.minikafka.common.text.TextException;
+import io.minikafka.producer.ProducerConfig;
+import io.minikafka.producer.ProducerRecord;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reads all records of a file before the first is written. So a user can mend the file and run the command again. */
+final class FileCheck {
+    private static final String NOTHING = "; nothing was written";
+    private static final List<Key<?>> LIMITS = List.of(ProducerConfig.MAX_REQUEST_SIZE, ProducerConfig.BUFFER_MEMORY);
+
+    private final Progress progress;
+    private final Settings limits;
+
+    FileCheck(Progress progress, Map<String, String> producerSettings) {
+        Map<String, String> given = new HashMap<>(producerSettings);
+        given.keySet().retainAll(LIMITS.stream().map(Key::name).toList());
+        References.resolve(given);
+        this.progress = progress;
+        this.limits = Settings.parse(LIMITS, given);
+    }
+
+    /** @throws CliException for the first record that is wrong, or too large for the producer */
+    void run(RecordSource source) throws IOException {
+        long maxRequestSize = limits.get(ProducerConfig.MAX_REQUEST_SIZE);
+        long bufferMemory = limits.get(ProducerConfig.BUFFER_MEMORY);
+        try {
+            for (Optional<ProducerRecord<byte[], byte[]>> next = source.next();
+                    next.isPresent();
+                    next = source.next()) {
+                ProducerRecord<byte[], byte[]> record = next.get();
+                int bytes = RecordBatchBuilder.sizeUpperBound(
+                        record.key(), record.value(), record.headers().toList());
+                requireFit(source, bytes, ProducerConfig.MAX_REQUEST_SIZE, maxRequestSize);
+                requireFit(source, bytes, ProducerConfig.BUFFER_MEMORY, bufferMemory);
+                progress.show(() -> "checking " + source.place());
+            }
+        } catch (CliException e) {
+            throw new CliException(e.exitCode(), e.getMessage() + NOTHING, e.next(), e);
+        } catch (TextException e) {
+            throw new CliException(ExitCode.USAGE, e.getMessage() + NOTHING, InputFormat.RAW_HINT, e);
+        } finally {
+            progress.clear();
+        }
+    }
+
+    private static void requireFit(RecordSource source, int bytes, Key<?> setting, long limit) {
+        if (bytes > limit) {
+            throw new CliException(
+                    ExitCode.FAILED,
+                    source.place() + ": the record takes " + bytes + " bytes; allowed: " + setting.name() + " " + limit
+                            + " (MESSAGE_TOO_LARGE)",
+                    "--set " + setting.name() + "=BYTES raises this limit of the producer");
+        }
+    }
+}

@@ -1,0 +1,236 @@
+package io.minikafka.cli.records;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.records.RecordSource.Place;
+import io.minikafka.common.config.Nearest;
+import io.minikafka.common.record.Header;
+import io.minikafka.producer.ProducerRecord;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reads the fields of one record in JSON. The parser stands at the start of the object, and afterwards at its end. */
+final class JsonFields {
+    private static final String EXAMPLE =
+            "an example of a line: {\"key\":\"k\",\"value\":\"v\",\"headers\":[{\"key\":\"h\",\"value\":\"x\"}]}";
+    private static final String BYTES = "a string, an object, an array, {\"base64\":\"…\"} or null";
+    private static final List<String> OF_RECORD = List.of("key", "value", "headers", "timestamp");
+    private static final List<String> OF_HEADER = List.of("key", "value");
+
+    /** With these {@code consume --json} says where it has found a record. */
+    private static final Set<String> OF_ORIGIN = Set.of("topic", "partition", "offset");
+
+    private static final int MAX_TOKENS = 2_000_000;
+    private static final int SHOWN_CHARS = 80;
+    private static final JsonFactory WRITERS = new JsonFactory();
+
+    private final JsonParser parser;
+    private final Place place;
+    private final InputWarnings warnings;
+    private final long startByte;
+    private int tokens;
+
+    JsonFields(JsonParser parser, Place place, InputWarnings warnings) {
+        this.parser = parser;
+        this.place = place;
+        this.warnings = warnings;
+        this.startByte = parser.currentTokenLocation().getByteOffset();
+    }
+
+    static CliException wrong(String message) {
+        return CliException.usage(message, EXAMPLE);
+    }
+
+    ProducerRecord<byte[], byte[]> record(RecordTemplate template) throws IOException {
+        Set<String> names = new LinkedHashSet<>();
+        byte[] key = null;
+        byte[] value = null;
+        Long timestamp = null;
+        List<Header> headers = List.of();
+        while (toNextField("", names)) {
+            switch (parser.currentName()) {
+                case "key" -> key = bytes("key");
+                case "value" -> value = bytes("value");
+                case "timestamp" -> timestamp = timestamp();
+                case "headers" -> headers = headers();
+                default -> parser.skipChildren();
+            }
+        }
+        names.removeAll(OF_ORIGIN);
+        nameUnknown("", names, OF_RECORD);
+        if (!names.contains("value")) {
+            throw wrong(
+                    place + ".value is missing; allowed: " + BYTES + ", which deletes the key in a compacted topic");
+        }
+        return template.with(timestamp, key, value, headers);
+    }
+
+    private Long timestamp() throws IOException {
+        if (parser.hasToken(JsonToken.VALUE_NULL)) {
+            return null;
+        }
+        if (!parser.hasToken(JsonToken.VALUE_NUMBER_INT)
+                || parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER
+                || parser.getLongValue() < -1) {
+            throw notAllowed("timestamp", "the milliseconds since 1970 as an integer, or -1 for now");
+        }
+        return parser.getLongValue() < 0 ? null : parser.getLongValue();
+    }
+
+    private List<Header> headers() throws IOException {
+        List<Header> headers = new ArrayList<>();
+        if (parser.hasToken(JsonToken.START_ARRAY)) {
+            while (next() != JsonToken.END_ARRAY) {
+                headers.add(header("headers[" + headers.size() + "]"));
+            }
+        } else if (!parser.hasToken(JsonToken.VALUE_NULL)) {
+            throw notAllowed("headers", "an array");
+        }
+        return headers;
+    }
+
+    private Header header(String path) throws IOException {
+        if (!parser.hasToken(JsonToken.START_OBJECT)) {
+            throw notAllowed(path, "an object with key and value");
+        }
+        Set<String> names = new LinkedHashSet<>();
+        String key = null;
+        byte[] value = null;
+        while (toNextField("headers.", names)) {
+            switch (parser.currentName()) {
+                case "key" -> key = string(path + ".key");
+                case "value" -> value = bytes(path + ".value");
+                default -> parser.skipChildren();
+            }
+        }
+        nameUnknown("headers.", names, OF_HEADER);
+        if (key == null) {
+            throw wrong(place + "." + path + ".key is missing; allowed: a string");
+        }
+        return new Header(key, value);
+    }
+
+    /** Moves to the value of the next field, and adds its name. Returns false at the end of the object. */
+    private boolean toNextField(String prefix, Set<String> names) throws IOException {
+        if (next() == JsonToken.END_OBJECT) {
+            return false;
+        }
+        if (!names.add(parser.currentName())) {
+            throw wrong(place + " has the field " + prefix + shown(parser.currentName()) + " twice");
+        }
+        next();
+        return true;
+    }
+
+    /** A name like that of a missing field is a mistake. Other programs may add fields of their own, so those only get a warning. */
+    private void nameUnknown(String prefix, Set<String> names, List<String> known) {
+        for (String name : names) {
+            if (!known.contains(name)) {
+                String unknown = "has the unknown field " + prefix + shown(name);
+                Optional<String> meant = Nearest.of(name, known).filter(similar -> !names.contains(similar));
+                if (meant.isPresent()) {
+                    throw CliException.usage(place + " " + unknown, "did you mean " + meant.get() + "?");
+                }
+                warnings.tell(place, unknown + ", which is not written; known: " + String.join(", ", known));
+            }
+        }
+    }
+
+    private String string(String path) throws IOException {
+        if (!parser.hasToken(JsonToken.VALUE_STRING)) {
+            throw notAllowed(path, "a string");
+        }
+        return parser.getText();
+    }
+
+    private byte[] bytes(String path) throws IOException {
+        return switch (parser.currentToken()) {
+            case VALUE_NULL -> null;
+            case VALUE_STRING -> utf8(path, parser.getText());
+            case START_OBJECT, START_ARRAY -> structure(path);
+            default -> throw notAllowed(path, BYTES);
+        };
+    }
+
+    /** The JSON text without white space, with each number as it is written; or the bytes of {@code {"base64":"…"}}. */
+    private byte[] structure(String path) throws IOException {
+        StringWriter text = new StringWriter();
+        try (JsonGenerator out = WRITERS.createGenerator(text)) {
+            out.copyCurrentEvent(parser);
+            for (int depth = 1; depth > 0; ) {
+                JsonToken token = next();
+                if (depth == 1
+                        && token == JsonToken.FIELD_NAME
+                        && parser.currentName().equals("base64")) {
+                    return base64(path);
+                }
+                if (token.isNumeric()) {
+                    out.writeNumber(parser.getText());
+                } else {
+                    out.copyCurrentEvent(parser);
+                }
+                depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
+            }
+        }
+        return utf8(path, text.toString());
+    }
+
+    private byte[] base64(String path) throws IOException {
+        boolean isFirst = parser.getParsingContext().getCurrentIndex() == 0;
+        next();
+        String text = string(path + ".base64");
+        if (!isFirst || next() != JsonToken.END_OBJECT) {
+            throw CliException.usage(
+                    place + "." + path + " has base64 and other fields, so it may stand for bytes or for JSON",
+                    "remove the other fields, or write the JSON as a string");
+        }
+        try {
+            return Base64.getDecoder().decode(text);
+        } catch (IllegalArgumentException e) {
+            throw wrong(place + "." + path + ".base64 is \"" + shown(text)
+                    + "\"; allowed: base64 with the alphabet of RFC 4648 section 4");
+        }
+    }
+
+    private byte[] utf8(String path, String text) {
+        if (text.codePoints().anyMatch(c -> c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE)) {
+            throw wrong(place + "." + path + " has half of a surrogate pair; allowed: text of whole characters");
+        }
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private JsonToken next() throws IOException {
+        JsonToken token = parser.nextToken();
+        if (++tokens > MAX_TOKENS || parser.currentLocation().getByteOffset() - startByte > RecordSource.MAX_BYTES) {
+            throw CliException.usage(
+                    place + " is too long; allowed for a record: " + RecordSource.MAX_BYTES + " bytes, and "
+                            + MAX_TOKENS + " names, values and brackets",
+                    "");
+        }
+        return token;
+    }
+
+    private CliException notAllowed(String path, String allowed) throws IOException {
+        String found = switch (parser.currentToken()) {
+            case START_OBJECT -> "an object";
+            case START_ARRAY -> "an array";
+            case VALUE_STRING -> '"' + shown(parser.getText()) + '"';
+            default -> shown(parser.getText());
+        };
+        return wrong(place + "." + path + " is " + found + "; allowed: " + allowed);
+    }
+
+    private static String shown(String text) {
+        return text.length() <= SHOWN_CHARS ? text : text.substring(0, SHOWN_CHARS) + "…";
+    }
+}

@@ -1,0 +1,109 @@
+package io.minikafka.cli.records;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.producer.ProducerRecord;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Optional;
+
+/**
+ * Records as JSON objects: one after the other, each beginning on a line of its own, or in an array. An object may take several
+ * lines. Only one record is in memory at a time.
+ */
+final class JsonRecords implements RecordSource {
+    private static final int MAX_DEPTH = 1000;
+    private static final JsonFactory FACTORY = JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxStringLength(MAX_BYTES)
+                    .maxNestingDepth(MAX_DEPTH)
+                    .build())
+            .disable(JsonFactory.Feature.CHARSET_DETECTION) // it would wait for more than a short line has
+            .build();
+
+    private final JsonParser parser;
+    private final RecordTemplate template;
+    private final InputWarnings warnings;
+
+    private boolean hasArrays; // the first token decides
+    private long count;
+    private Place place = new Place("line", 0);
+    private long lastLineOfRecord;
+
+    JsonRecords(InputStream utf8, RecordTemplate template, InputWarnings warnings) throws IOException {
+        this.parser = FACTORY.createParser(utf8);
+        this.template = template;
+        this.warnings = warnings;
+    }
+
+    @Override
+    public Optional<ProducerRecord<byte[], byte[]>> next() throws IOException {
+        boolean isInRecord = false;
+        try {
+            if (!toNextRecord()) {
+                return Optional.empty();
+            }
+            isInRecord = true;
+            ProducerRecord<byte[], byte[]> record = new JsonFields(parser, place, warnings).record(template);
+            lastLineOfRecord = parser.currentTokenLocation().getLineNr();
+            return Optional.of(record);
+        } catch (JsonProcessingException e) {
+            JsonLocation at = e.getLocation() == null ? parser.currentLocation() : e.getLocation();
+            String line = "line " + at.getLineNr();
+            String where = isInRecord ? place.toString() : line;
+            throw JsonFields.wrong(
+                    where + ": not JSON: " + cause(e) + " (" + line + ", column " + at.getColumnNr() + ")");
+        }
+    }
+
+    @Override
+    public Place place() {
+        return place;
+    }
+
+    private boolean toNextRecord() throws IOException {
+        JsonToken token = parser.nextToken();
+        hasArrays |= count == 0 && token == JsonToken.START_ARRAY;
+        while (hasArrays && (token == JsonToken.END_ARRAY || beginsOuterArray(token))) {
+            token = parser.nextToken();
+        }
+        if (token == null) {
+            return false;
+        }
+        count++;
+        int line = parser.currentTokenLocation().getLineNr();
+        place = hasArrays ? new Place("record", count) : new Place("line", line);
+        if (!hasArrays && line == lastLineOfRecord) {
+            throw CliException.usage(
+                    place + " has more than one JSON value",
+                    "put each record on a line of its own, or all in an array");
+        }
+        if (token != JsonToken.START_OBJECT) {
+            throw JsonFields.wrong(place + " is not a JSON object");
+        }
+        return true;
+    }
+
+    private boolean beginsOuterArray(JsonToken token) {
+        return token == JsonToken.START_ARRAY
+                && parser.getParsingContext().getParent().inRoot();
+    }
+
+    /** What Jackson says, without what it says of itself. */
+    private static String cause(JsonProcessingException e) {
+        String said = e.getOriginalMessage();
+        if (said.startsWith("Unexpected end-of-input")) {
+            return "the input ends before a string, an object or an array is closed";
+        }
+        if (said.startsWith("Invalid UTF-8")) {
+            return "a character is not UTF-8; save the input as UTF-8";
+        }
+        return said.replaceFirst("(?s) \\((for \\w+ starting|not recognized) .*|: enable `.*", "")
+                .replaceFirst(", from `.*`", "");
+    }
+}

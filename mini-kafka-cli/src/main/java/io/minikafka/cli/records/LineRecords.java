@@ -1,0 +1,59 @@
+package io.minikafka.cli.records;
+
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.producer.ProducerRecord;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/**
+ * Records as lines. Without a separator each line is a value, also an empty one. With a separator a line is a key and a value, and
+ * blank lines are skipped.
+ */
+final class LineRecords implements RecordSource {
+    private final LineReader lines;
+    private final RecordTemplate template;
+    private final byte[] separator;
+    private final BiConsumer<Place, byte[]> inspector;
+
+    /**
+     * @param separator between key and value; null for lines without keys
+     * @param inspector sees each line
+     */
+    LineRecords(InputStream in, RecordTemplate template, String separator, BiConsumer<Place, byte[]> inspector) {
+        this.lines = new LineReader(in, MAX_BYTES);
+        this.template = template;
+        this.separator = separator == null ? null : separator.getBytes(StandardCharsets.UTF_8);
+        this.inspector = inspector;
+    }
+
+    @Override
+    public Optional<ProducerRecord<byte[], byte[]>> next() throws IOException {
+        for (byte[] line = lines.next(); line != null; line = lines.next()) {
+            inspector.accept(place(), line);
+            if (separator == null) {
+                return Optional.of(template.with(null, null, line, List.of()));
+            }
+            int at = ByteSearch.indexOf(line, separator);
+            if (at >= 0) {
+                byte[] value = Arrays.copyOfRange(line, at + separator.length, line.length);
+                return Optional.of(template.with(null, Arrays.copyOf(line, at), value, List.of()));
+            }
+            if (!new String(line, StandardCharsets.UTF_8).isBlank()) {
+                throw CliException.usage(
+                        place() + " has no key, because the separator is missing",
+                        "--key-separator sets the text between key and value");
+            }
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public Place place() {
+        return new Place("line", lines.lineNumber());
+    }
+}
