@@ -5,9 +5,8 @@ import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Parser;
 import io.minikafka.common.config.References;
 import io.minikafka.common.config.Settings;
+import io.minikafka.common.text.UserText;
 import java.io.IOException;
-import java.io.Reader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -65,12 +64,8 @@ public final class AdminConfig {
         return new AdminConfig(Settings.parse(KEYS, texts));
     }
 
-    /** Reads settings from a properties file in UTF-8. */
+    /** Reads settings from a properties file. */
     static AdminConfig of(Path file) throws IOException {
-        Properties properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(file)) {
-            properties.load(reader);
-        }
-        return of(properties);
+        return of(UserText.readSettings(file));
     }
 }

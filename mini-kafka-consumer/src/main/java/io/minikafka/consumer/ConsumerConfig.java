@@ -7,10 +7,9 @@ import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Parser;
 import io.minikafka.common.config.References;
 import io.minikafka.common.config.Settings;
+import io.minikafka.common.text.UserText;
 import java.io.IOException;
-import java.io.Reader;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -226,13 +225,11 @@ public final class ConsumerConfig {
 
     /** Reads the settings from a properties file. */
     static Map<String, String> read(Path file) {
-        Properties properties = new Properties();
-        try (Reader in = Files.newBufferedReader(file)) {
-            properties.load(in);
+        try {
+            return map(UserText.readSettings(file));
         } catch (IOException e) {
-            throw new UncheckedIOException("the consumer's settings cannot be read from " + file, e);
+            throw new UncheckedIOException("the consumer's settings cannot be read: " + e.getMessage(), e);
         }
-        return map(properties);
     }
 
     /** Includes the defaults of the properties. */

@@ -7,9 +7,8 @@ import io.minikafka.common.config.Parser;
 import io.minikafka.common.config.References;
 import io.minikafka.common.config.Settings;
 import io.minikafka.common.record.Compression;
+import io.minikafka.common.text.UserText;
 import java.io.IOException;
-import java.io.Reader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -261,12 +260,8 @@ public final class ProducerConfig {
         return new ProducerConfig(Settings.parse(KEYS, texts), originals);
     }
 
-    /** Reads settings from a properties file in UTF-8. */
+    /** Reads settings from a properties file. */
     static ProducerConfig of(Path file) throws IOException {
-        Properties properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(file)) {
-            properties.load(reader);
-        }
-        return of(properties);
+        return of(UserText.readSettings(file));
     }
 }

@@ -3,8 +3,8 @@ package io.minikafka.broker.http;
 import io.minikafka.common.config.Secret;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.Json;
+import io.minikafka.common.rpc.JsonBody;
 import io.minikafka.common.rpc.JsonObject;
-import io.netty.buffer.ByteBufInputStream;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.Optional;
@@ -41,7 +41,7 @@ final class LoginRoute implements RouteHandler {
         String user;
         Secret password;
         try {
-            JsonObject body = Json.readObject("the body", new ByteBufInputStream(call.body()));
+            JsonObject body = Json.readObject("the body", JsonBody.utf8(call.body()));
             user = body.string("user");
             password = body.secret("password").orElse(new Secret(""));
         } catch (BrokerException e) {

@@ -13,7 +13,6 @@ import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.RpcRequest;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufInputStream;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.List;
@@ -38,7 +37,7 @@ final class RpcOverHttp implements JsonRpc.Incoming, JsonRpc.Outgoing, Ongoing {
 
     @Override
     public RpcRequest envelope() {
-        return RpcRequest.read(new ByteBufInputStream(call.body()));
+        return RpcRequest.readBody(call.body());
     }
 
     /** HTTP carries no attachment. */

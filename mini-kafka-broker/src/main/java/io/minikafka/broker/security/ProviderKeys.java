@@ -1,9 +1,9 @@
 package io.minikafka.broker.security;
 
+import io.minikafka.common.text.UserText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLConnection;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -137,7 +137,11 @@ final class ProviderKeys {
             connection.setConnectTimeout((int) timeout.toMillis());
             connection.setReadTimeout((int) timeout.toMillis());
             try (InputStream in = connection.getInputStream()) {
-                String json = new String(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8);
+                byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+                if (bytes.length > MAX_BYTES) {
+                    throw new IOException("the key set is too long; allowed: " + MAX_BYTES + " bytes");
+                }
+                String json = UserText.decode("the key set", bytes);
                 keys = List.copyOf(new JsonWebKeySet(json).getJsonWebKeys());
                 failed = false;
             }

@@ -5,15 +5,14 @@ import io.minikafka.cli.failure.CliException;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Nearest;
 import io.minikafka.common.config.SettingText;
+import io.minikafka.common.text.UserText;
 import io.minikafka.common.tls.ClientTls;
 import io.minikafka.consumer.ConsumerConfig;
 import io.minikafka.producer.ProducerConfig;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -32,15 +31,14 @@ record ConfigFile(Path path, SortedMap<String, String> settings) {
 
     private static final String PROTOCOL = ClientTls.SECURITY_PROTOCOL.name();
 
-    /** Reads a file in UTF-8, with or without a byte-order mark. */
     static ConfigFile read(Path path) {
-        Properties read = new Properties();
+        Properties read;
         try {
-            read.load(new StringReader(Files.readString(path).replaceFirst("^\uFEFF", "")));
+            read = UserText.readSettings(path);
         } catch (NoSuchFileException e) {
             throw CliException.usage("--command-config: there is no file " + path, "");
-        } catch (IOException | IllegalArgumentException e) {
-            throw CliException.usage("--command-config: " + path + " cannot be read: " + e, "");
+        } catch (IOException e) {
+            throw CliException.usage("--command-config: " + e.getMessage(), "");
         }
         SortedMap<String, String> settings = new TreeMap<>();
         read.stringPropertyNames()

@@ -1,5 +1,8 @@
 package io.minikafka.cli.demo;
 
+import io.minikafka.common.text.TextException;
+import io.minikafka.common.text.TextInput;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
@@ -40,7 +43,12 @@ final class EventFile {
             if (bytes.length > MAX_BYTES) {
                 throw tooLarge(file, "is larger");
             }
-            return Events.of(file.toString(), "word", bytes);
+            return Events.of(
+                    file.toString(),
+                    "word",
+                    new TextInput(file.toString(), new ByteArrayInputStream(bytes)).readAllBytes());
+        } catch (TextException e) {
+            throw new DemoException(e.getMessage(), e);
         } catch (AccessDeniedException e) {
             throw new DemoException(file + " cannot be read: permission denied", e);
         } catch (IOException e) {

@@ -42,7 +42,7 @@ final class Events {
         for (int start = 0, end; start < text.length; start = end + 1) {
             end = lineEnd(text, start);
             lineNumber++;
-            events.add(start, end > start && text[end - 1] == '\r' ? end - 1 : end, lineNumber);
+            events.add(start, end, lineNumber);
         }
         if (events.count == 0) {
             throw new DemoException(source + (text.length == 0 ? " is empty" : " has only empty lines"));

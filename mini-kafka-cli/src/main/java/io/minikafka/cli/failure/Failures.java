@@ -5,6 +5,7 @@ import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.SettingText;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.text.TextException;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -37,6 +38,9 @@ public final class Failures {
         }
         if (failure instanceof BrokerException) {
             return ofBroker(reason((BrokerException) failure), (BrokerException) failure, purpose);
+        }
+        if (failure instanceof TextException) {
+            return new CliException(ExitCode.USAGE, line(failure), "", failure);
         }
         if (failure instanceof ConfigException) {
             return new CliException(ExitCode.USAGE, line(failure), aboutSettings(line(failure)), failure);

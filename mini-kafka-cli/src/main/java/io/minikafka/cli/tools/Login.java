@@ -14,6 +14,7 @@ import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.users.PasswordInput;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.text.UserText;
 import java.io.Console;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -133,7 +134,7 @@ public final class Login implements Callable<Integer> {
                     "--data-dir: there is no file " + file + " that this user can read",
                     "the ready line of the broker names its folder; without --data-dir, the password can be typed");
         }
-        return Optional.of(Files.readString(file).strip());
+        return Optional.of(UserText.read(file).strip());
     }
 
     private void check(Map<String, String> settings) {

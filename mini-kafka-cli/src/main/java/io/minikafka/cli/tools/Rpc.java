@@ -11,8 +11,8 @@ import io.minikafka.common.api.ApiVersions;
 import io.minikafka.common.config.Nearest;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.text.UserText;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
@@ -51,7 +51,7 @@ public final class Rpc implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        String text = params.equals("-") ? new String(streams.in().readAllBytes(), StandardCharsets.UTF_8) : params;
+        String text = params.equals("-") ? UserText.read("standard input", streams.in()) : params;
         try (Session session = new Session(common)) {
             if (method == null) {
                 methods(session).methods.forEach(name -> streams.out().line(SafeText.of(name)));

@@ -1,10 +1,13 @@
 package io.minikafka.cli.users;
 
 import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.Failures;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.api.NewPassword;
 import io.minikafka.common.config.Secret;
+import io.minikafka.common.text.UserText;
+import java.io.IOException;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -28,9 +31,13 @@ public final class PasswordInput {
      * @param reader what reads it, for the error
      */
     public static String fromInput(Streams streams, String reader) {
-        return streams.readLine()
-                .orElseThrow(
-                        () -> CliException.usage("standard input is empty", reader + " reads the password from there"));
+        try {
+            return UserText.readFirstLine("standard input", streams.in())
+                    .orElseThrow(() ->
+                            CliException.usage("standard input is empty", reader + " reads the password from there"));
+        } catch (IOException e) {
+            throw Failures.of(e);
+        }
     }
 
     /**

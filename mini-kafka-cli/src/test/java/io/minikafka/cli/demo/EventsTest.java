@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SeekableByteChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -31,11 +32,18 @@ final class EventsTest {
 
     @Test
     void emptyLinesAreLeftOutAndTheOthersKeepTheirNumbers() throws DemoException {
-        Events events = events("a 1\r\n\n  \nb 2\na 3");
+        Events events = events("a 1\n\n  \nb 2\na 3");
 
         assertThat(values(events)).containsExactly("a 1", "b 2", "a 3");
         assertThat(IntStream.range(0, 3).map(events::lineNumber)).containsExactly(1, 4, 5);
         assertThat(IntStream.range(0, 3).map(events::key)).containsExactly(0, 1, 0);
+    }
+
+    @Test
+    void aFileFromWindowsGivesTheSameEvents() throws Exception {
+        Path file = Files.writeString(folder.resolve("saved"), "a 1\r\n\r\nb 2\r\n", StandardCharsets.UTF_16);
+
+        assertThat(values(EventFile.read(file))).containsExactly("a 1", "b 2");
     }
 
     @Test

@@ -8,9 +8,9 @@ import io.minikafka.common.config.Secret;
 import io.minikafka.common.config.Settings;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.text.UserText;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -73,10 +73,12 @@ final class TokenSource {
 
     private static Secret read(Path file) {
         try {
-            return new Secret(Files.readString(file).strip());
+            return new Secret(UserText.read(file).strip());
         } catch (IOException e) {
             throw new BrokerException(
-                    ErrorCode.SASL_AUTHENTICATION_FAILED, "the token cannot be read from " + file + ": " + e, e);
+                    ErrorCode.SASL_AUTHENTICATION_FAILED,
+                    "the token cannot be read from " + file + ": " + e.getMessage(),
+                    e);
         }
     }
 }

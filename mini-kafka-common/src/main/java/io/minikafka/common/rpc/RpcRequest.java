@@ -3,6 +3,7 @@ package io.minikafka.common.rpc;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigInteger;
@@ -48,6 +49,21 @@ public final class RpcRequest {
      */
     public static RpcRequest read(Frame frame) {
         return read(frame.envelope());
+    }
+
+    /**
+     * Reads the body of an HTTP request, which stays the caller's.
+     *
+     * @throws MalformedRequestException as {@link #read(Frame)}
+     */
+    public static RpcRequest readBody(ByteBuf body) {
+        InputStream utf8;
+        try {
+            utf8 = JsonBody.utf8(body);
+        } catch (BrokerException e) {
+            throw new MalformedRequestException(RpcId.NULL, e.code(), e.getMessage());
+        }
+        return read(utf8);
     }
 
     /**

@@ -1,11 +1,9 @@
 package io.minikafka.common.tls;
 
+import io.minikafka.common.text.UserText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -25,7 +23,6 @@ import java.util.regex.Pattern;
 
 /** The content of a file with keys or certificates: PEM (RFC 7468), DER, or a keystore of Java. Each exception names the file. */
 final class TlsFile {
-    private static final int MAX_BYTES = 16 << 20;
     private static final Pattern BEGIN = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----");
 
     /** The first bytes of such a file tell its type. */
@@ -62,25 +59,16 @@ final class TlsFile {
     }
 
     static TlsFile read(Path path) throws IOException {
-        byte[] bytes;
-        try (InputStream in = Files.newInputStream(path)) {
-            bytes = in.readNBytes(MAX_BYTES + 1);
+        try {
+            return new TlsFile(path, UserText.readBytes(path));
         } catch (NoSuchFileException e) {
             throw new IOException(path + " does not exist", e);
-        } catch (AccessDeniedException e) {
-            throw new IOException(path + " cannot be read: this user has no permission", e);
-        } catch (IOException e) {
-            throw new IOException(path + " cannot be read: " + e.getMessage(), e);
         }
-        if (bytes.length > MAX_BYTES) {
-            throw new IOException(path + " is too long; allowed for keys and certificates: " + MAX_BYTES + " bytes");
-        }
-        return new TlsFile(path, bytes);
     }
 
-    /** Skips all around the blocks, such as a byte-order mark. Without its zeros, PEM in UTF-16 is ASCII. */
+    /** Skips all text around the blocks. */
     List<Block> blocks() throws IOException {
-        String ascii = text.replace("\0", "");
+        String ascii = isDer() || typeOfContent().isPresent() ? "" : UserText.decodeLeniently(path.toString(), bytes);
         List<Block> blocks = new ArrayList<>();
         Matcher begin = BEGIN.matcher(ascii);
         int end = 0;
@@ -101,7 +89,7 @@ final class TlsFile {
         List<Block> blocks = blocks();
         try {
             CertificateFactory factory = CertificateFactory.getInstance("X.509");
-            if (bytes.length > 0 && bytes[0] == Der.SEQUENCE && blocks.isEmpty()) {
+            if (isDer()) {
                 all.addAll(factory.generateCertificates(new ByteArrayInputStream(bytes)));
             }
             for (Block block : blocks) {
@@ -140,6 +128,13 @@ final class TlsFile {
                             : path + " cannot be read as a keystore of type " + found.get() + ": " + e,
                     e);
         }
+    }
+
+    /** The tag of a sequence is also the digit 0, with which text may begin. */
+    private boolean isDer() {
+        return bytes.length > 0
+                && bytes[0] == Der.SEQUENCE
+                && !BEGIN.matcher(text).find();
     }
 
     private Optional<String> typeOfContent() {

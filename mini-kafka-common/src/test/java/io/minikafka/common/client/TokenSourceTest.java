@@ -6,11 +6,27 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.minikafka.common.config.Secret;
 import io.minikafka.common.config.Settings;
 import io.minikafka.common.error.BrokerException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class TokenSourceTest {
+    @Test
+    void theFileMayBeSavedByPowerShell(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("token"), "a.b.c\r\n", StandardCharsets.UTF_16);
+
+        Supplier<Secret> source = TokenSource.of(Settings.parse(
+                TokenSource.KEYS,
+                Map.of("sasl.oauthbearer.token.endpoint.url", file.toUri().toString())));
+
+        assertThat(source.get().value()).isEqualTo("a.b.c");
+    }
+
     /** An identity provider that cannot be reached. */
     public static final class Unreachable implements Supplier<String> {
         @Override

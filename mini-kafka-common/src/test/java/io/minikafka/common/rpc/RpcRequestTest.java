@@ -26,6 +26,19 @@ final class RpcRequestTest {
     }
 
     @Test
+    void aBodyMayBeUtf16IfItHasTheMark() {
+        String text = "{\"jsonrpc\":\"2.0\",\"method\":\"m\",\"params\":{\"x\":\"é\"}}";
+
+        RpcRequest marked = RpcRequest.readBody(Unpooled.wrappedBuffer(text.getBytes(StandardCharsets.UTF_16)));
+        MalformedRequestException unmarked = catchThrowableOfType(
+                MalformedRequestException.class,
+                () -> RpcRequest.readBody(Unpooled.wrappedBuffer(text.getBytes(StandardCharsets.UTF_16LE))));
+
+        assertThat(marked.params().string("x")).isEqualTo("é");
+        assertThat(unmarked).hasMessageContaining("the body looks like UTF-16 without a byte-order mark");
+    }
+
+    @Test
     void aRequestWithoutIdIsANotification() {
         assertThat(read("{\"jsonrpc\":\"2.0\",\"method\":\"m\",\"params\":{}}").id())
                 .isEmpty();

@@ -37,7 +37,7 @@ final class CommandConfigTest extends CliTestBase {
             securty.protocol=SSL                         | did you mean security.protocol?
             SECURITY_PROTOCOL=SSL                        | did you mean security.protocol?
             security.protocolSSL                         | did you mean security.protocol?
-            acks=1;\uFEFFsecurity.protocol=SSL           | did you mean security.protocol?
+            acks=1;\uFEFFsecurty.protocol=SSL            | did you mean security.protocol?
             tls=on                                       | remove it, or set security.protocol
             security.protocol=SSL;ssl.trustore.location= | did you mean ssl.truststore.location?
             """)

@@ -128,7 +128,7 @@ final class UsersCommandsTest extends CliTestBase {
 
     @Test
     void aPasswordCanBeChosenAndChanged() throws IOException {
-        ok(as("admin", PASSWORD, "chosen by somebody\n", "users", "add", "ann", "--admin", "--password-stdin"));
+        ok(as("admin", PASSWORD, "\uFEFFchosen by somebody\r\n", "users", "add", "ann", "--admin", "--password-stdin"));
         ok(as("ann", "chosen by somebody", "", "users", "list"));
 
         JsonNode changed = ok(as("ann", "chosen by somebody", "", "users", "passwd", "ann", "--json"))
