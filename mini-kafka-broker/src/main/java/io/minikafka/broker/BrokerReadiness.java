@@ -3,16 +3,20 @@ package io.minikafka.broker;
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.health.Watchdog;
 import io.minikafka.broker.http.Readiness;
+import io.minikafka.broker.metadata.MetadataImage;
+import io.minikafka.broker.metadata.PartitionImage;
+import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
  * The broker is ready if the groups are loaded, every partition accepts appends, the {@link Watchdog} has found no problem,
- * and, in a cluster, the controller counts on this broker. Logs need no check, because they are recovered before the port is bound.
+ * and, in a cluster, the controller counts on this broker. Until the logs are recovered, the {@link StartGate} responds.
  */
 final class BrokerReadiness implements Readiness {
     private static final int NAMED = 10;
@@ -21,9 +25,23 @@ final class BrokerReadiness implements Readiness {
     private final TopicRegistry topics;
     private final Watchdog watchdog;
     private final Supplier<List<String>> cluster;
+    private final int brokerId;
+    private final Supplier<MetadataImage> metadata;
+
+    BrokerReadiness(GroupCoordinator groups, TopicRegistry topics, Watchdog watchdog, Supplier<List<String>> cluster) {
+        this(groups, topics, watchdog, cluster, 0, () -> MetadataImage.EMPTY);
+    }
 
     /** @param cluster tells what is wrong with this broker's place in its cluster */
-    BrokerReadiness(GroupCoordinator groups, TopicRegistry topics, Watchdog watchdog, Supplier<List<String>> cluster) {
+    BrokerReadiness(
+            GroupCoordinator groups,
+            TopicRegistry topics,
+            Watchdog watchdog,
+            Supplier<List<String>> cluster,
+            int brokerId,
+            Supplier<MetadataImage> metadata) {
+        this.brokerId = brokerId;
+        this.metadata = metadata;
         this.groups = groups;
         this.topics = topics;
         this.watchdog = watchdog;
@@ -42,6 +60,34 @@ final class BrokerReadiness implements Readiness {
         return problems;
     }
 
+    @Override
+    public List<String> syncProblems() {
+        List<String> behind = behind(metadata.get(), brokerId);
+        return behind.isEmpty() ? List.of() : List.of("replicas that are not in sync yet: " + named(behind));
+    }
+
+    /**
+     * The partitions that wait for this broker to catch up. One without a leader does not count: it may wait for a broker that
+     * only starts after this one. Nor does one that moves here, which may take hours and still has its old replicas; but the
+     * internal topics of a new cluster get their copies by such moves.
+     */
+    static List<String> behind(MetadataImage image, int brokerId) {
+        List<String> names = new ArrayList<>();
+        for (TopicImage topic : image.topics().values()) {
+            for (int i = 0; i < topic.replicas().size(); i++) {
+                PartitionImage partition = topic.replicas().get(i);
+                if (partition.replicas().contains(brokerId)
+                        && !partition.isr().contains(brokerId)
+                        && partition.leader() != PartitionImage.NO_LEADER
+                        && (topic.isInternal() || !partition.isMovingTo(brokerId))) {
+                    names.add(topic.name() + "-" + i);
+                }
+            }
+        }
+        Collections.sort(names);
+        return names;
+    }
+
     private void add(List<String> problems, Predicate<Partition> concerned, String what) {
         List<String> names = topics.partitions().stream()
                 .filter(concerned)
@@ -49,10 +95,13 @@ final class BrokerReadiness implements Readiness {
                 .sorted()
                 .toList();
         if (!names.isEmpty()) {
-            String named = String.join(", ", names.subList(0, Math.min(NAMED, names.size())));
-            int more = names.size() - NAMED;
-            problems.add("partitions " + what + ", see the broker's log: " + named
-                    + (more > 0 ? ", " + more + " more" : ""));
+            problems.add("partitions " + what + ", see the broker's log: " + named(names));
         }
+    }
+
+    private static String named(List<String> names) {
+        int more = names.size() - NAMED;
+        return String.join(", ", names.subList(0, Math.min(NAMED, names.size())))
+                + (more > 0 ? ", " + more + " more" : "");
     }
 }

@@ -39,6 +39,7 @@ final class StartContext {
     final EventExecutor view;
     final Dispatcher dispatcher;
     final BrokerMetrics metrics;
+    final StartGate gate;
     /** Why the broker cannot go on. */
     final CompletableFuture<String> failure = new CompletableFuture<>();
 
@@ -59,6 +60,7 @@ final class StartContext {
         this.ageClock = new SteadyClock(clock);
         this.logins = logins;
         this.teardown = teardown;
+        this.gate = new StartGate(config, clock);
         this.threads =
                 new BrokerThreads(clock, new PeriodicTasks(config.watchdogTimeout(), BrokerClock.system()), teardown);
         this.view = threads.start("mini-kafka-view");

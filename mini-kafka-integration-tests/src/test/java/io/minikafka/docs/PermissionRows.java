@@ -246,6 +246,7 @@ final class PermissionRows {
             http("POST /rpc", "the method in it", "", "/rpc"),
             http("GET /health/live", "", "", "/health/live"),
             http("GET /health/ready", "", "", "/health/ready"),
+            http("GET /health/in-sync", "", "", "/health/in-sync"),
             http("GET /metrics", "", "DESCRIBE cluster", "/metrics"),
             http("GET /topics/{…}/stream", "", "READ topic", "/topics/NAME/stream?from=earliest&follow=false"),
             http("GET /login", "", "", "/login"),

@@ -7,19 +7,27 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code /health/live}, which always succeeds, and {@code /health/ready}, which lists the problems of the broker. */
+/**
+ * {@code /health/live}, which always succeeds, and {@code /health/ready} and {@code /health/in-sync}, which list the problems of
+ * the broker.
+ */
 final class HealthRoutes {
     /** For those who may not know the problems, which have the names of topics. */
-    private static final List<String> HIDDEN = List.of(
+    static final List<String> HIDDEN = List.of(
             "the broker's log says why; this page does so under the broker's own address, to users who may describe"
                     + " the cluster");
 
     private final Readiness readiness;
     private final SameOrigin sameOrigin;
     private final Optional<HttpLogins> logins;
+    private final List<String> hidden;
 
-    /** @param logins empty if the broker has none */
-    HealthRoutes(Readiness readiness, SameOrigin sameOrigin, Optional<HttpLogins> logins) {
+    /**
+     * @param logins empty if nobody can log in
+     * @param hidden what a stranger reads in place of the problems
+     */
+    HealthRoutes(Readiness readiness, SameOrigin sameOrigin, Optional<HttpLogins> logins, List<String> hidden) {
+        this.hidden = hidden;
         this.readiness = readiness;
         this.sameOrigin = sameOrigin;
         this.logins = logins;
@@ -30,11 +38,20 @@ final class HealthRoutes {
     }
 
     void ready(HttpCall call) {
+        report(call, "ready", readiness.problems());
+    }
+
+    void inSync(HttpCall call) {
         List<String> problems = readiness.problems();
+        report(call, "in sync", problems.isEmpty() ? readiness.syncProblems() : problems);
+    }
+
+    private void report(HttpCall call, String status, List<String> problems) {
         if (problems.isEmpty()) {
-            call.answer(HttpAnswer.text(HttpResponseStatus.OK, HttpAnswer.JSON, "{\"status\":\"ready\"}"));
+            call.answer(HttpAnswer.text(HttpResponseStatus.OK, HttpAnswer.JSON, "{\"status\":\"" + status + "\"}"));
         } else {
-            mayKnow(call).thenAccept(known -> call.answerWith(() -> notReady(known ? problems : HIDDEN)));
+            mayKnow(call)
+                    .thenAccept(known -> call.answerWith(() -> failed("not " + status, known ? problems : hidden)));
         }
     }
 
@@ -46,7 +63,10 @@ final class HealthRoutes {
             if (!client.mustLogIn()) {
                 return CompletableFuture.completedFuture(client.access().allowsCluster(AclOperation.DESCRIBE));
             }
-            return logins.orElseThrow()
+            if (logins.isEmpty()) {
+                return CompletableFuture.completedFuture(false);
+            }
+            return logins.get()
                     .senderOf(call)
                     .handle((sender, failure) ->
                             failure == null && sender.access().allowsCluster(AclOperation.DESCRIBE));
@@ -55,10 +75,10 @@ final class HealthRoutes {
         }
     }
 
-    private static HttpAnswer notReady(List<String> problems) {
+    private static HttpAnswer failed(String status, List<String> problems) {
         return HttpAnswer.json(HttpResponseStatus.SERVICE_UNAVAILABLE, out -> {
             out.writeStartObject();
-            out.writeStringField("status", "not ready");
+            out.writeStringField("status", status);
             out.writeArrayFieldStart("problems");
             for (String problem : problems) {
                 out.writeString(problem);

@@ -10,9 +10,12 @@ import io.minikafka.broker.topic.TopicRegistry;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.handler.codec.http.HttpUtil;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Serves HTTP/1.1 on connections that the network gives it, by one table of routes.
@@ -25,6 +28,8 @@ public final class HttpServer implements ProtocolService {
 
     /** Requests that one read can bring, which is 64 KiB; no more is read while any wait. */
     private static final int MAX_PIPELINED = 1 << 12;
+
+    private static final String STARTING = "the broker is starting";
 
     private final HttpConfig config;
     private final Router router;
@@ -49,6 +54,46 @@ public final class HttpServer implements ProtocolService {
         this.clock = clock;
     }
 
+    private HttpServer(HttpConfig config, Router router, InstantSource clock) {
+        this.config = config;
+        this.router = router;
+        this.clock = clock;
+    }
+
+    /**
+     * Serves health checks while the broker starts, and refuses all other requests with 503. Each connection ends with its first
+     * response, so that the next request may reach the broker that has started.
+     *
+     * @param reason why the broker has not started yet
+     */
+    public static HttpServer whileStarting(HttpConfig config, Supplier<String> reason, InstantSource clock) {
+        SameOrigin senderCheck = new SameOrigin(config.allowedHosts());
+        HealthRoutes health = new HealthRoutes(
+                () -> List.of(STARTING + ": " + reason.get()),
+                senderCheck,
+                Optional.empty(),
+                List.of(STARTING + ": its log says what it waits for"));
+        RouteHandler refuse = call -> call.answer(HttpRefusal.busy(STARTING + "; /health/ready says what it waits for")
+                .answer());
+        Route.Senders anyone = Route.Senders.ANYONE;
+        List<Route> routes = Stream.of(
+                        Route.get("/health/live", anyone, last(health::live)),
+                        Route.get("/health/ready", anyone, last(health::ready)),
+                        Route.get("/health/in-sync", anyone, last(health::inSync)),
+                        Route.get("/*", anyone, last(refuse)),
+                        Route.post("/*", anyone, last(refuse)))
+                .map(Route::withoutLogin)
+                .toList();
+        return new HttpServer(config, new Router(routes, senderCheck, Optional.empty()), clock);
+    }
+
+    private static RouteHandler last(RouteHandler handler) {
+        return call -> {
+            HttpUtil.setKeepAlive(call.head(), false);
+            handler.handle(call);
+        };
+    }
+
     /** What it serves, for example {@code GET /topics/{…}/stream}. */
     public List<String> routes() {
         return router.routes().stream().map(Route::shown).toList();
@@ -61,7 +106,7 @@ public final class HttpServer implements ProtocolService {
             Monitoring monitoring,
             SameOrigin senderCheck,
             Optional<HttpLogins> logins) {
-        HealthRoutes health = new HealthRoutes(monitoring.readiness(), senderCheck, logins);
+        HealthRoutes health = new HealthRoutes(monitoring.readiness(), senderCheck, logins, HealthRoutes.HIDDEN);
         StaticFiles console = new StaticFiles("console/", StaticFiles.Caching.REVALIDATED);
         LoginRoute login = new LoginRoute(logins, console);
         Route.Senders sameOrigin = Route.Senders.SAME_ORIGIN;
@@ -70,6 +115,7 @@ public final class HttpServer implements ProtocolService {
                 Route.post("/rpc", sameOrigin, new RpcRoute(rpc)),
                 Route.get("/health/live", anyone, health::live).withoutLogin(),
                 Route.get("/health/ready", anyone, health::ready).withoutLogin(),
+                Route.get("/health/in-sync", anyone, health::inSync).withoutLogin(),
                 Route.get("/metrics", Route.Senders.MONITORING, new MetricsRoute(monitoring.metrics())),
                 Route.get(
                         "/topics/{topic}/stream",

@@ -41,7 +41,16 @@ public final class DescribeCluster {
         /** Whether its replicas move away, because it is removed. */
         public final boolean leaving;
 
+        /** Empty if it has none. */
+        public final String rack;
+
+        /** A broker without a rack. */
         public Broker(int id, String host, int port, String state, boolean leaving) {
+            this(id, host, port, state, leaving, "");
+        }
+
+        public Broker(int id, String host, int port, String state, boolean leaving, String rack) {
+            this.rack = rack;
             this.id = id;
             this.host = host;
             this.port = port;
@@ -56,7 +65,12 @@ public final class DescribeCluster {
 
         static Broker read(JsonObject in) {
             return new Broker(
-                    in.int32("id"), in.string("host"), in.int32("port"), in.string("state"), in.bool("leaving", false));
+                    in.int32("id"),
+                    in.string("host"),
+                    in.int32("port"),
+                    in.string("state"),
+                    in.bool("leaving", false),
+                    in.string("rack", ""));
         }
 
         @Override
@@ -66,6 +80,9 @@ public final class DescribeCluster {
             out.writeNumberField("port", port);
             out.writeStringField("state", state);
             out.writeBooleanField("leaving", leaving);
+            if (!rack.isEmpty()) {
+                out.writeStringField("rack", rack);
+            }
         }
     }
 

@@ -1,0 +1,23 @@
+package io.minikafka.broker;
+
+import io.minikafka.common.config.Key;
+import io.minikafka.common.config.Parser;
+import java.util.Map;
+
+/** The setting {@code log.format}. It concerns the whole process, so only {@link Main} obeys it. */
+final class LogFormat {
+    static final Key<String> KEY = new Key<>(
+            "log.format",
+            "text",
+            Parser.oneOf("text", "json"),
+            "How the broker's process prints its log and its ready line; with json, each line is a JSON object");
+
+    private LogFormat() {}
+
+    /** To be called before the other settings are checked, so that their errors have this format, too. */
+    static void use(Map<String, String> properties) {
+        if (properties.getOrDefault(KEY.name(), "").strip().equals("json")) {
+            JsonLog.replaceConsole();
+        }
+    }
+}
