@@ -1,6 +1,7 @@
 package io.minikafka.broker.cluster;
 
 import io.minikafka.broker.controller.ElectionConfig;
+import io.minikafka.common.api.NodeRole;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.List;
  *
  * @param name of the cluster; empty without one
  * @param rack where this broker is; empty if it does not say
+ * @param role what this node does
  * @param brokers where to look for the cluster; not resolved
  * @param sessionTimeout after which a silent broker is fenced
  * @param replicationFactor of topics that do not set it; -1 follows the number of brokers
@@ -20,6 +22,7 @@ import java.util.List;
 public record ClusterConfig(
         String name,
         String rack,
+        NodeRole role,
         List<InetSocketAddress> brokers,
         Duration sessionTimeout,
         int replicationFactor,

@@ -14,6 +14,7 @@ import io.minikafka.broker.security.SecurityImage;
 import io.minikafka.broker.security.Users;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.NodeRole;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -61,8 +62,8 @@ final class ClusterModeTest {
         List<InetSocketAddress> brokers = ports.subList(0, 3).stream()
                 .map(port -> InetSocketAddress.createUnresolved("127.0.0.1", port))
                 .toList();
-        ClusterConfig config =
-                new ClusterConfig(name, "", brokers, SESSION, -1, SESSION, 1, Long.MAX_VALUE, ElectionConfig.DEFAULT);
+        ClusterConfig config = new ClusterConfig(
+                name, "", NodeRole.COMBINED, brokers, SESSION, -1, SESSION, 1, Long.MAX_VALUE, ElectionConfig.DEFAULT);
         Member member = new Member(id, ports.get(id - 1), folder.resolve("broker-" + id), config, quorum);
         members.put(id, member);
         return member;
@@ -184,6 +185,7 @@ final class ClusterModeTest {
         ClusterConfig config = new ClusterConfig(
                 "",
                 "",
+                NodeRole.COMBINED,
                 List.of(InetSocketAddress.createUnresolved("127.0.0.1", ports.get(0))),
                 Duration.ofSeconds(1),
                 -1,

@@ -9,6 +9,7 @@ import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.replica.BrokerConnections;
 import io.minikafka.broker.security.SecurityImage;
 import io.minikafka.common.api.BrokerHeartbeat;
+import io.minikafka.common.api.NodeRole;
 import io.minikafka.common.api.Sender;
 import io.minikafka.common.client.ClientThread;
 import java.io.IOException;
@@ -37,7 +38,16 @@ final class MembershipTest {
                     new BrokerConnections(Optional.empty()), thread.loop(), id -> Optional.empty(), address -> {});
             ControllerLink link = new ControllerLink(peers, List.of(), () -> image, () -> OptionalInt.of(1));
             ClusterConfig config = new ClusterConfig(
-                    "", "", List.of(), SESSION, -1, SESSION, 1, Long.MAX_VALUE, ElectionConfig.DEFAULT);
+                    "",
+                    "",
+                    NodeRole.COMBINED,
+                    List.of(),
+                    SESSION,
+                    -1,
+                    SESSION,
+                    1,
+                    Long.MAX_VALUE,
+                    ElectionConfig.DEFAULT);
             ClusterContext context =
                     new ClusterContext(2, config, BrokerClock.system(), thread.loop(), thread.loop(), Optional.empty());
             CompletableFuture<Void> noticed = new CompletableFuture<>();
