@@ -17,7 +17,8 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "balance",
         description =
-                "Moves replicas until all brokers have equally many and lead equally many, for example after one joined.")
+                "Moves replicas until all brokers have equally many and lead equally many, for example after one joined."
+                        + " Spreads each partition over the racks, and keeps it so.")
 public final class ClusterBalance implements Callable<Integer> {
     private final Streams streams;
 
@@ -40,11 +41,16 @@ public final class ClusterBalance implements Callable<Integer> {
                                     .filter(broker -> broker.state.equals("active") && !broker.leaving)
                                     .map(broker -> broker.id)
                                     .toList(),
+                            Racks.of(view.cluster()),
                             view.partitions().stream()
                                     .collect(Collectors.toMap(Replicated::id, partition -> partition.state().replicas)))
                     .moves();
             if (moves.isEmpty()) {
-                streams.out().line("the brokers have equally many partitions already");
+                streams.out()
+                        .line("the brokers have equally many partitions already"
+                                + (Racks.of(view.cluster()).byBroker().isEmpty()
+                                        ? ""
+                                        : ", as far as their racks allow"));
                 return ExitCode.OK;
             }
             if (consent.isDryRun()) {

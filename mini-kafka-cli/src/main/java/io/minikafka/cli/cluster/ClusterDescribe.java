@@ -3,12 +3,15 @@ package io.minikafka.cli.cluster;
 import io.minikafka.cli.cluster.ClusterView.Replicated;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.LostQuorum;
+import io.minikafka.cli.connection.ReadinessPage;
 import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.api.DescribeCluster;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -38,6 +41,8 @@ public final class ClusterDescribe implements Callable<Integer> {
             } else {
                 print(view);
             }
+        } catch (CliException e) {
+            throw new ReadinessPage(common).starting().orElse(e);
         }
         return ExitCode.OK;
     }
@@ -57,17 +62,7 @@ public final class ClusterDescribe implements Callable<Integer> {
                     .line(Amount.count(cluster.missingVoters, "more broker")
                             + " will vote; until then, the cluster may have to wait for a broker that fails");
         }
-        TextTable table = new TextTable(">BROKER", "ADDRESS", "STATE", ">LEADS", ">REPLICAS", ">BEHIND");
-        for (DescribeCluster.Broker broker : cluster.brokers) {
-            table.row(
-                    broker.id,
-                    broker.host + ":" + broker.port,
-                    broker.leaving ? broker.state + ", leaves" : broker.state,
-                    view.leaders(broker.id),
-                    view.replicas(broker.id),
-                    view.outOfSync(broker.id));
-        }
-        table.printTo(streams.out());
+        brokers(view).printTo(streams.out());
         name(
                 "without a leader",
                 view.partitions().stream()
@@ -76,6 +71,30 @@ public final class ClusterDescribe implements Callable<Integer> {
         name(
                 "with replicas that are behind",
                 view.partitions().stream().filter(Replicated::isBehind).toList());
+    }
+
+    /** The column of racks is only there if a broker has one. */
+    private static TextTable brokers(ClusterView view) {
+        boolean hasRacks = !Racks.of(view.cluster()).byBroker().isEmpty();
+        List<String> heads = new ArrayList<>(List.of(">BROKER", "ADDRESS", "STATE", ">LEADS", ">REPLICAS", ">BEHIND"));
+        if (hasRacks) {
+            heads.add("RACK");
+        }
+        TextTable table = new TextTable(heads.toArray(String[]::new));
+        for (DescribeCluster.Broker broker : view.cluster().brokers) {
+            List<Object> cells = new ArrayList<>(List.of(
+                    broker.id,
+                    broker.host + ":" + broker.port,
+                    broker.leaving ? broker.state + ", leaves" : broker.state,
+                    view.leaders(broker.id),
+                    view.replicas(broker.id),
+                    view.outOfSync(broker.id)));
+            if (hasRacks) {
+                cells.add(broker.rack);
+            }
+            table.row(cells.toArray());
+        }
+        return table;
     }
 
     private void name(String problem, List<Replicated> partitions) {

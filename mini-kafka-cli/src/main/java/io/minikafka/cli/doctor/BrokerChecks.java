@@ -6,6 +6,7 @@ import io.minikafka.admin.TopicDescription;
 import io.minikafka.admin.TopicListing;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.OwnVersion;
+import io.minikafka.cli.connection.ReadinessPage;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.Failures;
@@ -71,12 +72,14 @@ final class BrokerChecks {
             if (Failures.isAboutLogin(e)) {
                 throw e;
             }
-            throw new CliException(
-                    e.exitCode(),
-                    "something listens at " + common.bootstrap() + ", but it does not answer like Mini Kafka: "
-                            + e.getMessage(),
-                    "find out which program uses the port, for example with: ss -ltnp",
-                    e);
+            throw new ReadinessPage(common)
+                    .starting()
+                    .orElseGet(() -> new CliException(
+                            e.exitCode(),
+                            "something listens at " + common.bootstrap() + ", but it does not answer like Mini Kafka: "
+                                    + e.getMessage(),
+                            "find out which program uses the port, for example with: ss -ltnp",
+                            e));
         }
     }
 

@@ -1,13 +1,16 @@
 package io.minikafka.cli.doctor;
 
 import io.minikafka.admin.TopicDescription;
+import io.minikafka.admin.TopicPartitionInfo;
 import io.minikafka.cli.cluster.ClusterView;
+import io.minikafka.cli.cluster.Racks;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.common.api.DescribeCluster;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Looks for what keeps a cluster from surviving the loss of a broker. Finds nothing where there is no cluster. */
@@ -59,12 +62,10 @@ final class ClusterChecks {
                             + ": if the wrong one fails, nobody can elect new leaders",
                     "add brokers until there are three: docs/cluster.md"));
         }
-        String behind = topics.stream()
-                .flatMap(topic -> topic.partitions().stream()
-                        .filter(partition ->
-                                partition.isr().size() < partition.replicas().size())
-                        .map(partition -> topic.name() + "-" + partition.partition()))
-                .collect(Collectors.joining(", "));
+        findings.addAll(racks(cluster, topics));
+        String behind = names(
+                topics,
+                partition -> partition.isr().size() < partition.replicas().size());
         if (!behind.isEmpty()) {
             findings.add(Finding.warn(
                     CHECK,
@@ -75,5 +76,28 @@ final class ClusterChecks {
         return findings.isEmpty()
                 ? List.of(Finding.ok(CHECK, cluster.brokers.size() + " brokers, all partitions are in sync"))
                 : findings;
+    }
+
+    private static List<Finding> racks(DescribeCluster.Result cluster, Collection<TopicDescription> topics) {
+        Racks racks = Racks.of(cluster);
+        List<Integer> staying = cluster.brokers.stream()
+                .filter(broker -> !broker.leaving)
+                .map(broker -> broker.id)
+                .toList();
+        String crowded = names(topics, partition -> !racks.areSpread(partition.replicas(), staying));
+        return crowded.isEmpty()
+                ? List.of()
+                : List.of(Finding.warn(
+                        CHECK,
+                        "more replicas in one rack than necessary: " + crowded,
+                        "the loss of that rack may stop their writes; mini-kafka cluster balance spreads them"));
+    }
+
+    private static String names(Collection<TopicDescription> topics, Predicate<TopicPartitionInfo> concerned) {
+        return topics.stream()
+                .flatMap(topic -> topic.partitions().stream()
+                        .filter(concerned)
+                        .map(partition -> topic.name() + "-" + partition.partition()))
+                .collect(Collectors.joining(", "));
     }
 }

@@ -1,18 +1,10 @@
 package io.minikafka.cli.doctor;
 
 import io.minikafka.cli.connection.CommonOptions;
-import io.minikafka.cli.connection.Reach;
-import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.connection.ReadinessPage;
 import io.minikafka.cli.terminal.Amount;
-import io.minikafka.common.config.Settings;
-import io.minikafka.common.tls.ClientTls;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.HttpURLConnection;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -21,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLContext;
 
 /** Checks the readiness of the broker at {@code /health/ready}, and its clock by the date of the answer. */
 final class HttpChecks {
@@ -42,13 +33,13 @@ final class HttpChecks {
     List<Finding> findings() {
         List<Finding> findings = new ArrayList<>();
         try {
-            HttpURLConnection http = open();
-            int status = http.getResponseCode();
+            HttpURLConnection http = new ReadinessPage(common).open();
+            Optional<String> problems = ReadinessPage.problems(http);
             if (http instanceof HttpsURLConnection https) {
                 X509Certificate certificate = (X509Certificate) https.getServerCertificates()[0];
                 findings.add(certificate(certificate.getNotAfter().toInstant(), Instant.now()));
             }
-            findings.add(readiness(status, body(http)));
+            findings.add(readiness(problems));
             if (http.getDate() > 0) {
                 findings.add(clock(http.getDate(), System.currentTimeMillis()));
             }
@@ -61,43 +52,12 @@ final class HttpChecks {
         return findings;
     }
 
-    private HttpURLConnection open() throws IOException, GeneralSecurityException {
-        Settings settings = common.tlsSettings();
-        Optional<SSLContext> tls = ClientTls.javaContext(settings);
-        InetSocketAddress address = Reach.require(common);
-        String host = address.getHostString();
-        URI uri = URI.create((tls.isPresent() ? "https://" : "http://") + (host.contains(":") ? "[" + host + "]" : host)
-                + ":" + address.getPort() + "/health/ready");
-        HttpURLConnection http = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
-        if (http instanceof HttpsURLConnection https) {
-            https.setSSLSocketFactory(tls.get().getSocketFactory());
-            if (settings.get(ClientTls.IDENTIFICATION).isEmpty()) {
-                https.setHostnameVerifier((name, session) -> true); // as the other clients
-            }
-        }
-        int timeoutMs = (int) Math.min(common.timeoutMs(), Integer.MAX_VALUE);
-        http.setConnectTimeout(timeoutMs);
-        http.setReadTimeout(timeoutMs);
-        return http;
-    }
-
-    private static String body(HttpURLConnection http) throws IOException {
-        try (InputStream in = http.getResponseCode() < 400 ? http.getInputStream() : http.getErrorStream()) {
-            return in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        }
-    }
-
-    private static Finding readiness(int status, String body) {
-        if (status == HttpURLConnection.HTTP_OK) {
-            return Finding.ok("readiness", "the broker is ready for clients");
-        }
-        String problems = status == HttpURLConnection.HTTP_UNAVAILABLE && body.startsWith("{")
-                ? String.join("; ", Session.object(body).strings("problems"))
-                : "/health/ready answered " + status;
-        return Finding.fail(
-                "readiness",
-                "the broker is not ready: " + problems,
-                "wait if the broker has just started; otherwise its log says what to do");
+    private static Finding readiness(Optional<String> problems) {
+        return problems.map(text -> Finding.fail(
+                        "readiness",
+                        "the broker is not ready: " + text,
+                        "wait if the broker has just started; otherwise its log says what to do"))
+                .orElseGet(() -> Finding.ok("readiness", "the broker is ready for clients"));
     }
 
     static Finding certificate(Instant validUntil, Instant now) {

@@ -48,7 +48,10 @@ final class TransactionChecks {
         findings.addAll(ofTransactions(
                 session.call(new DescribeTransactions.Request(ids)).transactions, System.currentTimeMillis()));
         findings.addAll(ofFlushPolicies(
-                flushPolicy(session.get(session.admin().describeBrokerConfigs()), "log.flush.policy"),
+                flushPolicy(
+                        session.get(session.admin().describeBrokerConfigs()),
+                        "log.flush.policy",
+                        "log.flush.interval.messages"),
                 flushPolicies(partitions)));
         return findings.isEmpty()
                 ? List.of(Finding.ok(
@@ -137,11 +140,17 @@ final class TransactionChecks {
                 .toList();
         Map<String, String> policies = new TreeMap<>();
         session.get(session.admin().describeConfigs(topics).all())
-                .forEach((topic, configs) -> policies.put(topic, flushPolicy(configs, "flush.policy")));
+                .forEach((topic, configs) ->
+                        policies.put(topic, flushPolicy(configs, "flush.policy", "flush.messages")));
         return policies;
     }
 
-    private static String flushPolicy(List<ConfigEntry> configs, String name) {
+    /** An fsync after each record is the policy {@code commit} by another name. */
+    static String flushPolicy(List<ConfigEntry> configs, String policy, String messages) {
+        return value(configs, messages).equals("1") ? "commit" : value(configs, policy);
+    }
+
+    private static String value(List<ConfigEntry> configs, String name) {
         return configs.stream()
                 .filter(config -> config.name().equals(name))
                 .map(ConfigEntry::value)

@@ -4,16 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.ReassignPartitions;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class BalancePlanTest {
     private static final List<Integer> BROKERS = List.of(1, 2, 3, 4);
+    private static final Racks NO_RACKS = new Racks(Map.of());
 
     /** Partitions of one topic on the same brokers. */
     private static Map<TopicPartition, List<Integer>> partitions(int count, List<Integer> replicas) {
@@ -33,7 +37,7 @@ final class BalancePlanTest {
     void aNewBrokerGetsItsShareOfReplicasAndLeaders() {
         Map<TopicPartition, List<Integer>> before = partitions(12, List.of(1, 2, 3));
 
-        List<ReassignPartitions.Partition> moves = new BalancePlan(BROKERS, before).moves();
+        List<ReassignPartitions.Partition> moves = new BalancePlan(BROKERS, NO_RACKS, before).moves();
 
         Map<Integer, Integer> replicas = new TreeMap<>();
         Map<Integer, Integer> leaders = new TreeMap<>();
@@ -52,11 +56,54 @@ final class BalancePlanTest {
     void aBrokerThatIsAwayIsNotChosenAsALeader() {
         Map<TopicPartition, List<Integer>> before = partitions(6, List.of(1, 2, 3));
 
-        List<ReassignPartitions.Partition> moves = new BalancePlan(List.of(1, 2), before).moves();
+        List<ReassignPartitions.Partition> moves = new BalancePlan(List.of(1, 2), NO_RACKS, before).moves();
 
         assertThat(moves)
                 .hasSize(3)
                 .allSatisfy(move -> assertThat(move.replicas).startsWith(2));
+    }
+
+    @Test
+    void aNewBrokerOnlyTakesReplicasFromItsOwnRack() {
+        Racks racks = new Racks(Map.of(1, "r1", 2, "r2", 3, "r3", 4, "r1"));
+        Map<TopicPartition, List<Integer>> before = partitions(12, List.of(1, 2, 3));
+
+        Map<TopicPartition, List<Integer>> after = after(before, new BalancePlan(BROKERS, racks, before).moves());
+
+        assertThat(after.values()).allSatisfy(on -> assertThat(on).hasSize(3).contains(2, 3));
+        assertThat(after.values()).filteredOn(on -> on.contains(4)).hasSize(6);
+    }
+
+    @Test
+    void eachPartitionEndsInAsManyRacksAsPossibleAndASecondPlanMovesNothing() {
+        long seed = System.nanoTime();
+        Random random = new Random(seed);
+        for (int round = 0; round < 200; round++) {
+            List<Integer> brokers =
+                    IntStream.rangeClosed(1, 3 + random.nextInt(5)).boxed().toList();
+            Map<Integer, String> racks = new HashMap<>();
+            brokers.forEach(broker -> racks.put(broker, "r" + random.nextInt(3)));
+            Map<TopicPartition, List<Integer>> before = new HashMap<>();
+            for (int i = 0; i < 20; i++) {
+                List<Integer> shuffled = new ArrayList<>(brokers);
+                Collections.shuffle(shuffled, random);
+                before.put(new TopicPartition("t", i), shuffled.subList(0, 1 + random.nextInt(3)));
+            }
+
+            Map<TopicPartition, List<Integer>> after =
+                    after(before, new BalancePlan(brokers, new Racks(racks), before).moves());
+
+            int rackCount = Set.copyOf(racks.values()).size();
+            after.forEach((id, on) -> {
+                assertThat(on).as("seed " + seed).hasSameSizeAs(before.get(id)).doesNotHaveDuplicates();
+                assertThat(on.stream().map(racks::get).distinct())
+                        .as("seed " + seed)
+                        .hasSize(Math.min(on.size(), rackCount));
+            });
+            assertThat(new BalancePlan(brokers, new Racks(racks), after).moves())
+                    .as("seed " + seed)
+                    .isEmpty();
+        }
     }
 
     @Test
@@ -66,6 +113,6 @@ final class BalancePlanTest {
             before.put(new TopicPartition("t", i), List.of(BROKERS.get(i), BROKERS.get((i + 1) % 4)));
         }
 
-        assertThat(new BalancePlan(BROKERS, before).moves()).isEmpty();
+        assertThat(new BalancePlan(BROKERS, NO_RACKS, before).moves()).isEmpty();
     }
 }

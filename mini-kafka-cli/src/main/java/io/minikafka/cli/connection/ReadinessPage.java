@@ -1,0 +1,78 @@
+package io.minikafka.cli.connection;
+
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.common.config.Settings;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.tls.ClientTls;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.Optional;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
+
+/** Reads {@code /health/ready}, which a broker serves also while it starts. */
+public final class ReadinessPage {
+    private static final String STARTING = "the broker is starting";
+
+    private final CommonOptions common;
+
+    public ReadinessPage(CommonOptions common) {
+        this.common = common;
+    }
+
+    /** Empty unless the broker says that it is starting. Then the failure tells what it waits for. */
+    public Optional<CliException> starting() {
+        try {
+            return problems(open())
+                    .filter(problems -> problems.startsWith(STARTING))
+                    .map(problems -> new CliException(
+                            ExitCode.UNREACHABLE,
+                            problems,
+                            "wait for it, and start the brokers that are missing, if any"));
+        } catch (IOException | GeneralSecurityException | CliException | BrokerException e) {
+            return Optional.empty(); // the caller has a failure of its own to show
+        }
+    }
+
+    public HttpURLConnection open() throws IOException, GeneralSecurityException {
+        Settings settings = common.tlsSettings();
+        Optional<SSLContext> tls = ClientTls.javaContext(settings);
+        InetSocketAddress address = Reach.require(common);
+        String host = address.getHostString();
+        URI uri = URI.create((tls.isPresent() ? "https://" : "http://") + (host.contains(":") ? "[" + host + "]" : host)
+                + ":" + address.getPort() + "/health/ready");
+        HttpURLConnection http = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
+        if (http instanceof HttpsURLConnection https) {
+            https.setSSLSocketFactory(tls.get().getSocketFactory());
+            if (settings.get(ClientTls.IDENTIFICATION).isEmpty()) {
+                https.setHostnameVerifier((name, session) -> true); // as the other clients
+            }
+        }
+        int timeoutMs = (int) Math.min(common.timeoutMs(), Integer.MAX_VALUE);
+        http.setConnectTimeout(timeoutMs);
+        http.setReadTimeout(timeoutMs);
+        return http;
+    }
+
+    /** Why the broker is not ready; empty if it is. */
+    public static Optional<String> problems(HttpURLConnection http) throws IOException {
+        int status = http.getResponseCode();
+        if (status == HttpURLConnection.HTTP_OK) {
+            return Optional.empty();
+        }
+        try (InputStream in = http.getErrorStream()) {
+            String body = in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            return Optional.of(
+                    status == HttpURLConnection.HTTP_UNAVAILABLE && body.startsWith("{")
+                            ? String.join("; ", Session.object(body).strings("problems"))
+                            : "/health/ready answered " + status);
+        }
+    }
+}
