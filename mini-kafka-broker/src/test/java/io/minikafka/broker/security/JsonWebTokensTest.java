@@ -165,6 +165,15 @@ final class JsonWebTokensTest {
     }
 
     @Test
+    void theKeysMayBeSavedByPowerShell() throws JoseException, IOException {
+        PublicJsonWebKey key = edKey("saved");
+        publish(key);
+        Files.writeString(keysFile(), Files.readString(keysFile()) + "\r\n", StandardCharsets.UTF_16);
+
+        assertThat(owner(signed(claims(), key)).user()).isEqualTo("ann");
+    }
+
+    @Test
     void aTokenMayBeSignedWithEdDsa() throws JoseException, IOException {
         PublicJsonWebKey key = edKey("ed");
         publish(FIRST, key);

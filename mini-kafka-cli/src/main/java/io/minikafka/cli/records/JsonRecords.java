@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.producer.ProducerRecord;
 import java.io.IOException;
@@ -57,7 +58,8 @@ final class JsonRecords implements RecordSource {
             String line = "line " + at.getLineNr();
             String where = isInRecord ? place.toString() : line;
             throw JsonFields.wrong(
-                    where + ": not JSON: " + cause(e) + " (" + line + ", column " + at.getColumnNr() + ")");
+                    where + (e instanceof StreamConstraintsException ? " is over a limit: " : ": not JSON: ") + cause(e)
+                            + " (" + line + ", column " + at.getColumnNr() + ")");
         }
     }
 

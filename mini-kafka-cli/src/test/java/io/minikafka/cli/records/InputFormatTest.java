@@ -155,6 +155,15 @@ final class InputFormatTest {
     }
 
     @Test
+    void theLimitsOfJsonAreNamed() {
+        assertThatThrownBy(() -> pairs("{\"value\":" + "[".repeat(1000), JSON))
+                .hasMessageStartingWith("line 1 is over a limit: ")
+                .hasMessageContaining("(1000)");
+        assertThatThrownBy(() -> pairs("{\"value\":[" + "0,".repeat(2_000_000), JSON))
+                .hasMessageStartingWith("line 1 is too long; allowed for a record: ");
+    }
+
+    @Test
     void packedAndCutInputsAreNamed() {
         byte[] cut = "\uFEFFab".getBytes(UTF_16LE);
 

@@ -45,32 +45,30 @@ public final class UserText {
         return decode(name, limited(name, in.readNBytes(MAX_BYTES + 1)));
     }
 
-    /** Returns the one value that a file holds, such as a password: its text without the empty lines and line ends around it. */
+    /** Returns the one value that a file holds, such as a password: its text without the blank lines and line ends around it. */
     public static String readValue(Path file) throws IOException {
         String text = read(file);
-        int start = 0;
-        int end = text.length();
-        while (start < end && text.charAt(start) == '\n') {
-            start++;
+        if (text.isBlank()) {
+            return "";
         }
-        while (start < end && text.charAt(end - 1) == '\n') {
-            end--;
-        }
-        return text.substring(start, end);
+        int start = text.lastIndexOf('\n', text.length() - text.stripLeading().length()) + 1;
+        int end = text.indexOf('\n', text.stripTrailing().length());
+        return text.substring(start, end < 0 ? text.length() : end);
     }
 
-    /** Returns the first line that is not empty, and waits for no more. The stream stays open, but more may have been read of it. */
+    /** Returns the first line that is not blank, and waits for no more. The stream stays open, but more may have been read of it. */
     public static Optional<String> readFirstLine(String name, InputStream in) throws IOException {
         InputStream text = new TextInput(name, in);
-        ByteArrayOutputStream line = new ByteArrayOutputStream();
+        ByteArrayOutputStream read = new ByteArrayOutputStream();
+        boolean hasText = false;
         int next = text.read();
-        while (next == '\n') {
+        while (next >= 0 && !(hasText && next == '\n') && read.size() <= MAX_BYTES) {
+            hasText |= next != '\n' && next != ' ' && next != '\t';
+            read.write(next);
             next = text.read();
         }
-        for (; next >= 0 && next != '\n' && line.size() <= MAX_BYTES; next = text.read()) {
-            line.write(next);
-        }
-        return line.size() == 0 ? Optional.empty() : Optional.of(decode(name, limited(name, line.toByteArray())));
+        String lines = decode(name, limited(name, read.toByteArray()));
+        return hasText ? Optional.of(lines.substring(lines.lastIndexOf('\n') + 1)) : Optional.empty();
     }
 
     /** Reads a file in the format of {@link Properties}, in the encodings of {@link #decodeLeniently}. */

@@ -29,7 +29,7 @@ final class UserTextTest {
 
         assertThat(UserText.readSettings(file("\uFEFFa=zoë\r\n\r\nb=1,\\\r\n  2\r\n", charset)))
                 .isEqualTo(Map.of("a", "zoë", "b", "1,2"));
-        assertThat(UserText.readValue(file("\uFEFF\r\n sécret \r\n\r\n", charset)))
+        assertThat(UserText.readValue(file("\uFEFF \r\n sécret \r\n\t\r\n", charset)))
                 .isEqualTo(" sécret ");
     }
 
@@ -67,8 +67,8 @@ final class UserTextTest {
     }
 
     @Test
-    void takesTheFirstLineThatIsNotEmpty() throws IOException {
-        byte[] saved = "\uFEFF\r\n sécret\r\nmore\r\n".getBytes(UTF_16LE);
+    void takesTheFirstLineThatIsNotBlank() throws IOException {
+        byte[] saved = "\uFEFF\r\n \r\n sécret\r\nmore\r\n".getBytes(UTF_16LE);
 
         assertThat(UserText.readFirstLine("it", new ByteArrayInputStream(saved)))
                 .contains(" sécret");
