@@ -1,6 +1,7 @@
 package io.minikafka.broker;
 
 import io.minikafka.broker.cluster.ClusterConfig;
+import io.minikafka.broker.config.Translation;
 import io.minikafka.broker.group.GroupConfig;
 import io.minikafka.broker.http.HttpConfig;
 import io.minikafka.broker.log.CleanerConfig;
@@ -27,8 +28,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** The settings of a broker. Immutable. They are parsed and checked once; each part of the broker gets those that it needs. */
+/**
+ * The settings of a broker. Immutable. They are parsed and checked once; each part of the broker gets those that it needs.
+ *
+ * @param notes lines for the log, about given values that do not count
+ */
 public record BrokerConfig(
         int brokerId,
         Path dataDir,
@@ -49,10 +55,15 @@ public record BrokerConfig(
         int flushThreads,
         int offsetsPartitions,
         int offsetsSegmentBytes,
+        int offsetsReplicas,
         GroupConfig groups,
         TransactionSettings transactions,
         Optional<ClusterConfig> cluster,
-        BrokerSettings settings) {
+        BrokerSettings settings,
+        List<String> notes) {
+
+    /** The least that a topic takes. Kafka has no such limit for the settings of its internal topics. */
+    static final int SMALLEST_SEGMENT_BYTES = 1024;
 
     static final Key<Integer> BROKER_ID = new Key<>(
             "broker.id", null, Parser.int32(0, Integer.MAX_VALUE), "Id of this broker, for example --broker-id 1");
@@ -77,11 +88,14 @@ public record BrokerConfig(
     static final Key<String> DATA_DIR =
             new Key<>("data.dir", "", Parser.text(), "Folder for all data; none means data/broker-ID");
     static final Key<Integer> NETWORK_THREADS = new Key<>(
-            "num.network.threads", "2", Parser.int32(1, 256), "Number of event loops; they share all connections");
+            "num.network.threads",
+            "2",
+            Parser.int32(1, Integer.MAX_VALUE),
+            "Number of event loops; they share all connections");
     static final Key<Integer> REQUEST_MAX_BYTES = new Key<>(
             "socket.request.max.bytes",
             "104857600",
-            Parser.int32(1024, Integer.MAX_VALUE),
+            Parser.int32(1, Integer.MAX_VALUE),
             "Largest request, also after its batches are decompressed, and largest JSON answer, in bytes");
     static final Key<Long> QUEUED_MAX_BYTES = new Key<>(
             "queued.max.request.bytes",
@@ -94,47 +108,18 @@ public record BrokerConfig(
     static final Key<Integer> MAX_CONNECTIONS = new Key<>(
             "max.connections",
             "10000",
-            Parser.int32(1, Integer.MAX_VALUE),
+            Parser.int32(0, Integer.MAX_VALUE),
             "Most connections at once; a further one replaces one of the address that has the most, or is closed");
     static final Key<Integer> MAX_CONNECTIONS_PER_IP = new Key<>(
             "max.connections.per.ip",
             "2147483647",
-            Parser.int32(1, Integer.MAX_VALUE),
+            Parser.int32(0, Integer.MAX_VALUE),
             "Most connections at once from one IP address, or from one IPv6 network (/64); further ones are closed");
     static final Key<Long> MAX_IDLE_MS = new Key<>(
             "connections.max.idle.ms",
             "600000",
-            Parser.int64(1, Integer.MAX_VALUE),
-            "An idle connection is closed after this time, in ms");
-    static final Key<Integer> HTTP_HEADER_BYTES = new Key<>(
-            "http.max.header.bytes",
-            "16384",
-            Parser.int32(256, 1 << 20),
-            "Largest headers of an HTTP request, and longest first line, in bytes");
-    static final Key<Integer> HTTP_BODY_BYTES = new Key<>(
-            "http.max.body.bytes", "4194304", Parser.int32(1024, 1 << 30), "Largest body of an HTTP request, in bytes");
-    static final Key<Long> HTTP_REQUEST_TIMEOUT_MS = new Key<>(
-            "http.request.timeout.ms",
-            "30000",
-            Parser.int64(10, Integer.MAX_VALUE),
-            "Longest time from the first byte of an HTTP request to its last, in ms");
-    static final Key<Integer> HTTP_MAX_STREAMS = new Key<>(
-            "http.max.streams",
-            "32",
-            Parser.int32(0, 100_000),
-            "Most record streams over HTTP at once; each may hold one batch in memory");
-    static final Key<Long> HTTP_HEARTBEAT_MS = new Key<>(
-            "http.stream.heartbeat.ms",
-            "15000",
-            Parser.int64(10, Integer.MAX_VALUE),
-            "How often an idle record stream sends a comment, in ms");
-    static final Key<String> HTTP_ALLOWED_HOSTS = new Key<>(
-            "http.allowed.hosts",
-            "",
-            Parser.text(),
-            "Further names of this broker that HTTP clients may use, separated by commas. localhost, host, advertised.host and"
-                    + " the address that the client reached need not be listed. * allows any name, which gives up the"
-                    + " protection against DNS rebinding; with logins, it is refused");
+            Parser.int64(-1, Long.MAX_VALUE),
+            "An idle connection is closed after this time, in ms; -1 for never");
     static final Key<Boolean> AUTO_CREATE = new Key<>(
             "auto.create.topics.enable",
             "true",
@@ -156,8 +141,8 @@ public record BrokerConfig(
     static final Key<Long> CHECKPOINT_MS = new Key<>(
             "log.flush.offset.checkpoint.interval.ms",
             "5000",
-            Parser.int64(10, 3_600_000),
-            "How often all logs are synced to disk and their recovery points are written, in ms");
+            Parser.int64(0, Integer.MAX_VALUE),
+            "How often all logs are synced to disk and their recovery points are written, in ms; less than 10 counts as 10");
     static final Key<Long> WATCHDOG_TIMEOUT_MS = new Key<>(
             "watchdog.timeout.ms",
             "120000",
@@ -171,23 +156,23 @@ public record BrokerConfig(
     static final Key<Long> RETENTION_CHECK_MS = new Key<>(
             "log.retention.check.interval.ms",
             "300000",
-            Parser.int64(10, 86_400_000),
+            Parser.int64(1, Long.MAX_VALUE),
             "How often the broker looks for segments to delete, in ms");
-    static final Key<Integer> CLEANER_DEDUPE_BYTES = new Key<>(
+    static final Key<Long> CLEANER_DEDUPE_BYTES = new Key<>(
             "log.cleaner.dedupe.buffer.size",
             "8388608",
-            Parser.int32(1024, Integer.MAX_VALUE),
-            "Memory for the keys of the log that is being compacted, in bytes; only used during compaction");
-    static final Key<Long> CLEANER_IO_BYTES = new Key<>(
+            Parser.int64(1024, Long.MAX_VALUE),
+            "Memory for the keys of the log that is being compacted, in bytes; only used during compaction, and at most 2 GiB");
+    static final Key<Double> CLEANER_IO_BYTES = new Key<>(
             "log.cleaner.io.max.bytes.per.second",
-            "9223372036854775807",
-            Parser.int64(1, Long.MAX_VALUE),
+            "1.7976931348623157E308",
+            Parser.float64(1, Double.MAX_VALUE),
             "Most bytes that compaction reads and writes in a second");
     static final Key<Long> CLEANER_BACKOFF_MS = new Key<>(
             "log.cleaner.backoff.ms",
             "15000",
-            Parser.int64(10, 3_600_000),
-            "How long compaction waits when no log is dirty enough, in ms");
+            Parser.int64(0, Long.MAX_VALUE),
+            "How long compaction waits when no log is dirty enough, in ms; less than 10 counts as 10");
     static final Key<Long> PRODUCER_ID_EXPIRATION_MS = new Key<>(
             "producer.id.expiration.ms",
             "86400000",
@@ -201,109 +186,41 @@ public record BrokerConfig(
     static final Key<Integer> OFFSETS_SEGMENT_BYTES = new Key<>(
             "offsets.topic.segment.bytes",
             "104857600",
-            Parser.int32(1024, Integer.MAX_VALUE),
-            "log.segment.bytes of __consumer_offsets");
-    static final Key<Integer> OFFSETS_RETENTION_MINUTES = new Key<>(
-            "offsets.retention.minutes",
-            "10080",
             Parser.int32(1, Integer.MAX_VALUE),
-            "How long committed offsets are kept, in minutes, counted from the commit or from the moment when the group became"
-                    + " empty, whichever is later");
-    static final Key<Long> OFFSETS_CHECK_MS = new Key<>(
-            "offsets.retention.check.interval.ms",
-            "600000",
-            Parser.int64(1, Integer.MAX_VALUE),
-            "How often the broker looks for expired offsets, in ms");
-    static final Key<Integer> OFFSET_METADATA_MAX_BYTES = new Key<>(
-            "offset.metadata.max.bytes",
-            "4096",
-            Parser.int32(0, 1 << 20),
-            "Largest metadata that may be committed with an offset, in bytes");
-    static final Key<Integer> MIN_SESSION_MS = new Key<>(
-            "group.min.session.timeout.ms",
-            "1000",
-            Parser.int32(1, Integer.MAX_VALUE),
-            "Shortest session timeout that a group member may request, in ms. In a cluster it is at least"
-                    + " broker.session.timeout.ms, so that no session ends during a failover");
-    static final Key<Integer> MAX_SESSION_MS = new Key<>(
-            "group.max.session.timeout.ms",
-            "1800000",
-            Parser.int32(1, Integer.MAX_VALUE),
-            "Longest session timeout that a group member may request, in ms");
-    static final Key<Integer> HEARTBEAT_MS = new Key<>(
-            "group.consumer.heartbeat.interval.ms",
-            "5000",
-            Parser.int32(1, Integer.MAX_VALUE),
-            "Heartbeat interval of group members, in ms; at most a third of their session timeout");
-    static final Key<Integer> GROUP_MAX_SIZE =
-            new Key<>("group.max.size", "1000", Parser.int32(1, Integer.MAX_VALUE), "Most members of a group");
-    static final Key<Integer> INITIAL_REBALANCE_DELAY_MS = new Key<>(
-            "group.initial.rebalance.delay.ms",
-            "100",
-            Parser.int32(0, Integer.MAX_VALUE),
-            "How long an empty group of the classic protocol waits for further members after the first one, in ms");
-    static final Key<Long> GROUP_MEMORY_BYTES = new Key<>(
-            "group.memory.max.bytes",
-            "0",
-            Parser.int64(0, Long.MAX_VALUE),
-            "Memory for the members and offsets of all groups, in bytes, of which one group may take a quarter; 0 for a"
-                    + " quarter of the heap");
+            "log.segment.bytes of __consumer_offsets; less than 1024 counts as 1024");
+    static final Key<Integer> OFFSETS_REPLICAS = new Key<>(
+            "offsets.topic.replication.factor",
+            "-1",
+            Parser.int32Or(-1, 1, Short.MAX_VALUE),
+            "In a cluster: replicas of __consumer_offsets, as far as there are brokers; -1 for 3. Only used at the first start");
 
     /** All settings, in the order of {@code docs/config.md}. */
-    public static final List<Key<?>> KEYS = withTopicDefaults(List.of(
-            BROKER_ID,
-            HOST,
-            PORT,
-            PROTECTED_MODE,
-            ADVERTISED_HOST,
-            ADVERTISED_PORT,
-            DATA_DIR,
-            NETWORK_THREADS,
-            REQUEST_MAX_BYTES,
-            QUEUED_MAX_BYTES,
-            MAX_CONNECTIONS,
-            MAX_CONNECTIONS_PER_IP,
-            MAX_IDLE_MS,
-            HTTP_HEADER_BYTES,
-            HTTP_BODY_BYTES,
-            HTTP_REQUEST_TIMEOUT_MS,
-            HTTP_MAX_STREAMS,
-            HTTP_HEARTBEAT_MS,
-            HTTP_ALLOWED_HOSTS,
-            AUTO_CREATE,
-            NUM_PARTITIONS,
-            TOPIC_NAME_TEMPLATE,
-            TOPIC_NAME_CASE,
-            CHECKPOINT_MS,
-            WATCHDOG_TIMEOUT_MS,
-            FLUSH_THREADS,
-            RETENTION_CHECK_MS,
-            CLEANER_DEDUPE_BYTES,
-            CLEANER_IO_BYTES,
-            CLEANER_BACKOFF_MS,
-            PRODUCER_ID_EXPIRATION_MS,
-            OFFSETS_PARTITIONS,
-            OFFSETS_SEGMENT_BYTES,
-            OFFSETS_RETENTION_MINUTES,
-            OFFSETS_CHECK_MS,
-            OFFSET_METADATA_MAX_BYTES,
-            MIN_SESSION_MS,
-            MAX_SESSION_MS,
-            HEARTBEAT_MS,
-            GROUP_MAX_SIZE,
-            INITIAL_REBALANCE_DELAY_MS,
-            GROUP_MEMORY_BYTES));
-
-    private static List<Key<?>> withTopicDefaults(List<Key<?>> own) {
-        List<Key<?>> all = new ArrayList<>(own);
-        all.addAll(TlsConfig.KEYS);
-        all.addAll(SecurityConfig.KEYS);
-        all.addAll(JwtConfig.KEYS);
-        all.addAll(TransactionSettings.KEYS);
-        all.addAll(ClusterKeys.KEYS);
-        all.addAll(TopicConfig.BROKER_KEYS);
-        return List.copyOf(all);
-    }
+    public static final List<Key<?>> KEYS = Stream.<List<Key<?>>>of(
+                    List.of(
+                            BROKER_ID,
+                            HOST,
+                            PORT,
+                            PROTECTED_MODE,
+                            ADVERTISED_HOST,
+                            ADVERTISED_PORT,
+                            DATA_DIR,
+                            LogFormat.KEY),
+                    List.of(NETWORK_THREADS, REQUEST_MAX_BYTES, QUEUED_MAX_BYTES),
+                    List.of(MAX_CONNECTIONS, MAX_CONNECTIONS_PER_IP, MAX_IDLE_MS),
+                    HttpKeys.KEYS,
+                    List.of(AUTO_CREATE, NUM_PARTITIONS, TOPIC_NAME_TEMPLATE, TOPIC_NAME_CASE),
+                    List.of(CHECKPOINT_MS, WATCHDOG_TIMEOUT_MS, FLUSH_THREADS, RETENTION_CHECK_MS),
+                    List.of(CLEANER_DEDUPE_BYTES, CLEANER_IO_BYTES, CLEANER_BACKOFF_MS, PRODUCER_ID_EXPIRATION_MS),
+                    List.of(OFFSETS_PARTITIONS, OFFSETS_SEGMENT_BYTES, OFFSETS_REPLICAS),
+                    GroupKeys.KEYS,
+                    TlsConfig.KEYS,
+                    SecurityConfig.KEYS,
+                    JwtConfig.KEYS,
+                    TransactionSettings.KEYS,
+                    ClusterKeys.KEYS,
+                    TopicConfig.BROKER_KEYS)
+            .flatMap(List::stream)
+            .toList();
 
     /**
      * Parses and checks all settings.
@@ -316,44 +233,85 @@ public record BrokerConfig(
 
     /** The same, with the source of each property. */
     static BrokerConfig of(Map<String, String> given, Map<String, ConfigSource> sources) {
-        Map<String, String> properties = new HashMap<>(given);
-        References.resolve(properties);
-        properties.replaceAll(SettingText::toNumber);
-        Settings s = Settings.parse(KEYS, properties);
+        Map<String, String> resolved = new HashMap<>(given);
+        References.resolve(resolved);
+        resolved.replaceAll(SettingText::toNumber);
+        Translation translation = Translation.of(KEYS, resolved);
+        Map<String, String> properties = translation.settings();
+        Settings s = parse(properties, translation.problems());
         SecurityConfig security = SecurityConfig.of(s);
         TlsConfig tls = TlsConfig.of(s);
-        if (!s.get(ClusterKeys.BROKERS).isEmpty()) {
-            ClusterKeys.requireKey(tls, security);
-        }
         if (s.get(PROTECTED_MODE) && !security.hasLogins()) {
             ProtectedMode.check(s.get(HOST), s.get(PORT));
         }
         Map<String, String> topicDefaults = topicDefaults(properties);
         int id = s.get(BROKER_ID);
+        Path dataDir = Path.of(s.get(DATA_DIR).isEmpty() ? "data/broker-" + id : s.get(DATA_DIR));
+        Optional<ClusterConfig> cluster = ClusterKeys.of(s, topicDefaults, dataDir, port -> port == s.get(PORT));
+        if (cluster.isPresent()) {
+            ClusterKeys.requireKey(tls, security);
+        }
         return new BrokerConfig(
                 id,
-                Path.of(s.get(DATA_DIR).isEmpty() ? "data/broker-" + id : s.get(DATA_DIR)),
+                dataDir,
                 network(s),
                 tls,
                 security,
                 new AdvertisedAddress(s.get(ADVERTISED_HOST), s.get(ADVERTISED_PORT)),
-                http(s, security),
+                HttpKeys.of(s, List.of(s.get(HOST), s.get(ADVERTISED_HOST)), security),
                 s.get(AUTO_CREATE),
                 s.get(NUM_PARTITIONS),
                 new TopicNameRule(s.get(TOPIC_NAME_TEMPLATE), TopicNameRule.Case.of(s.get(TOPIC_NAME_CASE))),
                 topicDefaults,
-                Duration.ofMillis(s.get(RETENTION_CHECK_MS)),
-                new CleanerConfig(s.get(CLEANER_DEDUPE_BYTES), s.get(CLEANER_IO_BYTES), s.get(CLEANER_BACKOFF_MS)),
+                Intervals.of(s.get(RETENTION_CHECK_MS)),
+                cleaner(s),
                 Duration.ofMillis(s.get(PRODUCER_ID_EXPIRATION_MS)),
-                Duration.ofMillis(s.get(CHECKPOINT_MS)),
+                Intervals.ofBusyTask(s.get(CHECKPOINT_MS)),
                 Duration.ofMillis(s.get(WATCHDOG_TIMEOUT_MS)),
                 s.get(FLUSH_THREADS),
                 s.get(OFFSETS_PARTITIONS),
-                s.get(OFFSETS_SEGMENT_BYTES),
-                groups(s),
+                Math.max(SMALLEST_SEGMENT_BYTES, s.get(OFFSETS_SEGMENT_BYTES)),
+                s.get(OFFSETS_REPLICAS),
+                GroupKeys.of(s),
                 TransactionSettings.of(s),
-                ClusterKeys.of(s, topicDefaults),
-                new BrokerSettings(KEYS, properties, sources));
+                cluster,
+                shown(translation, sources),
+                translation.notes());
+    }
+
+    /** Names the problems of Kafka's names together with those of the keys. */
+    private static Settings parse(Map<String, String> properties, List<String> problemsSoFar) {
+        List<String> problems = new ArrayList<>(problemsSoFar);
+        try {
+            Settings settings = Settings.parse(KEYS, properties);
+            if (problems.isEmpty()) {
+                return settings;
+            }
+        } catch (ConfigException e) {
+            problems.add(e.getMessage());
+        }
+        throw new ConfigException(String.join(System.lineSeparator(), problems));
+    }
+
+    /** What clients may read. The settings of single listeners are not among it, since some are secrets. */
+    private static BrokerSettings shown(Translation translation, Map<String, ConfigSource> givenSources) {
+        Map<String, String> values = new HashMap<>(translation.others());
+        Map<String, ConfigSource> sources = new HashMap<>(givenSources);
+        for (Key<?> key : KEYS) {
+            if (translation.settings().containsKey(key.name())) {
+                values.put(key.name(), translation.settings().get(key.name()));
+                sources.put(
+                        key.name(), givenSources.getOrDefault(translation.givenName(key.name()), ConfigSource.BROKER));
+            }
+        }
+        return new BrokerSettings(KEYS, values, sources);
+    }
+
+    private static CleanerConfig cleaner(Settings s) {
+        return new CleanerConfig(
+                (int) Math.min(Integer.MAX_VALUE, s.get(CLEANER_DEDUPE_BYTES)),
+                s.get(CLEANER_IO_BYTES).longValue(),
+                Intervals.ofBusyTask(s.get(CLEANER_BACKOFF_MS)).toMillis());
     }
 
     /** Validates the defaults together, so that they cannot make a topic invalid later. */
@@ -376,50 +334,6 @@ public record BrokerConfig(
                 s.get(QUEUED_MAX_BYTES),
                 s.get(MAX_CONNECTIONS),
                 s.get(MAX_CONNECTIONS_PER_IP),
-                Duration.ofMillis(s.get(MAX_IDLE_MS)));
-    }
-
-    private static HttpConfig http(Settings s, SecurityConfig security) {
-        List<String> hosts = new ArrayList<>();
-        String all = String.join(",", s.get(HOST), s.get(ADVERTISED_HOST), s.get(HTTP_ALLOWED_HOSTS));
-        for (String host : all.split(",", -1)) {
-            if (!host.isBlank() && !host.strip().equals("0.0.0.0")) { // that is not a name of this broker
-                hosts.add(host.strip());
-            }
-        }
-        if (security.hasLogins() && hosts.contains("*")) {
-            throw new ConfigException(HTTP_ALLOWED_HOSTS.name()
-                    + " is *; allowed with authentication=required: the names of this broker, because browsers send the"
-                    + " logins of their users to every page that could pass for it");
-        }
-        return new HttpConfig(
-                s.get(HTTP_HEADER_BYTES),
-                s.get(HTTP_BODY_BYTES),
-                Duration.ofMillis(s.get(HTTP_REQUEST_TIMEOUT_MS)),
-                s.get(HTTP_MAX_STREAMS),
-                Duration.ofMillis(s.get(HTTP_HEARTBEAT_MS)),
-                List.copyOf(hosts));
-    }
-
-    private static long groupMemoryBytes(Settings s) {
-        return s.get(GROUP_MEMORY_BYTES) > 0
-                ? s.get(GROUP_MEMORY_BYTES)
-                : Runtime.getRuntime().maxMemory() / 4;
-    }
-
-    private static GroupConfig groups(Settings s) {
-        if (s.get(MIN_SESSION_MS) > s.get(MAX_SESSION_MS)) {
-            throw new ConfigException(MIN_SESSION_MS.name() + " is " + s.get(MIN_SESSION_MS) + "; allowed: at most "
-                    + MAX_SESSION_MS.name() + ", which is " + s.get(MAX_SESSION_MS));
-        }
-        return new GroupConfig(
-                s.get(MIN_SESSION_MS),
-                s.get(MAX_SESSION_MS),
-                s.get(HEARTBEAT_MS),
-                s.get(INITIAL_REBALANCE_DELAY_MS),
-                new GroupConfig.Limits(s.get(GROUP_MAX_SIZE), s.get(OFFSET_METADATA_MAX_BYTES), groupMemoryBytes(s)),
-                new GroupConfig.Expiry(
-                        Duration.ofMinutes(s.get(OFFSETS_RETENTION_MINUTES)),
-                        Duration.ofMillis(s.get(OFFSETS_CHECK_MS))));
+                s.get(MAX_IDLE_MS) < 0 ? Duration.ZERO : Intervals.of(s.get(MAX_IDLE_MS)));
     }
 }

@@ -1,13 +1,18 @@
 package io.minikafka.broker;
 
+import io.minikafka.broker.GivenSettings.Value;
+import io.minikafka.broker.config.KafkaTable;
+import io.minikafka.broker.config.Variables;
+import io.minikafka.broker.config.Variables.Variable;
 import io.minikafka.broker.security.SecurityConfig;
 import io.minikafka.broker.topic.ConfigSource;
 import io.minikafka.common.SoftwareVersion;
 import io.minikafka.common.config.ConfigException;
+import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Nearest;
-import java.io.BufferedReader;
+import io.minikafka.common.text.UserText;
+import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,16 +22,27 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * The options of the command line. {@code --set} overrides the file, and a flag overrides both.
+ * The options of the command line, and the settings that they and the environment give. A flag overrides {@code --set}, that
+ * overrides variables, and those override files.
  *
  * <p>Built without annotations, because reflection would slow the start.
+ *
+ * @param notes lines for the log, about values that do not count
+ * @param answer what to print in place of a start
  */
-record CommandLineOptions(Map<String, String> properties, Map<String, ConfigSource> sources, Optional<String> answer) {
+record CommandLineOptions(
+        Map<String, String> properties,
+        Map<String, ConfigSource> sources,
+        List<String> notes,
+        Optional<String> answer) {
+    private static final String OVERRIDE = "--override";
+    private static final String IGNORE_ENVIRONMENT = "--ignore-environment";
     private static final String CONFIG = "--config";
     private static final String SET = "--set";
     private static final String HELP = "--help";
@@ -35,9 +51,6 @@ record CommandLineOptions(Map<String, String> properties, Map<String, ConfigSour
     private static final Map<String, String> SECURE_SETTINGS =
             Map.of("authentication", "required", "authorization", "acl", "tls", "auto");
 
-    /** Containers get secrets as files. */
-    private static final String ADMIN_PASSWORD_FILE = "MINI_KAFKA_ADMIN_PASSWORD_FILE";
-
     private static final Map<String, String> FLAGS = Map.of(
             "--broker-id", BrokerConfig.BROKER_ID.name(),
             "--port", BrokerConfig.PORT.name(),
@@ -45,12 +58,17 @@ record CommandLineOptions(Map<String, String> properties, Map<String, ConfigSour
             "--data-dir", BrokerConfig.DATA_DIR.name(),
             "--cluster", ClusterKeys.BROKERS.name());
 
+    /** Parses the command line and the variables of this process. */
+    static CommandLineOptions parse(String[] args) {
+        return parse(args, System.getenv());
+    }
+
     /**
-     * Parses the command line.
+     * Parses the command line, and reads the files that it names.
      *
      * @throws ConfigException that names every unknown option
      */
-    static CommandLineOptions parse(String[] args) {
+    static CommandLineOptions parse(String[] args, Map<String, String> environment) {
         CommandLine commandLine = new CommandLine(spec()).setUnmatchedArgumentsAllowed(true);
         CommandLine.ParseResult parsed;
         try {
@@ -59,81 +77,136 @@ record CommandLineOptions(Map<String, String> properties, Map<String, ConfigSour
             throw new ConfigException(e.getMessage(), e);
         }
         if (parsed.hasMatchedOption(HELP)) {
-            return new CommandLineOptions(Map.of(), Map.of(), Optional.of(commandLine.getUsageMessage()));
+            return answer(commandLine.getUsageMessage());
         }
         if (parsed.hasMatchedOption(VERSION)) {
-            return new CommandLineOptions(Map.of(), Map.of(), Optional.of("mini-kafka " + SoftwareVersion.CURRENT));
+            return answer("mini-kafka " + SoftwareVersion.CURRENT);
         }
-        List<String> problems = unknown(
-                parsed.unmatched(), commandLine.getCommandSpec().optionsMap().keySet());
-        Map<String, String> properties = new HashMap<>();
-        Map<String, ConfigSource> sources = new HashMap<>();
-        String file = parsed.matchedOptionValue(CONFIG, null);
-        if (file != null) {
-            readFile(Path.of(file), properties, problems);
-            properties.keySet().forEach(name -> sources.put(name, ConfigSource.FILE));
+        List<String> problems = new ArrayList<>();
+        List<String> notes = new ArrayList<>();
+        GivenSettings given = new GivenSettings();
+        files(parsed, problems).forEach(file -> given.addLayer(read(file, problems)));
+        addVariables(variables(parsed, environment), given, notes);
+        given.addLayer(assignments(parsed, problems));
+        given.addLayer(flags(parsed));
+        if (parsed.hasMatchedOption(SECURE)) {
+            secure(given, problems);
         }
+        if (!problems.isEmpty()) {
+            addProblemsOf(given.properties(), problems);
+            throw new ConfigException(String.join(System.lineSeparator(), problems));
+        }
+        notes.addAll(given.overrides());
+        return new CommandLineOptions(given.properties(), given.sources(), notes, Optional.empty());
+    }
+
+    private static CommandLineOptions answer(String text) {
+        return new CommandLineOptions(Map.of(), Map.of(), List.of(), Optional.of(text));
+    }
+
+    /**
+     * The file of {@code --config}, and the first word that is no option. Names each unknown option as a problem, but not the
+     * word after it, which is its value.
+     */
+    private static List<Path> files(CommandLine.ParseResult parsed, List<String> problems) {
+        List<Path> files = new ArrayList<>();
+        if (parsed.hasMatchedOption(CONFIG)) {
+            files.add(Path.of(parsed.matchedOptionValue(CONFIG, "")));
+        }
+        boolean valueFollows = false;
+        boolean hasFile = false;
+        for (String word : parsed.unmatched()) {
+            boolean isOption = word.startsWith("-");
+            if (!isOption && !valueFollows && !hasFile && isFile(word)) {
+                files.add(Path.of(word));
+                hasFile = true;
+            } else if (isOption || !valueFollows) {
+                problems.add(word + " is not an option"
+                        + hint(word, parsed.commandSpec().optionsMap().keySet()));
+            }
+            valueFollows = isOption && !word.contains("=");
+        }
+        return files;
+    }
+
+    private static boolean isFile(String word) {
+        return word.endsWith(".properties") || new File(word).exists();
+    }
+
+    private static List<Value> read(Path file, List<String> problems) {
+        try {
+            Properties read = UserText.readSettings(file);
+            return read.stringPropertyNames().stream()
+                    .sorted()
+                    .map(name -> new Value(name, read.getProperty(name), ConfigSource.FILE, file.toString()))
+                    .toList();
+        } catch (NoSuchFileException e) {
+            problems.add("the file of settings " + file + " does not exist");
+        } catch (IOException e) {
+            problems.add(e.getMessage());
+        }
+        return List.of();
+    }
+
+    private static Variables variables(CommandLine.ParseResult parsed, Map<String, String> environment) {
+        Map<String, String> counted = new HashMap<>(environment);
+        if (parsed.hasMatchedOption(IGNORE_ENVIRONMENT)) {
+            counted.keySet().retainAll(Set.of(Variables.ADMIN_PASSWORD_FILE));
+        }
+        return Variables.of(counted, BrokerConfig.KEYS.stream().map(Key::name).collect(Collectors.toSet()));
+    }
+
+    private static void addVariables(Variables variables, GivenSettings given, List<String> notes) {
+        for (List<Variable> layer : variables.layers()) {
+            given.addLayer(layer.stream().map(CommandLineOptions::valueOf).toList());
+        }
+        variables.defaultListeners().map(CommandLineOptions::valueOf).ifPresent(given::addDefault);
+        variables.note().ifPresent(notes::add);
+    }
+
+    private static Value valueOf(Variable variable) {
+        return new Value(variable.name(), variable.value(), ConfigSource.BROKER, variable.variable());
+    }
+
+    private static List<Value> assignments(CommandLine.ParseResult parsed, List<String> problems) {
+        List<Value> values = new ArrayList<>();
         for (String assignment : parsed.<List<String>>matchedOptionValue(SET, List.of())) {
             int equals = assignment.indexOf('=');
             if (equals < 1) {
                 problems.add(SET + " " + assignment + "; allowed: " + SET + " key=value");
             } else {
                 String name = assignment.substring(0, equals).trim();
-                properties.put(name, assignment.substring(equals + 1));
-                sources.put(name, ConfigSource.COMMAND_LINE);
+                values.add(new Value(name, assignment.substring(equals + 1), ConfigSource.COMMAND_LINE, SET));
             }
         }
+        return values;
+    }
+
+    private static List<Value> flags(CommandLine.ParseResult parsed) {
+        List<Value> values = new ArrayList<>();
         FLAGS.forEach((flag, key) -> {
-            String value = parsed.matchedOptionValue(flag, null);
-            if (value != null) {
-                properties.put(key, value);
-                sources.put(key, ConfigSource.COMMAND_LINE);
+            if (parsed.hasMatchedOption(flag)) {
+                values.add(new Value(key, parsed.matchedOptionValue(flag, ""), ConfigSource.COMMAND_LINE, flag));
             }
         });
-        if (parsed.hasMatchedOption(SECURE)) {
-            secure(properties, sources, problems);
-        }
-        if (System.getenv(ADMIN_PASSWORD_FILE) != null) {
-            properties.putIfAbsent(
-                    SecurityConfig.ADMIN_PASSWORD.name(), "${file:" + System.getenv(ADMIN_PASSWORD_FILE) + "}");
-        }
-        if (!problems.isEmpty()) {
-            addProblemsOf(properties, problems);
-            throw new ConfigException(String.join(System.lineSeparator(), problems));
-        }
-        return new CommandLineOptions(properties, sources, Optional.empty());
+        return values;
     }
 
     /** Keeps what was set, such as the certificate of {@code tls=on}. */
-    private static void secure(
-            Map<String, String> properties, Map<String, ConfigSource> sources, List<String> problems) {
+    private static void secure(GivenSettings given, List<String> problems) {
         SECURE_SETTINGS.forEach((name, value) -> {
-            if (SecurityConfig.OFF.equals(properties.get(name))) {
+            if (SecurityConfig.OFF.equals(given.properties().get(name))) {
                 problems.add(SECURE + " and " + name + "=" + SecurityConfig.OFF + " contradict each other");
-            } else if (properties.putIfAbsent(name, value) == null) {
-                sources.put(name, ConfigSource.COMMAND_LINE);
             }
+            given.addDefault(new Value(name, value, ConfigSource.COMMAND_LINE, SECURE));
         });
-    }
-
-    /** Names each unknown option, but not the word after it, which is its value. */
-    private static List<String> unknown(List<String> words, Set<String> options) {
-        List<String> problems = new ArrayList<>();
-        boolean valueFollows = false;
-        for (String word : words) {
-            boolean isOption = word.startsWith("-");
-            if (isOption || !valueFollows) {
-                problems.add(word + " is not an option" + hint(word, options));
-            }
-            valueFollows = isOption && !word.contains("=");
-        }
-        return problems;
     }
 
     /** Only some settings are options, but each can be given with {@code --set}. */
     private static String hint(String word, Set<String> options) {
         String setting = word.replaceFirst("^-+", "").replaceFirst("=.*", "").replace('-', '.');
-        if (BrokerConfig.KEYS.stream().anyMatch(key -> key.name().equals(setting))) {
+        if (BrokerConfig.KEYS.stream().anyMatch(key -> key.name().equals(setting))
+                || KafkaTable.broker().find(setting).isPresent()) {
             return "; use " + SET + " " + setting + "=VALUE";
         }
         return Nearest.of(word, options)
@@ -150,22 +223,13 @@ record CommandLineOptions(Map<String, String> properties, Map<String, ConfigSour
         }
     }
 
-    private static void readFile(Path file, Map<String, String> properties, List<String> problems) {
-        Properties read = new Properties();
-        try (BufferedReader reader = Files.newBufferedReader(file)) {
-            read.load(reader);
-            read.stringPropertyNames().forEach(name -> properties.put(name, read.getProperty(name)));
-        } catch (NoSuchFileException e) {
-            problems.add(CONFIG + " " + file + " does not exist");
-        } catch (IOException | IllegalArgumentException e) {
-            problems.add(CONFIG + " " + file + " cannot be read: " + e);
-        }
-    }
-
     private static CommandSpec spec() {
         CommandSpec spec = CommandSpec.create().name("mini-kafka broker");
         spec.usageMessage()
-                .description("Runs a Mini Kafka broker until it is told to stop (SIGTERM, Ctrl-C).")
+                .customSynopsis("mini-kafka broker [FILE] [OPTION...]")
+                .description(
+                        "Runs a Mini Kafka broker until it is told to stop (SIGTERM, Ctrl-C).",
+                        "FILE has settings, such as Kafka's server.properties. Variables such as KAFKA_NODE_ID and MINI_KAFKA_PORT go over it, and options over both.")
                 .footer(
                         "With dump-log in front it shows what is in the files of a log; see dump-log --help.",
                         "With reset-admin in front it gives the user admin a new password; see reset-admin --help.",
@@ -189,13 +253,19 @@ record CommandLineOptions(Map<String, String> properties, Map<String, ConfigSour
                 .description("Encrypts connections, and lets users only do what they may. Makes a certificate, and the"
                         + " first user: admin, whose password is in FOLDER/admin-password.")
                 .build());
-        spec.addOption(option(CONFIG, "FILE", "File of settings, key=value in each line.")
+        spec.addOption(option(
+                        CONFIG,
+                        "FILE",
+                        "File of settings, key=value in each line. A FILE without this option goes over it.")
                 .build());
-        spec.addOption(OptionSpec.builder(SET)
+        spec.addOption(OptionSpec.builder(SET, OVERRIDE)
                 .paramLabel("KEY=VALUE")
                 .type(List.class)
                 .auxiliaryTypes(String.class)
                 .description("One setting, for example log.retention.ms=7d; again for each. Goes over the file's.")
+                .build());
+        spec.addOption(OptionSpec.builder(IGNORE_ENVIRONMENT)
+                .description("Takes no settings from KAFKA_* and MINI_KAFKA_* variables, but for the first password.")
                 .build());
         spec.addOption(OptionSpec.builder("-h", HELP)
                 .description("Shows this and ends.")

@@ -7,7 +7,6 @@ import io.minikafka.common.config.SettingText;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -54,7 +53,7 @@ public final class Main {
                 RotateClusterKey.run(Arrays.copyOfRange(args, 1, args.length), System.out, System.err);
             case LeaveCluster.COMMAND ->
                 LeaveCluster.run(Arrays.copyOfRange(args, 1, args.length), System.out, System.err, QuorumJar::opener);
-            default -> run(args, System.out, System.err);
+            default -> run(args);
         };
         if (status >= 0) {
             System.exit(status);
@@ -67,59 +66,60 @@ public final class Main {
     }
 
     /** Returns the exit status, or -1 if a broker has started and runs until the process ends. */
-    private static int run(String[] args, PrintStream out, PrintStream err) {
+    private static int run(String[] args) {
         try {
             CommandLineOptions options = CommandLineOptions.parse(args);
             if (options.answer().isPresent()) {
-                out.println(options.answer().get());
+                System.out.println(options.answer().get());
                 return 0;
             }
-            start(BrokerConfig.of(options.properties(), options.sources()), out, err);
+            LogFormat.use(options.properties());
+            options.notes().forEach(note -> LoggerFactory.getLogger(Main.class).info("{}", note));
+            start(BrokerConfig.of(options.properties(), options.sources()));
             return -1;
         } catch (ConfigException e) {
-            err.println("mini-kafka cannot start with these settings:");
-            e.getMessage().lines().forEach(line -> err.println("  " + line));
-            SettingText.advice(e.getMessage()).ifPresent(advice -> err.println("Note: " + advice + "."));
-            err.println("Try --help, or docs/config.md for all settings.");
+            System.err.println("mini-kafka cannot start with these settings:");
+            e.getMessage().lines().forEach(line -> System.err.println("  " + line));
+            SettingText.advice(e.getMessage()).ifPresent(advice -> System.err.println("Note: " + advice + "."));
+            System.err.println(
+                    "Try --help, or docs/config.md for all settings, and docs/kafka-settings.md for those of Kafka.");
             return EXIT_USAGE;
         } catch (IOException | RuntimeException e) {
             Logger log = LoggerFactory.getLogger(Main.class);
             log.debug("Start failed", e);
-            err.println("mini-kafka cannot start: " + e.getMessage());
+            System.err.println("mini-kafka cannot start: " + e.getMessage());
             if (e instanceof BindException) {
-                err.println("Try another --port, or stop the program that uses it.");
+                System.err.println("Try another --port, or stop the program that uses it.");
             }
             return EXIT_FAILED;
         } catch (OutOfMemoryError e) {
-            err.println("mini-kafka cannot start: not enough memory (" + e.getMessage() + "); -Xmx allows more");
+            System.err.println("mini-kafka cannot start: not enough memory (" + e.getMessage() + "); -Xmx allows more");
             return EXIT_FAILED;
         }
     }
 
-    private static void start(BrokerConfig config, PrintStream out, PrintStream err) throws IOException {
+    private static void start(BrokerConfig config) throws IOException {
         Broker broker = Broker.start(config);
         Runtime.getRuntime().addShutdownHook(new Thread(broker::close, "mini-kafka-shutdown"));
         broker.watch()
-                .thenAccept(
-                        reason -> end("mini-kafka cannot go on and ends; start it again. " + reason, EXIT_FAILED, err));
+                .thenAccept(reason -> end("mini-kafka cannot go on and ends; start it again. " + reason, EXIT_FAILED));
         broker.removal()
                 .thenRun(() -> end(
                         "mini-kafka ends, since it was removed from its cluster. If it is started again, it joins again",
-                        0,
-                        err));
+                        0));
         broker.awaitReady();
-        out.println("mini-kafka ready: broker " + config.brokerId() + " at "
+        System.out.println("mini-kafka ready: broker " + config.brokerId() + " at "
                 + shown(broker.address(), config) + ":" + broker.address().getPort() + ", cluster " + broker.clusterId()
                 + ", data in " + config.dataDir() + ", " + ProcessAge.millis(STARTED_NANOS) + " ms"
                 + SecurityStart.hint(config));
-        out.flush();
+        System.out.flush();
     }
 
     /** Ends the process, also if the clean stop hangs. A supervisor starts a new one, unless the status is 0. */
-    private static void end(String reason, int status, PrintStream err) {
+    private static void end(String reason, int status) {
         Thread exit = new Thread(() -> System.exit(status), "mini-kafka-exit");
         exit.start();
-        err.println(reason);
+        System.err.println(reason);
         try {
             exit.join(STOP_LIMIT.toMillis());
         } catch (InterruptedException e) {

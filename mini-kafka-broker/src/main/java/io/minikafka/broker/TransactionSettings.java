@@ -12,8 +12,15 @@ import java.util.List;
  *
  * @param statePartitions of {@code __transaction_state}
  * @param stateSegmentBytes the same
+ * @param stateReplicas the same; -1 follows the number of brokers
+ * @param stateMinInsync its {@code min.insync.replicas}
  */
-record TransactionSettings(int statePartitions, int stateSegmentBytes, TransactionConfig coordinator) {
+record TransactionSettings(
+        int statePartitions,
+        int stateSegmentBytes,
+        int stateReplicas,
+        int stateMinInsync,
+        TransactionConfig coordinator) {
     /** Transactional ids in one partition of {@code __transaction_state}. Each takes about half a kilobyte of heap. */
     private static final int MAX_IDS = 5_000;
 
@@ -29,8 +36,19 @@ record TransactionSettings(int statePartitions, int stateSegmentBytes, Transacti
     static final Key<Integer> STATE_SEGMENT_BYTES = new Key<>(
             "transaction.state.log.segment.bytes",
             "104857600",
-            Parser.int32(1024, Integer.MAX_VALUE),
-            "log.segment.bytes of __transaction_state");
+            Parser.int32(1, Integer.MAX_VALUE),
+            "log.segment.bytes of __transaction_state; less than 1024 counts as 1024");
+    static final Key<Integer> STATE_REPLICAS = new Key<>(
+            "transaction.state.log.replication.factor",
+            "-1",
+            Parser.int32Or(-1, 1, Short.MAX_VALUE),
+            "In a cluster: replicas of __transaction_state, as far as there are brokers; -1 for 3. Only used when the topic is"
+                    + " created");
+    static final Key<Integer> STATE_MIN_INSYNC = new Key<>(
+            "transaction.state.log.min.isr",
+            "-1",
+            Parser.int32Or(-1, 1, Integer.MAX_VALUE),
+            "In a cluster: min.insync.replicas of __transaction_state. Only used when the topic is created");
     static final Key<Integer> MAX_TIMEOUT_MS = new Key<>(
             "transaction.max.timeout.ms",
             "900000",
@@ -42,12 +60,15 @@ record TransactionSettings(int statePartitions, int stateSegmentBytes, Transacti
             Parser.int64(1, Long.MAX_VALUE),
             "How long the broker remembers a transactional id that nobody uses, in ms");
 
-    static final List<Key<?>> KEYS = List.of(STATE_PARTITIONS, STATE_SEGMENT_BYTES, MAX_TIMEOUT_MS, ID_EXPIRATION_MS);
+    static final List<Key<?>> KEYS = List.of(
+            STATE_PARTITIONS, STATE_SEGMENT_BYTES, STATE_REPLICAS, STATE_MIN_INSYNC, MAX_TIMEOUT_MS, ID_EXPIRATION_MS);
 
     static TransactionSettings of(Settings s) {
         return new TransactionSettings(
                 s.get(STATE_PARTITIONS),
-                s.get(STATE_SEGMENT_BYTES),
+                Math.max(BrokerConfig.SMALLEST_SEGMENT_BYTES, s.get(STATE_SEGMENT_BYTES)),
+                s.get(STATE_REPLICAS),
+                s.get(STATE_MIN_INSYNC),
                 new TransactionConfig(
                         s.get(MAX_TIMEOUT_MS),
                         Duration.ofMillis(s.get(ID_EXPIRATION_MS)),

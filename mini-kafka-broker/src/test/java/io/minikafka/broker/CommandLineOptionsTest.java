@@ -85,7 +85,7 @@ final class CommandLineOptionsTest {
                 .hasMessage(String.join(
                         System.lineSeparator(),
                         "--advertised-host is not an option; use --set advertised.host=VALUE",
-                        "--log.dir=d is not an option",
+                        "--log.dir=d is not an option; use --set log.dir=VALUE",
                         "word is not an option"));
     }
 

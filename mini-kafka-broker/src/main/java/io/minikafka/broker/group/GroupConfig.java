@@ -5,19 +5,18 @@ import java.time.Duration;
 /**
  * The settings of groups.
  *
+ * @param consumerSessionTimeoutMs of consumer group members that name none, as Kafka's clients do
  * @param heartbeatIntervalMs the longest that members are asked for
  * @param initialRebalanceDelayMs how long an empty classic group waits for further members after the first one
  */
 public record GroupConfig(
         int minSessionTimeoutMs,
         int maxSessionTimeoutMs,
+        int consumerSessionTimeoutMs,
         int heartbeatIntervalMs,
         int initialRebalanceDelayMs,
         Limits limits,
         Expiry expiry) {
-    /** Of consumer group members that name none, as Kafka's clients do. */
-    static final int CONSUMER_SESSION_TIMEOUT_MS = 45_000;
-
     /**
      * What groups may take.
      *
@@ -40,6 +39,7 @@ public record GroupConfig(
         return new GroupConfig(
                 Math.max(leastMs, minSessionTimeoutMs),
                 maxSessionTimeoutMs,
+                Math.max(leastMs, consumerSessionTimeoutMs),
                 heartbeatIntervalMs,
                 initialRebalanceDelayMs,
                 limits,

@@ -281,7 +281,7 @@ final class HeartbeatRules {
                         .orElse(DEFAULT_REBALANCE_TIMEOUT_MS),
                 asked.sessionTimeoutMs()
                         .or(() -> before.map(MemberSubscription::sessionTimeoutMs))
-                        .orElse(GroupConfig.CONSUMER_SESSION_TIMEOUT_MS));
+                        .orElse(context.config().consumerSessionTimeoutMs()));
     }
 
     private static boolean areSame(List<String> sorted, SortedSet<String> names) {

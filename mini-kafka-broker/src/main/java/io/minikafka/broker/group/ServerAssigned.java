@@ -166,7 +166,7 @@ final class ServerAssigned implements Members {
         int sessionTimeoutMs = member.map(Member::subscription)
                 .map(MemberSubscription::sessionTimeoutMs)
                 .or(heartbeat.subscription()::sessionTimeoutMs)
-                .orElse(GroupConfig.CONSUMER_SESSION_TIMEOUT_MS);
+                .orElse(context.config().consumerSessionTimeoutMs());
         int epoch = heartbeat.memberEpoch() < 0
                 ? heartbeat.memberEpoch()
                 : member.map(Member::epoch).orElseThrow();

@@ -31,7 +31,7 @@ public record JwtConfig(
     private static final Key<Long> REFRESH_MS = new Key<>(
             "sasl.oauthbearer.jwks.endpoint.refresh.ms",
             "3600000",
-            Parser.int64(1000, Integer.MAX_VALUE),
+            Parser.int64(1, Long.MAX_VALUE),
             "How often these keys are read again, in ms; an unknown key is looked for at once");
     private static final Key<List<String>> AUDIENCE = new Key<>(
             "sasl.oauthbearer.expected.audience",
@@ -48,7 +48,7 @@ public record JwtConfig(
     private static final Key<Integer> SKEW_SECONDS = new Key<>(
             "sasl.oauthbearer.clock.skew.seconds",
             "30",
-            Parser.int32(0, 3600),
+            Parser.int32(0, Integer.MAX_VALUE),
             "How far the clock of the issuer may differ from that of the broker, in seconds");
 
     /** In the order of {@code docs/config.md}. */

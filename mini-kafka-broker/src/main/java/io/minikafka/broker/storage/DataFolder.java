@@ -82,6 +82,14 @@ public final class DataFolder implements AutoCloseable {
         if (content.contains(path.resolve(FolderMeta.FILE)) || content.contains(path.resolve("topics.json"))) {
             return;
         }
+        if (content.contains(path.resolve("meta.properties"))) {
+            throw new BrokerException(
+                    ErrorCode.KAFKA_STORAGE_ERROR,
+                    "folder " + path
+                            + " belongs to Apache Kafka (it has meta.properties) and is left as it is; Mini Kafka"
+                            + " does not read it. Choose a new or empty folder with log.dirs or --data-dir, which needs no"
+                            + " kafka-storage format, and copy the topics with MirrorMaker");
+        }
         for (Path file : content) {
             String name = file.getFileName().toString();
             if (!name.startsWith(".") && !name.startsWith(FolderMeta.FILE) && !name.equals("lost+found")) {

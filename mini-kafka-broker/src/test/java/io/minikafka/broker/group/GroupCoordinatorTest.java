@@ -41,7 +41,8 @@ final class GroupCoordinatorTest {
     private final DefaultEventExecutor owner = new DefaultEventExecutor(
             null, new DefaultThreadFactory("group-test", true), QUEUE, RejectedExecutionHandlers.reject());
     private final GroupCoordinator coordinator = new GroupCoordinator(
-            new GroupConfig(100, 10_000, 3_000, 0, new GroupConfig.Limits(10, 100, 1 << 20), GroupHarness.EXPIRY),
+            new GroupConfig(
+                    100, 10_000, 45_000, 3_000, 0, new GroupConfig.Limits(10, 100, 1 << 20), GroupHarness.EXPIRY),
             new MemoryTopic(),
             partition -> new Fetch.Offsets(0, 0, 0),
             new CoordinatorClock(BrokerClock.system(), BrokerClock.system(), owner),

@@ -49,7 +49,8 @@ final class GroupHarness {
     }
 
     GroupHarness() {
-        this(new GroupConfig(1_000, 1_800_000, 3_000, 100, new GroupConfig.Limits(1_000, 16, 64 << 20), EXPIRY));
+        this(new GroupConfig(
+                1_000, 1_800_000, 45_000, 3_000, 100, new GroupConfig.Limits(1_000, 16, 64 << 20), EXPIRY));
     }
 
     GroupHarness(GroupConfig config) {

@@ -207,7 +207,7 @@ final class GroupMembershipTest {
     @Test
     void refusesMoreMembersThanAGroupMayHave() {
         GroupHarness small = new GroupHarness(new GroupConfig(
-                1_000, 10_000, 3_000, 100, new GroupConfig.Limits(2, 16, 64 << 20), GroupHarness.EXPIRY));
+                1_000, 10_000, 45_000, 3_000, 100, new GroupConfig.Limits(2, 16, 64 << 20), GroupHarness.EXPIRY));
         small.joined("a");
         small.joined("b");
 

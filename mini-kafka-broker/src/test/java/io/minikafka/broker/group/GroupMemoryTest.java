@@ -22,7 +22,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class GroupMemoryTest {
     private static GroupHarness harness(long memoryBytes) {
         return new GroupHarness(new GroupConfig(
-                1_000, 1_800_000, 3_000, 100, new GroupConfig.Limits(1_000, 4_096, memoryBytes), GroupHarness.EXPIRY));
+                1_000,
+                1_800_000,
+                45_000,
+                3_000,
+                100,
+                new GroupConfig.Limits(1_000, 4_096, memoryBytes),
+                GroupHarness.EXPIRY));
     }
 
     /** Each group has its own client. */

@@ -300,6 +300,7 @@ final class OffsetsExpiryTest {
         harness = new GroupHarness(new GroupConfig(
                 1_000,
                 1_800_000,
+                45_000,
                 3_000,
                 100,
                 new GroupConfig.Limits(1_000, 16, 64 << 20),

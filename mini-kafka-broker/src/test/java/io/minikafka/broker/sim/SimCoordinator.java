@@ -74,6 +74,7 @@ final class SimCoordinator {
                 new GroupConfig(
                         (int) broker.world.sessionTimeoutMs,
                         60_000,
+                        45_000,
                         100,
                         0,
                         new GroupConfig.Limits(100, 100, 1 << 20),

@@ -69,6 +69,7 @@ final class LocalBrokers {
         Files.createDirectories(folder);
         Path log = folder.resolve("broker-" + id + ".log");
         List<String> args = new ArrayList<>(List.of(
+                "--ignore-environment",
                 "--broker-id",
                 Integer.toString(id),
                 "--port",

@@ -30,7 +30,7 @@ public final class ClientSettings {
             if (!names.contains(name)) {
                 throw CliException.usage(
                         "--set: there is no setting " + name,
-                        Nearest.hint(name, names, "docs/config.md lists all settings"));
+                        Nearest.settingHint(name, names, "docs/config.md lists all settings"));
             }
         }
         Map<String, String> settings = common.clientSettings(own);

@@ -61,6 +61,7 @@ final class Brokers {
     void start(Console console) throws DemoException, IOException, InterruptedException {
         for (int id = 1; id <= ports.size(); id++) {
             List<String> args = new ArrayList<>(List.of(
+                    "--ignore-environment",
                     "--broker-id",
                     Integer.toString(id),
                     "--port",

@@ -2,13 +2,16 @@ package io.minikafka.common.config;
 
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Finds the known name that is most similar to a mistyped one. */
 public final class Nearest {
     private static final int CHARS_PER_MISTAKE = 4;
     private static final int MIN_PREFIX_CHARS = 3;
+    private static final int LONG_WORD_CHARS = 8;
 
     private Nearest() {}
 
@@ -30,6 +33,43 @@ public final class Nearest {
                         .filter(name -> name.toLowerCase(Locale.ROOT).startsWith(word))
                         .sorted()
                         .findFirst();
+    }
+
+    /**
+     * Returns the setting of which the typed name is a misspelling. Names of settings that differ in a whole word mean
+     * different things, as {@code log.retention.hours} and {@code log.retention.bytes} do. So each word may have a slip, but
+     * no word may be another.
+     */
+    public static Optional<String> setting(String typed, Collection<String> names) {
+        List<String> words = words(typed);
+        String letters = String.join("", words);
+        return names.stream()
+                .filter(name -> !name.equals(typed))
+                .filter(name -> letters.equals(String.join("", words(name))) || areMisspelt(words, words(name)))
+                .min(Comparator.comparingInt((String name) -> distance(letters, String.join("", words(name))))
+                        .thenComparing(Comparator.naturalOrder()));
+    }
+
+    /** Returns "did you mean linger.ms?", or {@code otherwise} if the name is no misspelling of a setting. */
+    public static String settingHint(String typed, Collection<String> names, String otherwise) {
+        return setting(typed, names).map(name -> "did you mean " + name + "?").orElse(otherwise);
+    }
+
+    private static List<String> words(String name) {
+        return List.of(name.toLowerCase(Locale.ROOT).split("[._-]", -1));
+    }
+
+    private static boolean areMisspelt(List<String> typed, List<String> words) {
+        return typed.size() == words.size()
+                && IntStream.range(0, words.size()).allMatch(i -> isMisspelt(typed.get(i), words.get(i)));
+    }
+
+    /** A word of two letters needs both of them: {@code mb} and {@code s} are other units than {@code ms}. */
+    private static boolean isMisspelt(String typed, String word) {
+        int slips = word.length() < LONG_WORD_CHARS ? 1 : 2;
+        return Math.abs(typed.length() - word.length()) <= slips
+                && distance(typed, word) <= slips
+                && (word.length() > 2 || word.chars().allMatch(letter -> typed.indexOf(letter) >= 0));
     }
 
     /** Returns "did you mean orders?", or {@code otherwise} if no name is similar. */

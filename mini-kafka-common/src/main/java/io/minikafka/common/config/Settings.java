@@ -43,7 +43,7 @@ public final class Settings {
         return new Settings(values);
     }
 
-    /** A sentence for each unknown name, which suggests the most similar key. */
+    /** A sentence for each unknown name, which suggests the key that it misspells. */
     public static Map<String, String> unknown(List<Key<?>> keys, Map<String, String> properties) {
         Set<String> names = new HashSet<>();
         for (Key<?> key : keys) {
@@ -52,7 +52,7 @@ public final class Settings {
         Map<String, String> problems = new LinkedHashMap<>();
         for (String name : new TreeMap<>(properties).keySet()) {
             if (!names.contains(name)) {
-                String hint = Nearest.of(name, names)
+                String hint = Nearest.setting(name, names)
                         .map(near -> "; did you mean " + near + "?")
                         .orElse("");
                 problems.put(name, name + " is not a setting" + hint);

@@ -1,0 +1,99 @@
+package io.minikafka.broker;
+
+import io.minikafka.broker.group.GroupConfig;
+import io.minikafka.common.config.ConfigException;
+import io.minikafka.common.config.Key;
+import io.minikafka.common.config.Parser;
+import io.minikafka.common.config.Settings;
+import java.time.Duration;
+import java.util.List;
+
+/** The settings of consumer groups and their offsets. */
+final class GroupKeys {
+    private static final Key<Integer> OFFSETS_RETENTION_MINUTES = new Key<>(
+            "offsets.retention.minutes",
+            "10080",
+            Parser.int32(1, Integer.MAX_VALUE),
+            "How long committed offsets are kept, in minutes, counted from the commit or from the moment when the group became"
+                    + " empty, whichever is later");
+    private static final Key<Long> OFFSETS_CHECK_MS = new Key<>(
+            "offsets.retention.check.interval.ms",
+            "600000",
+            Parser.int64(1, Long.MAX_VALUE),
+            "How often the broker looks for expired offsets, in ms");
+    private static final Key<Integer> OFFSET_METADATA_MAX_BYTES = new Key<>(
+            "offset.metadata.max.bytes",
+            "4096",
+            Parser.int32(0, Integer.MAX_VALUE),
+            "Largest metadata that may be committed with an offset, in bytes");
+    private static final Key<Integer> MIN_SESSION_MS = new Key<>(
+            "group.min.session.timeout.ms",
+            "1000",
+            Parser.int32(1, Integer.MAX_VALUE),
+            "Shortest session timeout that a group member may request, in ms. In a cluster it is at least"
+                    + " broker.session.timeout.ms, so that no session ends during a failover");
+    private static final Key<Integer> MAX_SESSION_MS = new Key<>(
+            "group.max.session.timeout.ms",
+            "1800000",
+            Parser.int32(1, Integer.MAX_VALUE),
+            "Longest session timeout that a group member may request, in ms");
+    private static final Key<Integer> CONSUMER_SESSION_MS = new Key<>(
+            "group.consumer.session.timeout.ms",
+            "45000",
+            Parser.int32(1, Integer.MAX_VALUE),
+            "Session timeout of members that request none, as Kafka's clients with group.protocol=consumer do, in ms");
+    private static final Key<Integer> HEARTBEAT_MS = new Key<>(
+            "group.consumer.heartbeat.interval.ms",
+            "5000",
+            Parser.int32(1, Integer.MAX_VALUE),
+            "Heartbeat interval of group members, in ms; at most a third of their session timeout");
+    private static final Key<Integer> GROUP_MAX_SIZE =
+            new Key<>("group.max.size", "1000", Parser.int32(1, Integer.MAX_VALUE), "Most members of a group");
+    private static final Key<Integer> INITIAL_REBALANCE_DELAY_MS = new Key<>(
+            "group.initial.rebalance.delay.ms",
+            "100",
+            Parser.int32(0, Integer.MAX_VALUE),
+            "How long an empty group of the classic protocol waits for further members after the first one, in ms");
+    private static final Key<Long> GROUP_MEMORY_BYTES = new Key<>(
+            "group.memory.max.bytes",
+            "0",
+            Parser.int64(0, Long.MAX_VALUE),
+            "Memory for the members and offsets of all groups, in bytes, of which one group may take a quarter; 0 for a"
+                    + " quarter of the heap");
+
+    static final List<Key<?>> KEYS = List.of(
+            OFFSETS_RETENTION_MINUTES,
+            OFFSETS_CHECK_MS,
+            OFFSET_METADATA_MAX_BYTES,
+            MIN_SESSION_MS,
+            MAX_SESSION_MS,
+            CONSUMER_SESSION_MS,
+            HEARTBEAT_MS,
+            GROUP_MAX_SIZE,
+            INITIAL_REBALANCE_DELAY_MS,
+            GROUP_MEMORY_BYTES);
+
+    private GroupKeys() {}
+
+    static GroupConfig of(Settings s) {
+        if (s.get(MIN_SESSION_MS) > s.get(MAX_SESSION_MS)) {
+            throw new ConfigException(MIN_SESSION_MS.name() + " is " + s.get(MIN_SESSION_MS) + "; allowed: at most "
+                    + MAX_SESSION_MS.name() + ", which is " + s.get(MAX_SESSION_MS));
+        }
+        return new GroupConfig(
+                s.get(MIN_SESSION_MS),
+                s.get(MAX_SESSION_MS),
+                s.get(CONSUMER_SESSION_MS),
+                s.get(HEARTBEAT_MS),
+                s.get(INITIAL_REBALANCE_DELAY_MS),
+                new GroupConfig.Limits(s.get(GROUP_MAX_SIZE), s.get(OFFSET_METADATA_MAX_BYTES), groupMemoryBytes(s)),
+                new GroupConfig.Expiry(
+                        Duration.ofMinutes(s.get(OFFSETS_RETENTION_MINUTES)), Intervals.of(s.get(OFFSETS_CHECK_MS))));
+    }
+
+    private static long groupMemoryBytes(Settings s) {
+        return s.get(GROUP_MEMORY_BYTES) > 0
+                ? s.get(GROUP_MEMORY_BYTES)
+                : Runtime.getRuntime().maxMemory() / 4;
+    }
+}

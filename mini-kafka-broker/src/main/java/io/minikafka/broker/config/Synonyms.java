@@ -1,0 +1,89 @@
+package io.minikafka.broker.config;
+
+import io.minikafka.common.config.ConfigException;
+import io.minikafka.common.config.Key;
+import io.minikafka.common.config.Parser;
+import io.minikafka.common.config.Settings;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** Kafka's other names and units for settings of the broker. */
+public final class Synonyms {
+    private static final String AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+
+    /** A setting goes over its synonyms, and these over those after them, as in Kafka. */
+    static final List<Synonym> ALL = List.of(
+            new Synonym("node.id", "broker.id", new Parser<>("integer from 0 to 2147483647", Synonyms::id)),
+            new Synonym("log.dirs", "data.dir", folder()),
+            new Synonym("log.dir", "data.dir", folder()),
+            new Synonym("log.retention.minutes", "log.retention.ms", retention(TimeUnit.MINUTES)),
+            new Synonym("log.retention.hours", "log.retention.ms", retention(TimeUnit.HOURS)),
+            new Synonym("log.roll.hours", "log.roll.ms", new Parser<>("integer from 1 to 2147483647", Synonyms::roll)),
+            new Synonym("log.flush.scheduler.interval.ms", "log.flush.interval.ms", Parser.int64(0, Long.MAX_VALUE)),
+            new Synonym(
+                    "authorizer.class.name",
+                    "authorization",
+                    new Parser<>(AUTHORIZER + " or nothing. The broker loads no plugins", Synonyms::authorization)));
+
+    private Synonyms() {}
+
+    /** The setting for which a name stands; the name itself if it is no synonym. */
+    public static String settingOf(String name) {
+        return find(name).map(Synonym::setting).orElse(name);
+    }
+
+    private static Optional<Synonym> find(String name) {
+        return ALL.stream().filter(synonym -> synonym.name().equals(name)).findFirst();
+    }
+
+    private static int id(String text) {
+        int id = Integer.parseInt(text);
+        require(id >= 0);
+        return id;
+    }
+
+    private static Parser<String> folder() {
+        return new Parser<>("one folder. A broker keeps all its data in one", text -> {
+            String folder = text.replaceFirst("\\s*,$", "");
+            require(!folder.contains(","));
+            return folder;
+        });
+    }
+
+    /** Kafka refuses 0, and takes each negative number for no limit. */
+    private static Parser<Long> retention(TimeUnit unit) {
+        return new Parser<>("integer from 1 to 2147483647, or -1 for ever", text -> {
+            int time = Integer.parseInt(text);
+            require(time != 0);
+            return time < 0 ? -1 : unit.toMillis(time);
+        });
+    }
+
+    private static long roll(String text) {
+        int hours = Integer.parseInt(text);
+        require(hours >= 1);
+        return TimeUnit.HOURS.toMillis(hours);
+    }
+
+    private static String authorization(String className) {
+        require(className.isEmpty() || className.equals(AUTHORIZER));
+        return className.isEmpty() ? "off" : "acl";
+    }
+
+    private static void require(boolean isAllowed) {
+        if (!isAllowed) {
+            throw new IllegalArgumentException();
+        }
+    }
+
+    /** @param parser makes the value of {@code setting} from that of {@code name} */
+    record Synonym(String name, String setting, Parser<?> parser) {
+        /** @throws ConfigException that has the name which the user has written */
+        String convert(String value) {
+            Key<?> key = new Key<>(name, null, parser, "");
+            return Settings.parse(List.of(key), Map.of(name, value)).get(key).toString();
+        }
+    }
+}
