@@ -5,6 +5,7 @@ import io.minikafka.broker.config.Translation;
 import io.minikafka.broker.group.GroupConfig;
 import io.minikafka.broker.http.HttpConfig;
 import io.minikafka.broker.log.CleanerConfig;
+import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.network.AdvertisedAddress;
 import io.minikafka.broker.network.NetworkConfig;
 import io.minikafka.broker.security.JwtConfig;
@@ -14,6 +15,7 @@ import io.minikafka.broker.topic.BrokerSettings;
 import io.minikafka.broker.topic.ConfigSource;
 import io.minikafka.broker.topic.TopicConfig;
 import io.minikafka.broker.topic.TopicNameRule;
+import io.minikafka.broker.topic.Topics;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Parser;
@@ -277,6 +279,10 @@ public record BrokerConfig(
                 cluster,
                 shown(translation, sources),
                 translation.notes());
+    }
+
+    Topics.Spec offsetsTopic() {
+        return new Topics.Spec(TopicNames.CONSUMER_OFFSETS, offsetsPartitions, offsetsReplicas, Map.of());
     }
 
     /** Names the problems of Kafka's names together with those of the keys. */

@@ -1,11 +1,14 @@
 package io.minikafka.broker;
 
+import io.minikafka.broker.metadata.TopicNames;
+import io.minikafka.broker.topic.Topics;
 import io.minikafka.broker.transaction.TransactionConfig;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Parser;
 import io.minikafka.common.config.Settings;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The settings of transactions.
@@ -62,6 +65,12 @@ record TransactionSettings(
 
     static final List<Key<?>> KEYS = List.of(
             STATE_PARTITIONS, STATE_SEGMENT_BYTES, STATE_REPLICAS, STATE_MIN_INSYNC, MAX_TIMEOUT_MS, ID_EXPIRATION_MS);
+
+    Topics.Spec stateTopic() {
+        Map<String, String> configs =
+                stateMinInsync == -1 ? Map.of() : Map.of("min.insync.replicas", Integer.toString(stateMinInsync));
+        return new Topics.Spec(TopicNames.TRANSACTION_STATE, statePartitions, stateReplicas, configs);
+    }
 
     static TransactionSettings of(Settings s) {
         return new TransactionSettings(

@@ -64,7 +64,7 @@ final class Moves {
 
     /** Otherwise the partition would get replicas again, or lose them, to follow the number of brokers. */
     private static void keepNumber(TopicImage topic, int replicas, Draft draft) {
-        if (topic.replicationFactor() == Placement.FOLLOWS_CLUSTER
+        if ((topic.replicationFactor() == Placement.FOLLOWS_CLUSTER || topic.isInternal())
                 && replicas != Placement.replicas(topic, staying(draft))) {
             draft.put(topic.withReplicationFactor(replicas));
         }
@@ -132,9 +132,11 @@ final class Moves {
 
     private static int wantedReplicas(TopicImage topic, PartitionImage partition, Draft draft) {
         int brokers = staying(draft);
-        return topic.replicationFactor() == Placement.FOLLOWS_CLUSTER
-                ? Placement.replicas(topic, brokers)
-                : Math.min(partition.replicas().size(), brokers);
+        if (topic.replicationFactor() == Placement.FOLLOWS_CLUSTER) {
+            return Placement.replicas(topic, brokers);
+        }
+        int kept = Math.min(partition.replicas().size(), brokers);
+        return topic.isInternal() ? Math.max(kept, Placement.replicas(topic, brokers)) : kept;
     }
 
     private static int staying(Draft draft) {

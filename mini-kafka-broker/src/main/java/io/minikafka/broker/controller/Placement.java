@@ -101,9 +101,11 @@ final class Placement {
 
     /** How many replicas a partition of this topic should have. */
     static int replicas(TopicImage topic, int brokers) {
-        return topic.replicationFactor() == FOLLOWS_CLUSTER
-                ? Math.min(MOST_BY_DEFAULT, brokers)
-                : topic.replicationFactor();
+        if (topic.replicationFactor() == FOLLOWS_CLUSTER) {
+            return Math.min(MOST_BY_DEFAULT, brokers);
+        }
+        // The first broker of a cluster creates internal topics before the others are there.
+        return topic.isInternal() ? Math.min(topic.replicationFactor(), brokers) : topic.replicationFactor();
     }
 
     /** Brokers that may get replicas. */
