@@ -125,7 +125,7 @@ final class TopicCalls {
                 "altering the configs of " + changes.keySet(),
                 elements,
                 batch -> calls.send(new AlterConfigs.Request(batch, execution == Execution.DRY_RUN))
-                        .thenApply(TopicCalls::outcomes));
+                        .thenApply(result -> outcomes(new TopicOutcomes(result.topics))));
     }
 
     AdminResults<TopicPartition, Long> deleteRecords(Map<TopicPartition, Long> beforeOffsets) {

@@ -23,6 +23,7 @@ import io.minikafka.broker.request.BrokerDescription;
 import io.minikafka.broker.request.ClusterHandlers;
 import io.minikafka.broker.request.ConfigHandlers;
 import io.minikafka.broker.request.CoordinatorFinder;
+import io.minikafka.broker.request.LogLevels;
 import io.minikafka.broker.request.MetadataHandler;
 import io.minikafka.broker.request.RecordHandlers;
 import io.minikafka.broker.request.RequestHook;
@@ -33,11 +34,13 @@ import io.minikafka.broker.security.LoginPolicy;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.storage.RandomIds;
+import io.minikafka.broker.topic.BrokerChanges;
 import io.minikafka.broker.topic.ConfigViews;
 import io.minikafka.broker.topic.InternalConfigs;
 import io.minikafka.broker.topic.NewTopicSettings;
 import io.minikafka.broker.topic.ReplicaRoles;
 import io.minikafka.broker.topic.TopicChanges;
+import io.minikafka.broker.topic.TopicDefaults;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.topic.Topics;
 import io.minikafka.broker.transaction.TransactionRouting;
@@ -55,8 +58,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Builds a broker, in this order: data folder, logs, cluster, topics, groups, transactions, records, port. A broker of a cluster
- * opens its port first. Only the classes {@code …Start} of this package create the parts of a broker.
+ * Builds a broker, in this order: data folder, logs, port, cluster, topics, groups, transactions, records.
+ * Only the classes {@code …Start} of this package create the parts of a broker.
  *
  * <p>Threads: the one that starts the broker.
  */
@@ -66,9 +69,11 @@ final class BrokerStart {
     private final FileSystem files;
     private final StartContext context;
     private final BrokerConfig config;
+    private final TopicDefaults defaults;
     private final InternalConfigs internal;
     private PortStart port; // null before run
     private ClusterStart cluster; // null for a single broker, which loads no class of a cluster
+    private InetSocketAddress address; // of a single broker; null before its port opens
     private TransactionRouting routing = TransactionRouting.SINGLE_BROKER;
     private LeaderLag otherLeaders = LeaderLag.NONE;
     private LeaderOffsets otherOffsets = LeaderOffsets.NONE;
@@ -84,6 +89,7 @@ final class BrokerStart {
         this.files = files;
         this.context = new StartContext(config, clock, hook, logins, teardown);
         this.config = config;
+        this.defaults = new TopicDefaults(config.brokerId(), config.topicDefaults());
         this.internal = InternalConfigs.compacted(Map.of(
                 TopicNames.CONSUMER_OFFSETS,
                 config.offsetsSegmentBytes(),
@@ -97,6 +103,9 @@ final class BrokerStart {
      * @param opener of the metadata log; only used in a cluster
      */
     Broker run(Supplier<QuorumLog.Opener> opener) throws IOException {
+        for (String note : config.notes()) {
+            LOG.warn("{}", note);
+        }
         if (!files.exists(config.dataDir())) { // a start that fails because of the port leaves no new folder behind
             NetworkServer.requireFreePort(config.network());
         }
@@ -113,6 +122,9 @@ final class BrokerStart {
         BrokerIdentity identity = new BrokerIdentity(config.brokerId(), folder.clusterId(), SoftwareVersion.CURRENT);
         context.metrics.with(new IdentityMetrics(identity));
         MetadataStore metadata = cluster == null ? logs.loadMetadata(metadataThread) : cluster.metadata();
+        if (cluster == null) {
+            address = openAlone(folder);
+        }
         TopicRegistry registry = openPartitions(logs, metadata, metadataThread);
         if (cluster != null) {
             cluster.reportOffline(registry);
@@ -145,6 +157,18 @@ final class BrokerStart {
         return broker;
     }
 
+    /** Opens the port before the logs are recovered, for health checks. If that fails, the logs are still as they were. */
+    private InetSocketAddress openAlone(DataFolder folder) throws IOException {
+        try {
+            return port.open(folder, Optional.empty());
+        } catch (IOException | RuntimeException e) {
+            if (folder.stoppedCleanly()) {
+                folder.markClean();
+            }
+            throw e;
+        }
+    }
+
     /** Opens the port first, so that brokers that start together find each other. */
     private void joinCluster(DataFolder folder, EventExecutor metadataThread, QuorumLog.Opener opener)
             throws IOException {
@@ -158,7 +182,7 @@ final class BrokerStart {
 
     private TopicRegistry openPartitions(LogsStart logs, MetadataStore metadata, EventExecutor owner) {
         ReplicaRoles roles = cluster == null ? ReplicaRoles.ALONE : cluster.replicas(logs);
-        TopicRegistry registry = new TopicRegistry(logs.logs(), config.topicDefaults(), internal, owner, roles);
+        TopicRegistry registry = new TopicRegistry(logs.logs(), defaults, internal, owner, roles);
         registry.open(metadata.image());
         metadata.onChange(registry::apply);
         logs.recovered();
@@ -197,28 +221,31 @@ final class BrokerStart {
     }
 
     private ConfigViews configs(MetadataStore metadata) {
-        return new ConfigViews(metadata, config.settings(), internal);
+        return new ConfigViews(metadata, config.settings(), defaults, internal, config.dataDir());
     }
 
     private Topics serveTopics(BrokerIdentity identity, MetadataStore metadata, TopicRegistry registry) {
         NewTopicSettings newTopics = new NewTopicSettings(
-                config.topicDefaults(),
+                defaults,
                 config.defaultPartitions(),
                 cluster == null ? 1 : cluster.replicationFactor(),
                 config.topicNames());
         Topics topics = new Topics(metadata, registry, newTopics, RandomIds::next, context.clock);
         try {
-            topics.createInternal(TopicNames.CONSUMER_OFFSETS, config.offsetsPartitions())
-                    .join();
+            topics.createInternal(config.offsetsTopic()).join();
         } catch (CompletionException e) {
             throw BrokerException.of(e);
         }
-        TopicChanges changes = new TopicChanges(metadata, registry, config.topicDefaults(), internal);
+        TopicChanges changes = new TopicChanges(metadata, registry, defaults, internal);
         context.dispatcher
                 .with(new MetadataHandler(
                         identity, addresses(metadata), metadata, topics, registry, config.autoCreateTopics()))
                 .with(new TopicHandlers(topics, changes))
-                .with(new ConfigHandlers(changes, configs(metadata)));
+                .with(new ConfigHandlers(
+                        changes,
+                        new BrokerChanges(metadata, config.settings(), defaults, internal),
+                        new LogLevels(config.brokerId()),
+                        configs(metadata)));
         context.metrics.with(new TopicMetrics(registry));
         return topics;
     }
@@ -245,7 +272,7 @@ final class BrokerStart {
         return writer;
     }
 
-    /** Serves clients in all protocols. Opens the port, unless it is open. */
+    /** Serves clients in all protocols. */
     private Broker serve(
             BrokerIdentity identity,
             DataFolder folder,
@@ -258,10 +285,7 @@ final class BrokerStart {
         CoordinatorFinder coordinators = new CoordinatorFinder(
                 leaders(metadata),
                 addresses(metadata),
-                () -> state.topics()
-                        .createInternal(
-                                TopicNames.TRANSACTION_STATE,
-                                config.transactions().statePartitions()));
+                () -> state.topics().createInternal(config.transactions().stateTopic()));
         context.dispatcher.with(new ClusterHandlers(
                 identity,
                 coordinators,
@@ -272,8 +296,13 @@ final class BrokerStart {
         context.teardown.onClose("metrics", context.metrics);
 
         Watchdog watchdog = new Watchdog(context.threads.periodic(), context.failure::complete);
-        BrokerReadiness readiness =
-                new BrokerReadiness(state.groups(), registry, watchdog, cluster == null ? List::of : cluster::problems);
+        BrokerReadiness readiness = new BrokerReadiness(
+                state.groups(),
+                registry,
+                watchdog,
+                cluster == null ? List::of : cluster::problems,
+                config.brokerId(),
+                metadata::image);
         port.kafka()
                 .createWith(() -> new KafkaService(
                         context.dispatcher,
@@ -295,11 +324,11 @@ final class BrokerStart {
                         new HttpServer.Monitoring(readiness, context.metrics),
                         security.logins(),
                         context.clock));
-        InetSocketAddress address = cluster == null ? port.open(folder, Optional.empty()) : cluster.address();
         NetworkServer server = port.server();
         context.teardown.onClose("requests under way", server::drain);
         context.teardown.onClose("watchdog", watchdog);
         context.onWatch(() -> watchdog.start(BrokerThreads.WATCHDOG_INTERVAL, server::ensureOpen));
-        return new Broker(identity.clusterId(), state, address, context);
+        context.gate.open();
+        return new Broker(identity.clusterId(), state, cluster == null ? address : cluster.address(), context);
     }
 }

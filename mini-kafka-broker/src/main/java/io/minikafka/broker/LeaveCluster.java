@@ -142,7 +142,13 @@ final class LeaveCluster {
                                 Math.max(1, topic.replicationFactor()), // without a number, it follows the next cluster
                                 topic.configs(),
                                 topic.createdMs())));
-        return new MetadataImage(0, topics, Map.of(), image.nextProducerId() + UNKNOWN_PRODUCER_IDS, image.security());
+        return new MetadataImage(
+                0,
+                topics,
+                Map.of(),
+                image.nextProducerId() + UNKNOWN_PRODUCER_IDS,
+                image.security(),
+                image.brokerConfigs().only(broker));
     }
 
     /** The next cluster has to know the epochs that are in the log. */

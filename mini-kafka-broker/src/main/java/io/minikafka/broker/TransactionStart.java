@@ -73,8 +73,7 @@ final class TransactionStart {
                         leaders.producerIds()::next,
                         leaders.folder().lostLastWrites() && !isCluster),
                 state,
-                () -> topics.createInternal(TopicNames.TRANSACTION_STATE, settings.statePartitions())
-                        .thenRun(this::watch),
+                () -> topics.createInternal(settings.stateTopic()).thenRun(this::watch),
                 groupId -> offsetsOf(groupId, registry));
         TransactionEntry entry = leaders.routing().entry(coordinator);
         this.check = new OpenTransactionCheck(entry, coordinator.stats(), partitions);

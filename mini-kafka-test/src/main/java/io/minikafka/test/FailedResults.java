@@ -81,8 +81,9 @@ final class FailedResults {
                         new TopicOutcomes(each(request.topics, asked -> new NamedOutcome(asked.name, error))));
         add(
                 AlterConfigs.Request.class,
-                (request, error) ->
-                        new TopicOutcomes(each(request.topics, asked -> new NamedOutcome(asked.name, error))));
+                (request, error) -> new AlterConfigs.Result(
+                        each(request.topics, asked -> new NamedOutcome(asked.name, error)),
+                        each(request.brokers, asked -> new NamedOutcome(asked.name(), error))));
         add(
                 DeleteGroups.Request.class,
                 (request, error) ->

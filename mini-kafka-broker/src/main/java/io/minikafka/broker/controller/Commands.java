@@ -5,6 +5,7 @@ import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.TopicImage;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Decides what the commands of clients mean in a cluster: which brokers get the replicas, and who may lead. */
 final class Commands {
@@ -18,12 +19,15 @@ final class Commands {
         }
         MetadataImage after = command.applyTo(draft.image());
         Optional<TopicImage> topic = after.topic(command.name());
-        if (command.name().isEmpty()) {
+        if (command instanceof MetadataCommand.AlterBrokerConfigs alter) {
+            draft.putConfigs(alter.broker(), after.brokerConfigs().of(alter.broker()));
+            reviewEligible(name -> true, draft);
+        } else if (command.name().isEmpty()) {
             draft.setNextProducerId(after.nextProducerId());
         } else if (topic.isPresent()) {
             draft.put(Placement.place(topic.get(), draft));
             leaveOutInactive(command.name(), draft);
-            reviewEligible(command.name(), draft);
+            reviewEligible(command.name()::equals, draft);
         } else {
             draft.removeTopic(command.name());
         }
@@ -41,9 +45,9 @@ final class Commands {
     }
 
     /** Replicas outside the ISR are no eligible leaders any more if the command has lowered the minimum. */
-    private static void reviewEligible(String topic, Draft draft) {
+    private static void reviewEligible(Predicate<String> topics, Draft draft) {
         draft.partitions((id, partition) ->
-                        id.topic().equals(topic) && !partition.elr().isEmpty())
+                        topics.test(id.topic()) && !partition.elr().isEmpty())
                 .forEach(id -> draft.change(
                         id, change -> change.setIsr(draft.partition(id).isr())));
     }

@@ -1,5 +1,6 @@
 package io.minikafka.broker.controller;
 
+import io.minikafka.broker.metadata.BrokerConfigs;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.BrokerImage.State;
 import io.minikafka.broker.metadata.MetadataChange;
@@ -35,6 +36,8 @@ final class Draft {
     private long nextProducerId;
     private final List<SecurityChange> securityChanges = new ArrayList<>();
     private SecurityImage security;
+    private final List<MetadataChange> configChanges = new ArrayList<>();
+    private BrokerConfigs brokerConfigs;
 
     Draft(MetadataImage image, long nowMs) {
         this.nowMs = nowMs;
@@ -45,6 +48,7 @@ final class Draft {
         firstProducerId = image.nextProducerId();
         nextProducerId = firstProducerId;
         security = image.security();
+        brokerConfigs = image.brokerConfigs();
     }
 
     /** The version of the metadata once the changes are applied. */
@@ -89,9 +93,19 @@ final class Draft {
         securityChanges.add(change);
     }
 
+    void putConfigs(int broker, Map<String, String> configs) {
+        brokerConfigs = brokerConfigs.with(broker, configs);
+        configChanges.add(new MetadataChange.PutBrokerConfigs(broker, configs));
+    }
+
+    /** See {@link BrokerConfigs#withSharedDefaults}. */
+    TopicImage withSharedDefaults(String topic) {
+        return brokerConfigs.withSharedDefaults(topics.get(topic));
+    }
+
     /** The image with the changes so far, except those of partitions. */
     MetadataImage image() {
-        return new MetadataImage(base, topics, brokers, nextProducerId, security);
+        return new MetadataImage(base, topics, brokers, nextProducerId, security, brokerConfigs);
     }
 
     void put(BrokerImage broker) {
@@ -132,7 +146,8 @@ final class Draft {
 
     /** Changes a partition, which then has a leader if a replica can lead. */
     void change(TopicPartition id, Consumer<PartitionChange> decision) {
-        PartitionChange change = new PartitionChange(topics.get(id.topic()), partition(id));
+        PartitionImage before = partition(id);
+        PartitionChange change = new PartitionChange(withSharedDefaults(id.topic()), before);
         decision.accept(change);
         change.elect(this::isActive);
         changedPartitions.put(id, change.build());
@@ -173,7 +188,14 @@ final class Draft {
                 .filter(next -> next != firstProducerId)
                 .map(MetadataChange.PutNextProducerId::new);
         Stream<MetadataChange> ofSecurity = securityChanges.stream().map(MetadataChange.ChangeSecurity::new);
-        return Stream.of(ofFirstBrokers, ofTopics, ofPartitions, ofSecurity, ofOtherBrokers, ofProducers)
+        return Stream.of(
+                        ofFirstBrokers,
+                        ofTopics,
+                        ofPartitions,
+                        configChanges.stream(),
+                        ofSecurity,
+                        ofOtherBrokers,
+                        ofProducers)
                 .flatMap(change -> change)
                 .toList();
     }

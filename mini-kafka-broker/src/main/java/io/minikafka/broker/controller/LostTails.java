@@ -2,6 +2,7 @@ package io.minikafka.broker.controller;
 
 import io.minikafka.broker.controller.ControllerRequest.Heartbeat;
 import io.minikafka.broker.log.EpochEnd;
+import io.minikafka.broker.metadata.BrokerConfigs;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
@@ -73,7 +74,7 @@ final class LostTails {
     }
 
     private boolean allowsUnclean(TopicPartition id, Draft draft) {
-        String configured = draft.topics().get(id.topic()).configs().get("unclean.leader.election.enable");
+        String configured = draft.withSharedDefaults(id.topic()).configs().get(BrokerConfigs.UNCLEAN_ELECTION);
         return configured == null ? unclean : Boolean.parseBoolean(configured);
     }
 

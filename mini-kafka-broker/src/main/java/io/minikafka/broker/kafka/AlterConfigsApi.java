@@ -1,6 +1,7 @@
 package io.minikafka.broker.kafka;
 
 import io.minikafka.broker.security.Access;
+import io.minikafka.broker.topic.ConfigView;
 import io.minikafka.broker.topic.ConfigViews;
 import io.minikafka.common.TopicName;
 import io.minikafka.common.acl.AclOperation;
@@ -14,15 +15,20 @@ import io.minikafka.wire.message.AlterConfigsRequest;
 import io.minikafka.wire.message.AlterConfigsResponse;
 import io.minikafka.wire.message.IncrementalAlterConfigsRequest;
 import io.minikafka.wire.message.IncrementalAlterConfigsResponse;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
-/** AlterConfigs, which replaces all configs of a topic, and IncrementalAlterConfigs, which changes some. */
+/** AlterConfigs, which replaces all configs of a topic or broker, and IncrementalAlterConfigs, which changes some. */
 final class AlterConfigsApi {
     private final ConfigViews configs;
+    private final String brokerId;
 
-    AlterConfigsApi(ConfigViews configs) {
+    AlterConfigsApi(ConfigViews configs, int brokerId) {
+        this.brokerId = Integer.toString(brokerId);
         this.configs = configs;
     }
 
@@ -45,78 +51,92 @@ final class AlterConfigsApi {
 
     private void alter(AlterConfigsRequest request, KafkaCall<AlterConfigsResponse> call) {
         Set<String> repeated = Elements.repeated(request.resources.stream()
-                .filter(resource -> resource.resourceType == ConfigCodes.TOPIC)
-                .map(resource -> resource.resourceName));
-        Elements<AlterConfigsRequest.AlterConfigsResource, AlterConfigs.Topic> topics =
+                .map(resource -> ConfigCodes.resource(resource.resourceType, resource.resourceName)));
+        Elements<AlterConfigsRequest.AlterConfigsResource, ConfigEdits> resources =
                 new Elements<>(request.resources, resource -> {
+                    if (resource.resourceType == ConfigCodes.LOGGERS) {
+                        throw BrokerException.ofElement(
+                                ErrorCode.KAFKA_INVALID_REQUEST, "only IncrementalAlterConfigs changes log levels");
+                    }
                     ConfigEdits edits =
                             edits(call.client().access(), resource.resourceType, resource.resourceName, repeated);
                     resource.configs.forEach(config -> edits.set(config.name, config.value));
                     edits.unsetOthers();
-                    return edits.toRequest();
+                    return edits;
                 });
-        call.ask(
-                ApiMethod.ALTER_CONFIGS,
-                new AlterConfigs.Request(topics.accepted(), request.validateOnly),
-                result -> answer(topics, result.topics, call));
+        ask(call, resources.accepted(), request.validateOnly, outcomes -> answer(resources, outcomes, call));
     }
 
     private void alterSome(IncrementalAlterConfigsRequest request, KafkaCall<IncrementalAlterConfigsResponse> call) {
-        if (request.resources.stream().allMatch(AlterConfigsApi::deletesOfBroker)
-                && call.client().access().allowsCluster(AclOperation.ALTER_CONFIGS)) {
-            call.reply(unchanged(request));
-            return;
-        }
         Set<String> repeated = Elements.repeated(request.resources.stream()
-                .filter(resource -> resource.resourceType == ConfigCodes.TOPIC)
-                .map(resource -> resource.resourceName));
-        Elements<IncrementalAlterConfigsRequest.AlterConfigsResource, AlterConfigs.Topic> topics =
+                .map(resource -> ConfigCodes.resource(resource.resourceType, resource.resourceName)));
+        Elements<IncrementalAlterConfigsRequest.AlterConfigsResource, ConfigEdits> resources =
                 new Elements<>(request.resources, resource -> {
                     ConfigEdits edits =
                             edits(call.client().access(), resource.resourceType, resource.resourceName, repeated);
                     resource.configs.forEach(config -> edits.apply(config.configOperation, config.name, config.value));
-                    return edits.toRequest();
+                    return edits;
                 });
-        call.ask(
-                ApiMethod.ALTER_CONFIGS,
-                new AlterConfigs.Request(topics.accepted(), request.validateOnly),
-                result -> someAnswer(topics, result.topics, call));
+        ask(call, resources.accepted(), request.validateOnly, outcomes -> someAnswer(resources, outcomes, call));
     }
 
-    /** Tools delete throttles of brokers that nobody has set, as {@code kafka-reassign-partitions --verify} does. */
-    private static boolean deletesOfBroker(IncrementalAlterConfigsRequest.AlterConfigsResource resource) {
-        return resource.resourceType == ConfigCodes.BROKER
-                && resource.configs.stream().allMatch(config -> config.configOperation == ConfigEdits.DELETE);
+    /** @param answer gets the outcomes in the order of {@code edits} */
+    private static <R> void ask(
+            KafkaCall<R> call, List<ConfigEdits> edits, boolean validateOnly, Function<List<NamedOutcome>, R> answer) {
+        AlterConfigs.Request request = new AlterConfigs.Request(
+                edits.stream()
+                        .filter(ConfigEdits::isOfTopic)
+                        .map(ConfigEdits::toTopic)
+                        .toList(),
+                edits.stream()
+                        .filter(one -> !one.isOfTopic())
+                        .map(ConfigEdits::toBroker)
+                        .toList(),
+                validateOnly);
+        call.ask(ApiMethod.ALTER_CONFIGS, request, result -> {
+            Iterator<NamedOutcome> topics = result.topics.iterator();
+            Iterator<NamedOutcome> brokers = result.brokers.iterator();
+            List<NamedOutcome> outcomes = new ArrayList<>();
+            edits.forEach(one -> outcomes.add((one.isOfTopic() ? topics : brokers).next()));
+            return answer.apply(outcomes);
+        });
     }
 
-    private static IncrementalAlterConfigsResponse unchanged(IncrementalAlterConfigsRequest request) {
-        IncrementalAlterConfigsResponse answer = new IncrementalAlterConfigsResponse();
-        answer.responses = request.resources.stream()
-                .map(resource -> answer(resource, Optional.empty(), KafkaErrors.NONE))
-                .toList();
-        return answer;
-    }
-
-    private ConfigEdits edits(Access access, byte resourceType, String resourceName, Set<String> repeated) {
-        if (resourceType != ConfigCodes.TOPIC) {
-            throw BrokerException.ofElement(
-                    ErrorCode.KAFKA_INVALID_REQUEST,
-                    "configs of " + ConfigCodes.resource(resourceType, resourceName)
-                            + " cannot be altered, only those of topics. A broker's settings are read when it starts");
+    private ConfigEdits edits(Access access, byte type, String name, Set<String> repeated) {
+        String resource = ConfigCodes.resource(type, name);
+        if (repeated.contains(resource)) {
+            throw Elements.namedTwice(
+                    type == ConfigCodes.TOPIC ? "topic " + name : resource); // Kafka answers each of these elements
         }
-        if (repeated.contains(resourceName)) {
-            throw Elements.namedTwice("topic " + resourceName); // Kafka answers each of these elements
+        return new ConfigEdits(type, name, ConfigView.entries(current(access, type, name)));
+    }
+
+    private List<ConfigView> current(Access access, byte type, String name) {
+        if (type == ConfigCodes.TOPIC) {
+            return configs.topic(access, AclOperation.ALTER_CONFIGS, TopicName.check(name));
         }
-        return new ConfigEdits(
-                resourceName, configs.topic(access, AclOperation.ALTER_CONFIGS, TopicName.check(resourceName)));
+        if (type == ConfigCodes.BROKER && name.isEmpty()) {
+            return configs.allBrokers(access, AclOperation.ALTER_CONFIGS);
+        }
+        if (type == ConfigCodes.BROKER && name.equals(brokerId)) {
+            return configs.broker(access, AclOperation.ALTER_CONFIGS);
+        }
+        if (type == ConfigCodes.LOGGERS && name.equals(brokerId)) {
+            return List.of();
+        }
+        throw BrokerException.ofElement(
+                ErrorCode.KAFKA_INVALID_REQUEST,
+                "configs of " + ConfigCodes.resource(type, name)
+                        + " cannot be altered; allowed: those of topics, of all brokers, and of broker \"" + brokerId
+                        + "\", which answers");
     }
 
     private static AlterConfigsResponse answer(
-            Elements<AlterConfigsRequest.AlterConfigsResource, AlterConfigs.Topic> topics,
+            Elements<AlterConfigsRequest.AlterConfigsResource, ConfigEdits> resources,
             List<NamedOutcome> results,
             KafkaCall<?> call) {
         AlterConfigsResponse answer = new AlterConfigsResponse();
-        answer.responses = topics.answers(
+        answer.responses = resources.answers(
                 results,
                 (resource, refusal) -> new NamedOutcome(resource.resourceName, Optional.of(refusal)),
                 (resource, outcome) -> {
@@ -133,11 +153,11 @@ final class AlterConfigsApi {
     }
 
     private static IncrementalAlterConfigsResponse someAnswer(
-            Elements<IncrementalAlterConfigsRequest.AlterConfigsResource, AlterConfigs.Topic> topics,
+            Elements<IncrementalAlterConfigsRequest.AlterConfigsResource, ConfigEdits> resources,
             List<NamedOutcome> results,
             KafkaCall<?> call) {
         IncrementalAlterConfigsResponse answer = new IncrementalAlterConfigsResponse();
-        answer.responses = topics.answers(
+        answer.responses = resources.answers(
                 results,
                 (resource, refusal) -> new NamedOutcome(resource.resourceName, Optional.of(refusal)),
                 (resource, outcome) -> answer(resource, outcome.error, call.code(outcome.error)));

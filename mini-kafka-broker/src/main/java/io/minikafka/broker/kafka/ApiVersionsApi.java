@@ -13,15 +13,21 @@ import java.util.TreeMap;
 
 /** The first request of a connection: which APIs there are. */
 final class ApiVersionsApi {
+    /** Tools take it for the version of Kafka, and decide by it which of their functions they offer. */
+    private static final String METADATA_VERSION = "metadata.version";
+
+    /** The level 4.0-IV3: that release has the two other features, and the next ones add share groups and streams groups. */
+    private static final int KAFKA_4_0 = 25;
+
     /**
      * What clients use only if the cluster says that it has it: consumers the protocol of KIP-848, and producers an epoch for
      * each transaction (KIP-890).
      */
-    private static final Map<String, Integer> FEATURES =
-            new TreeMap<>(Map.of("group.version", 1, "transaction.version", TransactionVersion.V2.number()));
+    private static final Map<String, Integer> FEATURES = new TreeMap<>(Map.of(
+            METADATA_VERSION, KAFKA_4_0, "group.version", 1, "transaction.version", TransactionVersion.V2.number()));
 
     /** To be raised with each change of the features: clients keep those that they know if the epoch is the same. */
-    private static final long FEATURES_EPOCH = 1;
+    private static final long FEATURES_EPOCH = 2;
 
     private ApiVersionsApi() {}
 
@@ -56,7 +62,8 @@ final class ApiVersionsApi {
     private static ApiVersionsResponse.SupportedFeatureKey supported(String name, int version) {
         ApiVersionsResponse.SupportedFeatureKey feature = new ApiVersionsResponse.SupportedFeatureKey();
         feature.name = name;
-        feature.minVersion = 1; // clients before Kafka 3.9 cannot read 0 (KAFKA-17011)
+        // Clients before Kafka 3.9 cannot read 0 (KAFKA-17011).
+        feature.minVersion = (short) (name.equals(METADATA_VERSION) ? version : 1);
         feature.maxVersion = (short) version;
         return feature;
     }

@@ -6,10 +6,14 @@ import io.minikafka.common.api.DescribeConfigs;
 final class ConfigCodes {
     static final byte TOPIC = 2;
     static final byte BROKER = 4;
+    static final byte LOGGERS = 8;
 
     static final byte SET_FOR_TOPIC = 1;
-    static final byte SET_FOR_BROKER = 4;
+    static final byte DYNAMIC_BROKER = 2;
+    static final byte DYNAMIC_DEFAULT = 3;
+    static final byte SET_AT_START = 4;
     static final byte BUILT_IN = 5;
+    static final byte SET_FOR_LOGGER = 6;
 
     private ConfigCodes() {}
 
@@ -18,7 +22,7 @@ final class ConfigCodes {
         String kind = switch (type) {
             case TOPIC -> "topic";
             case BROKER -> "broker";
-            case 8 -> "the log of broker";
+            case LOGGERS -> "the loggers of broker";
             case 16 -> "the client metrics";
             case 32 -> "group";
             default -> "resource type " + type;
@@ -27,10 +31,17 @@ final class ConfigCodes {
     }
 
     static byte source(DescribeConfigs.Entry entry) {
-        return switch (entry.source) {
+        return source(entry.source);
+    }
+
+    /** @param source as in JSON-RPC */
+    static byte source(String source) {
+        return switch (source) {
+            case "dynamic broker" -> DYNAMIC_BROKER;
+            case "dynamic default" -> DYNAMIC_DEFAULT;
             case "topic" -> SET_FOR_TOPIC;
             case "default" -> BUILT_IN;
-            default -> SET_FOR_BROKER;
+            default -> SET_AT_START;
         };
     }
 
@@ -39,9 +50,11 @@ final class ConfigCodes {
             case "boolean" -> 1;
             case "string" -> 2;
             case "int" -> 3;
+            case "short" -> 4;
             case "long" -> 5;
             case "double" -> 6;
             case "list" -> 7;
+            case "class" -> 8;
             case "password" -> 9;
             default -> 0;
         };

@@ -12,24 +12,27 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 
-/** Changes to the configs of one topic, made by Kafka's operations, as {@code alterConfigs} takes them. */
+/** Changes to the configs of one topic or broker, made by Kafka's operations, as {@code alterConfigs} takes them. */
 final class ConfigEdits {
     private static final int SET = 0;
-    static final int DELETE = 1;
+    private static final int DELETE = 1;
     private static final int APPEND = 2;
     private static final int SUBTRACT = 3;
 
-    private final String topic;
+    private final byte type;
+    private final String resource;
     private final Map<String, DescribeConfigs.Entry> current = new LinkedHashMap<>();
     private final Map<String, String> set = new HashMap<>();
     private final List<String> unset = new ArrayList<>();
     private final Set<String> named = new HashSet<>();
 
-    /** @param configs all that the topic has at this moment */
-    ConfigEdits(String topic, List<DescribeConfigs.Entry> configs) {
-        this.topic = topic;
+    /** @param configs all that the resource has at this moment; none for loggers */
+    ConfigEdits(byte type, String resource, List<DescribeConfigs.Entry> configs) {
+        this.type = type;
+        this.resource = resource;
         configs.forEach(entry -> current.put(entry.name, entry));
     }
 
@@ -61,17 +64,25 @@ final class ConfigEdits {
     /** As in Kafka, it is no error if there is nothing to unset. */
     private void unset(String name) {
         DescribeConfigs.Entry entry = current.get(name);
-        if (entry != null && ConfigCodes.source(entry) == ConfigCodes.SET_FOR_TOPIC) {
+        boolean mayBeSet = switch (type) {
+            case ConfigCodes.TOPIC -> entry != null && ConfigCodes.source(entry) == ConfigCodes.SET_FOR_TOPIC;
+            case ConfigCodes.BROKER -> entry != null && !entry.readOnly;
+            default -> true;
+        };
+        if (mayBeSet) {
             unset.add(name);
         }
     }
 
     private String changedList(int operation, String name, String value) {
+        if (type == ConfigCodes.LOGGERS) {
+            throw invalid("the level of " + name + " can only be set or deleted");
+        }
         DescribeConfigs.Entry entry = current.get(name);
         if (entry == null || !entry.type.equals("list")) {
             throw BrokerException.ofElement(
                     ErrorCode.INVALID_CONFIG,
-                    "topic " + topic + ": " + name + " is no list, so nothing can be appended or subtracted");
+                    subject() + ": " + name + " is no list, so nothing can be appended or subtracted");
         }
         Set<String> values = new LinkedHashSet<>(elements(entry.value));
         if (value != null && operation == APPEND) {
@@ -96,10 +107,23 @@ final class ConfigEdits {
     }
 
     private BrokerException invalid(String problem) {
-        return BrokerException.ofElement(ErrorCode.KAFKA_INVALID_REQUEST, "topic " + topic + ": " + problem);
+        return BrokerException.ofElement(ErrorCode.KAFKA_INVALID_REQUEST, subject() + ": " + problem);
     }
 
-    AlterConfigs.Topic toRequest() {
-        return new AlterConfigs.Topic(topic, set, unset);
+    private String subject() {
+        return isOfTopic() ? "topic " + resource : ConfigCodes.resource(type, resource);
+    }
+
+    boolean isOfTopic() {
+        return type == ConfigCodes.TOPIC;
+    }
+
+    AlterConfigs.Topic toTopic() {
+        return new AlterConfigs.Topic(resource, set, unset);
+    }
+
+    AlterConfigs.Broker toBroker() {
+        OptionalInt id = resource.isEmpty() ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(resource));
+        return new AlterConfigs.Broker(id, type == ConfigCodes.LOGGERS, set, unset);
     }
 }

@@ -8,7 +8,7 @@ import io.minikafka.wire.message.ListConfigResourcesResponse;
 import io.minikafka.wire.message.ListConfigResourcesResponse.ConfigResource;
 import java.util.ArrayList;
 
-/** ListConfigResources: lists what has configs, which are the topics and this broker. */
+/** ListConfigResources: lists what has configs, which are the topics, this broker and its loggers. */
 final class ConfigResourcesApi {
     private final TopicRegistry registry;
     private final int brokerId;
@@ -43,8 +43,10 @@ final class ConfigResourcesApi {
                     .keySet()
                     .forEach(topic -> answer.configResources.add(resource(ConfigCodes.TOPIC, topic)));
         }
-        if (isAsked(request, ConfigCodes.BROKER)) {
-            answer.configResources.add(resource(ConfigCodes.BROKER, Integer.toString(brokerId)));
+        for (byte type : new byte[] {ConfigCodes.BROKER, ConfigCodes.LOGGERS}) {
+            if (isAsked(request, type)) {
+                answer.configResources.add(resource(type, Integer.toString(brokerId)));
+            }
         }
         return answer;
     }

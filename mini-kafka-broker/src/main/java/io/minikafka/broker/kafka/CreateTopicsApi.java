@@ -116,7 +116,7 @@ final class CreateTopicsApi {
     private List<CreatableTopicConfigs> configsOf(Access access, String topic) {
         try {
             return configs.topic(access, AclOperation.DESCRIBE_CONFIGS, topic).stream()
-                    .map(CreateTopicsApi::config)
+                    .map(view -> config(view.entry()))
                     .toList();
         } catch (BrokerException e) { // somebody has already deleted it
             return List.of();

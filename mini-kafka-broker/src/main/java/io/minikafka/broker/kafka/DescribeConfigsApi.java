@@ -3,9 +3,11 @@ package io.minikafka.broker.kafka;
 import io.minikafka.broker.network.Encryption;
 import io.minikafka.broker.request.BrokerAddresses;
 import io.minikafka.broker.request.Client;
+import io.minikafka.broker.request.LogLevels;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.security.Logins;
 import io.minikafka.broker.topic.ConfigSource;
+import io.minikafka.broker.topic.ConfigView;
 import io.minikafka.broker.topic.ConfigViews;
 import io.minikafka.common.TopicName;
 import io.minikafka.common.acl.AclOperation;
@@ -18,14 +20,16 @@ import io.minikafka.wire.message.DescribeConfigsRequest.DescribeConfigsResource;
 import io.minikafka.wire.message.DescribeConfigsResponse;
 import io.minikafka.wire.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
 import io.minikafka.wire.message.DescribeConfigsResponse.DescribeConfigsResult;
+import io.minikafka.wire.message.DescribeConfigsResponse.DescribeConfigsSynonym;
 import io.netty.util.NetUtil;
+import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** DescribeConfigs: of topics, and of this broker. */
+/** DescribeConfigs: of topics, of all brokers, and of this broker and its loggers. */
 final class DescribeConfigsApi {
     private final ConfigViews configs;
     private final BrokerAddresses addresses;
@@ -73,9 +77,9 @@ final class DescribeConfigsApi {
         try {
             DescribeConfigsResult result = result(resource);
             result.errorMessage = null;
-            result.configs = entries(call.client(), resource).stream()
-                    .filter(entry -> isAsked(resource, entry.name))
-                    .map(entry -> config(entry, resource, request))
+            result.configs = views(call.client(), resource).stream()
+                    .filter(view -> isAsked(resource, view.entry().name))
+                    .map(view -> config(view, resource, request))
                     .toList();
             return result;
         } catch (BrokerException e) {
@@ -83,18 +87,26 @@ final class DescribeConfigsApi {
         }
     }
 
-    private List<DescribeConfigs.Entry> entries(Client client, DescribeConfigsResource resource) {
+    private List<ConfigView> views(Client client, DescribeConfigsResource resource) {
         Access access = client.access();
         if (resource.resourceType == ConfigCodes.TOPIC) {
             return configs.topic(access, AclOperation.DESCRIBE_CONFIGS, TopicName.check(resource.resourceName));
         }
         access.requireCluster(AclOperation.DESCRIBE_CONFIGS);
         if (resource.resourceType == ConfigCodes.BROKER && resource.resourceName.equals(brokerId)) {
-            return Stream.concat(configs.broker(access).stream(), Stream.of(advertisedListeners(client)))
-                    .toList();
+            return broker(client);
         }
         if (resource.resourceType == ConfigCodes.BROKER && resource.resourceName.isEmpty()) {
-            return List.of(); // the defaults of all brokers, which Kafka can change at runtime: there are none here
+            return configs.allBrokers(access, AclOperation.DESCRIBE_CONFIGS).stream()
+                    .filter(view -> ConfigCodes.source(view.entry()) == ConfigCodes.DYNAMIC_DEFAULT)
+                    .map(view -> ConfigView.of(view.entry(), ConfigSource.DYNAMIC_DEFAULT))
+                    .toList();
+        }
+        if (resource.resourceType == ConfigCodes.LOGGERS && resource.resourceName.equals(brokerId)) {
+            return new LogLevels(addresses.brokerId())
+                    .describe(access).stream()
+                            .map(entry -> new ConfigView(entry, List.of()))
+                            .toList();
         }
         throw BrokerException.ofElement(
                 ErrorCode.KAFKA_INVALID_REQUEST,
@@ -102,18 +114,44 @@ final class DescribeConfigsApi {
                         + "; allowed: topics and broker \"" + brokerId + "\", which answers");
     }
 
-    /** The broker has no setting of this name, but clients look up its address there. */
-    private DescribeConfigs.Entry advertisedListeners(Client client) {
-        Metadata.Broker own = addresses.own(client);
+    /** Its settings, and what tools look up where the broker has no such setting, or has no value for it. */
+    private List<ConfigView> broker(Client client) {
+        Map<String, ConfigView> views = new LinkedHashMap<>();
+        configs.broker(client.access(), AclOperation.DESCRIBE_CONFIGS)
+                .forEach(view -> views.put(view.entry().name, view));
+        Stream.concat(configs.kafkaNames(client.access()).stream(), listeners(client))
+                .forEach(view ->
+                        views.merge(view.entry().name, view, (own, other) -> hasValue(own.entry()) ? own : other));
+        return List.copyOf(views.values());
+    }
+
+    private static boolean hasValue(DescribeConfigs.Entry entry) {
+        return !entry.value.isEmpty() || ConfigCodes.source(entry) != ConfigCodes.BUILT_IN;
+    }
+
+    /** For a broker that was started without named listeners. */
+    private Stream<ConfigView> listeners(Client client) {
         String protocol = (hasLogins ? "SASL_" : "") + (Encryption.isOn(client.channel()) ? "SSL" : "PLAINTEXT");
-        return new DescribeConfigs.Entry(
-                "advertised.listeners",
-                protocol + "://" + NetUtil.toSocketAddressString(own.host, own.port),
-                "",
-                ConfigSource.BROKER.wireName(),
-                true,
-                "list",
-                "The address that this client gets for the broker; see advertised.host and advertised.port");
+        Metadata.Broker own = addresses.own(client);
+        String advertised = NetUtil.toSocketAddressString(own.host, own.port);
+        String reached = client.channel().localAddress() instanceof InetSocketAddress local
+                ? NetUtil.toSocketAddressString(NetUtil.toAddressString(local.getAddress()), local.getPort())
+                : advertised;
+        return Stream.of(
+                listener(
+                        "listeners",
+                        protocol + "://" + reached,
+                        "The address at which this client has reached the broker; see host and port"),
+                listener(
+                        "advertised.listeners",
+                        protocol + "://" + advertised,
+                        "The address that this client gets for the broker; see advertised.host and advertised.port"));
+    }
+
+    private static ConfigView listener(String name, String value, String doc) {
+        return ConfigView.of(
+                new DescribeConfigs.Entry(name, value, "", ConfigSource.BROKER.wireName(), true, "list", doc),
+                ConfigSource.BROKER);
     }
 
     private static boolean isAsked(DescribeConfigsResource resource, String name) {
@@ -138,20 +176,32 @@ final class DescribeConfigsApi {
     }
 
     private static DescribeConfigsResourceResult config(
-            DescribeConfigs.Entry entry, DescribeConfigsResource resource, DescribeConfigsRequest request) {
+            ConfigView view, DescribeConfigsResource resource, DescribeConfigsRequest request) {
+        DescribeConfigs.Entry entry = view.entry();
         DescribeConfigsResourceResult config = new DescribeConfigsResourceResult();
         config.name = entry.name;
         config.value = entry.isSensitive() ? null : entry.value;
         config.isSensitive = entry.isSensitive();
         config.readOnly = entry.readOnly;
-        config.configSource = ConfigCodes.source(entry);
+        config.configSource =
+                resource.resourceType == ConfigCodes.LOGGERS ? ConfigCodes.SET_FOR_LOGGER : ConfigCodes.source(entry);
         config.configType = ConfigCodes.type(entry);
         config.documentation = request.includeDocumentation ? entry.doc : null;
         if (request.includeSynonyms) {
-            config.synonyms = resource.resourceType == ConfigCodes.TOPIC
-                    ? ConfigSynonyms.ofTopic(entry)
-                    : ConfigSynonyms.ofBroker(entry);
+            config.synonyms = view.synonyms().stream()
+                    .filter(synonym -> synonym.source() != ConfigSource.DEFAULT
+                            || !synonym.value().isEmpty())
+                    .map(synonym -> synonym(synonym, entry))
+                    .toList();
         }
         return config;
+    }
+
+    private static DescribeConfigsSynonym synonym(ConfigView.Synonym place, DescribeConfigs.Entry entry) {
+        DescribeConfigsSynonym synonym = new DescribeConfigsSynonym();
+        synonym.name = place.name();
+        synonym.value = entry.isSensitive() ? null : place.value();
+        synonym.source = ConfigCodes.source(place.source().wireName());
+        return synonym;
     }
 }

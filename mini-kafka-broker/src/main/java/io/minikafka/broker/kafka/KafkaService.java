@@ -80,7 +80,7 @@ public final class KafkaService implements ProtocolService {
         new DeleteRecordsApi(configs).addTo(handlers);
         TopicPartitionsApi.addTo(handlers);
         new DescribeConfigsApi(configs, addresses, logins).addTo(handlers);
-        new AlterConfigsApi(configs).addTo(handlers);
+        new AlterConfigsApi(configs, brokerId).addTo(handlers);
         new ConfigResourcesApi(topics, brokerId).addTo(handlers);
         new ClusterApi(addresses).addTo(handlers);
         ClusterChangesApi.addTo(handlers);

@@ -25,15 +25,18 @@ public record LogConfig(
         Optional<CompactionConfig> compaction,
         FlushConfig flush) {
 
+    /** One entry of the time index. */
+    public static final int MIN_INDEX_BYTES = TimeIndex.ENTRY_BYTES;
+
     /** Kafka's defaults for segments: 1 GiB, seven days, 4 KiB, 10 MiB, the producer's time; nothing is ever deleted. */
     public static final LogConfig DEFAULT =
             new LogConfig(1 << 30, 7L * 24 * 60 * 60 * 1000, 4096, 10 << 20, TimestampType.CREATE_TIME);
 
     public LogConfig {
-        if (segmentBytes < 1 || segmentMs < 1 || indexIntervalBytes < 0 || segmentIndexBytes < TimeIndex.ENTRY_BYTES) {
+        if (segmentBytes < 1 || segmentMs < 1 || indexIntervalBytes < 0 || segmentIndexBytes < MIN_INDEX_BYTES) {
             throw new IllegalArgumentException("segmentBytes " + segmentBytes + " and segmentMs " + segmentMs
                     + " must be at least 1, indexIntervalBytes " + indexIntervalBytes
-                    + " at least 0, segmentIndexBytes " + segmentIndexBytes + " at least " + TimeIndex.ENTRY_BYTES);
+                    + " at least 0, segmentIndexBytes " + segmentIndexBytes + " at least " + MIN_INDEX_BYTES);
         }
     }
 

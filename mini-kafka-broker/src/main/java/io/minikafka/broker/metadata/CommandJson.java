@@ -1,6 +1,7 @@
 package io.minikafka.broker.metadata;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.minikafka.broker.metadata.MetadataCommand.AlterBrokerConfigs;
 import io.minikafka.broker.metadata.MetadataCommand.AlterConfigs;
 import io.minikafka.broker.metadata.MetadataCommand.ChangeSecurity;
 import io.minikafka.broker.metadata.MetadataCommand.CreatePartitions;
@@ -11,6 +12,7 @@ import io.minikafka.broker.security.SecurityJson;
 import io.minikafka.common.api.ReplicaAssignment;
 import io.minikafka.common.rpc.JsonObject;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Set;
 
 /** Commands as JSON, for the way from the broker that a client has asked to the controller. */
@@ -30,6 +32,12 @@ public final class CommandJson {
         if (in.has("alterConfigs")) {
             return new AlterConfigs(
                     in.string("alterConfigs"),
+                    TopicJson.readConfigs(in.object("set")),
+                    Set.copyOf(in.strings("unset")));
+        }
+        if (in.has("alterBrokerConfigs")) {
+            return new AlterBrokerConfigs(
+                    in.int32("alterBrokerConfigs", BrokerConfigs.ALL, Integer.MAX_VALUE),
                     TopicJson.readConfigs(in.object("set")),
                     Set.copyOf(in.strings("unset")));
         }
@@ -53,12 +61,10 @@ public final class CommandJson {
             ReplicaAssignment.write(out, create.replicas());
         } else if (command instanceof AlterConfigs alter) {
             out.writeStringField("alterConfigs", alter.name());
-            TopicJson.writeConfigs(out, "set", alter.set());
-            out.writeArrayFieldStart("unset");
-            for (String name : alter.unset()) {
-                out.writeString(name);
-            }
-            out.writeEndArray();
+            writeEdits(out, alter.set(), alter.unset());
+        } else if (command instanceof AlterBrokerConfigs alter) {
+            out.writeNumberField("alterBrokerConfigs", alter.broker());
+            writeEdits(out, alter.set(), alter.unset());
         } else if (command instanceof DeleteTopic delete) {
             out.writeStringField("deleteTopic", delete.name());
             out.writeStringField("topicId", delete.topicId());
@@ -71,5 +77,14 @@ public final class CommandJson {
             throw new IllegalArgumentException("only a single broker has " + command);
         }
         out.writeEndObject();
+    }
+
+    private static void writeEdits(JsonGenerator out, Map<String, String> set, Set<String> unset) throws IOException {
+        TopicJson.writeConfigs(out, "set", set);
+        out.writeArrayFieldStart("unset");
+        for (String name : unset) {
+            out.writeString(name);
+        }
+        out.writeEndArray();
     }
 }

@@ -3,6 +3,7 @@ package io.minikafka.broker.metadata;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.minikafka.broker.metadata.MetadataChange.ChangeSecurity;
 import io.minikafka.broker.metadata.MetadataChange.PutBroker;
+import io.minikafka.broker.metadata.MetadataChange.PutBrokerConfigs;
 import io.minikafka.broker.metadata.MetadataChange.PutNextProducerId;
 import io.minikafka.broker.metadata.MetadataChange.PutPartition;
 import io.minikafka.broker.metadata.MetadataChange.PutTopic;
@@ -43,6 +44,9 @@ public final class EntryJson {
         if (in.has("removeBroker")) {
             return new RemoveBroker(in.int32("removeBroker"));
         }
+        if (in.has("putBrokerConfigs")) {
+            return new PutBrokerConfigs(in.int32("putBrokerConfigs"), TopicJson.readConfigs(in.object("configs")));
+        }
         if (in.has("security")) {
             return new ChangeSecurity(SecurityJson.readChange(in.object("security")));
         }
@@ -79,6 +83,9 @@ public final class EntryJson {
             MetadataJson.write(out, put.broker());
         } else if (change instanceof RemoveBroker remove) {
             out.writeNumberField("removeBroker", remove.id());
+        } else if (change instanceof PutBrokerConfigs put) {
+            out.writeNumberField("putBrokerConfigs", put.broker());
+            TopicJson.writeConfigs(out, "configs", put.configs());
         } else if (change instanceof ChangeSecurity security) {
             out.writeFieldName("security");
             SecurityJson.write(out, security.change());

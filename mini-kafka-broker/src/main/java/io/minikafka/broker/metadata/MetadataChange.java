@@ -2,6 +2,7 @@ package io.minikafka.broker.metadata;
 
 import io.minikafka.broker.security.SecurityChange;
 import io.minikafka.common.TopicPartition;
+import java.util.Map;
 
 /** What the controller has decided, not what somebody asked for. So every broker can apply it, and with the same result. */
 public sealed interface MetadataChange {
@@ -16,6 +17,9 @@ public sealed interface MetadataChange {
     record RemoveBroker(int id) implements MetadataChange {}
 
     record ChangeSecurity(SecurityChange change) implements MetadataChange {}
+
+    /** Replaces the dynamic configs of a broker, or those of {@link BrokerConfigs#ALL}. */
+    record PutBrokerConfigs(int broker, Map<String, String> configs) implements MetadataChange {}
 
     /** All smaller producer ids are assigned. */
     record PutNextProducerId(long next) implements MetadataChange {}

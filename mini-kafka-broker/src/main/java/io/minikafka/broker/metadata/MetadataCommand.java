@@ -161,6 +161,27 @@ public sealed interface MetadataCommand {
         }
     }
 
+    /** Sets and unsets dynamic configs of a broker, or those of {@link BrokerConfigs#ALL}. The caller has checked them. */
+    record AlterBrokerConfigs(int broker, Map<String, String> set, Set<String> unset) implements MetadataCommand {
+        @Override
+        public int format() {
+            return MetadataFormat.KAFKA_CONFIGS;
+        }
+
+        @Override
+        public String name() {
+            return "";
+        }
+
+        @Override
+        public MetadataImage applyTo(MetadataImage image) {
+            Map<String, String> configs = new TreeMap<>(image.brokerConfigs().of(broker));
+            configs.keySet().removeAll(unset);
+            configs.putAll(set);
+            return image.with(image.brokerConfigs().with(broker, configs));
+        }
+    }
+
     /** Changes users, permissions or quotas. */
     record ChangeSecurity(SecurityChange change) implements MetadataCommand {
         @Override

@@ -2,6 +2,7 @@ package io.minikafka.broker.metadata;
 
 import io.minikafka.broker.metadata.MetadataChange.ChangeSecurity;
 import io.minikafka.broker.metadata.MetadataChange.PutBroker;
+import io.minikafka.broker.metadata.MetadataChange.PutBrokerConfigs;
 import io.minikafka.broker.metadata.MetadataChange.PutNextProducerId;
 import io.minikafka.broker.metadata.MetadataChange.PutPartition;
 import io.minikafka.broker.metadata.MetadataChange.PutTopic;
@@ -32,6 +33,7 @@ public record MetadataEntry(long base, List<MetadataChange> changes) {
         Map<Integer, BrokerImage> brokers = new TreeMap<>(image.brokers());
         long nextProducerId = image.nextProducerId();
         SecurityImage security = image.security();
+        BrokerConfigs configs = image.brokerConfigs();
         Map<String, List<PartitionImage>> changed = new TreeMap<>(); // copied once, however many partitions change
         for (MetadataChange change : changes) {
             if (change instanceof PutTopic put) {
@@ -49,6 +51,9 @@ public record MetadataEntry(long base, List<MetadataChange> changes) {
                 brokers.put(put.broker().id(), put.broker());
             } else if (change instanceof RemoveBroker remove) {
                 brokers.remove(remove.id());
+                configs = configs.with(remove.id(), Map.of());
+            } else if (change instanceof PutBrokerConfigs put) {
+                configs = configs.with(put.broker(), put.configs());
             } else if (change instanceof ChangeSecurity next) {
                 security = next.change().applyTo(security);
             } else if (change instanceof PutNextProducerId put) {
@@ -57,6 +62,6 @@ public record MetadataEntry(long base, List<MetadataChange> changes) {
         }
         changed.forEach(
                 (name, partitions) -> topics.computeIfPresent(name, (n, topic) -> topic.withReplicas(partitions)));
-        return new MetadataImage(image.version() + 1, topics, brokers, nextProducerId, security);
+        return new MetadataImage(image.version() + 1, topics, brokers, nextProducerId, security, configs);
     }
 }

@@ -7,12 +7,19 @@ import java.util.Set;
 
 /** Finds what older versions would misread in the metadata, or in the logs that it names. */
 public final class MetadataFeatures {
+    /** The least values of topic configs in the formats 1 and 2. */
+    private static final Map<String, Long> FORMER_MINIMUMS =
+            Map.of("max.message.bytes", 128L, "segment.index.bytes", 1024L, "retention.bytes", -1L);
+
     private MetadataFeatures() {}
 
     public static Set<FolderFeature> of(MetadataImage image) {
         Set<FolderFeature> features = EnumSet.noneOf(FolderFeature.class);
         if (!image.security().isEmpty()) {
             features.add(FolderFeature.SECURITY);
+        }
+        if (!image.brokerConfigs().isEmpty()) {
+            features.add(FolderFeature.BROKER_CONFIGS);
         }
         for (TopicImage topic : image.topics().values()) {
             add(topic, features);
@@ -30,6 +37,8 @@ public final class MetadataFeatures {
                 add(put.topic(), features);
             } else if (change instanceof MetadataChange.ChangeSecurity) {
                 features.add(FolderFeature.SECURITY);
+            } else if (change instanceof MetadataChange.PutBrokerConfigs) {
+                features.add(FolderFeature.BROKER_CONFIGS);
             }
         }
         return features;
@@ -55,10 +64,26 @@ public final class MetadataFeatures {
                         features.add(FolderFeature.IMMEDIATE_FLUSH);
                     }
                 }
-                default -> {}
+                case "leader.replication.throttled.replicas",
+                        "follower.replication.throttled.replicas",
+                        "remote.storage.enable",
+                        "remote.log.copy.disable",
+                        "remote.log.delete.on.disable",
+                        "local.retention.ms",
+                        "local.retention.bytes" -> features.add(FolderFeature.KAFKA_TOPIC_CONFIGS);
+                default -> {
+                    if (isBelowFormerMinimum(config.getKey(), config.getValue())) {
+                        features.add(FolderFeature.KAFKA_TOPIC_CONFIGS);
+                    }
+                }
             }
         }
         return features;
+    }
+
+    private static boolean isBelowFormerMinimum(String name, String value) {
+        Long minimum = FORMER_MINIMUMS.get(name);
+        return minimum != null && Long.parseLong(value.trim()) < minimum;
     }
 
     /** The topic of the transaction coordinator exists before the first transaction begins. */

@@ -5,6 +5,7 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * What the brokers of a cluster understand of each other. Each registers with the newest format that it has. So a new kind of
@@ -24,13 +25,28 @@ public final class MetadataFormat {
     /** A topic can have {@code flush.ms=0}. */
     static final int IMMEDIATE_FLUSH = 4;
 
-    public static final int NEWEST = IMMEDIATE_FLUSH;
+    /** A topic can have each config of Kafka in Kafka's range, and brokers have {@link BrokerConfigs}. */
+    static final int KAFKA_CONFIGS = 5;
+
+    public static final int NEWEST = KAFKA_CONFIGS;
 
     private MetadataFormat() {}
 
     /** What a broker must have to serve a topic with these configs. */
     static int ofConfigs(Map<String, String> configs) {
-        return MetadataFeatures.of(configs).contains(FolderFeature.IMMEDIATE_FLUSH) ? IMMEDIATE_FLUSH : FIRST;
+        Set<FolderFeature> features = MetadataFeatures.of(configs);
+        if (features.contains(FolderFeature.KAFKA_TOPIC_CONFIGS)) {
+            return KAFKA_CONFIGS;
+        }
+        return features.contains(FolderFeature.IMMEDIATE_FLUSH) ? IMMEDIATE_FLUSH : FIRST;
+    }
+
+    /** The ids of the brokers that do not understand the command. */
+    public static List<Integer> tooOld(Map<Integer, BrokerImage> brokers, MetadataCommand command) {
+        return brokers.values().stream()
+                .filter(broker -> broker.format() < command.format())
+                .map(BrokerImage::id)
+                .toList();
     }
 
     /**
@@ -39,10 +55,7 @@ public final class MetadataFormat {
      * @throws BrokerException {@link ErrorCode#UNSUPPORTED_VERSION} if not
      */
     public static <C extends MetadataCommand> C requireAll(Map<Integer, BrokerImage> brokers, C command) {
-        List<Integer> older = brokers.values().stream()
-                .filter(broker -> broker.format() < command.format())
-                .map(BrokerImage::id)
-                .toList();
+        List<Integer> older = tooOld(brokers, command);
         if (!older.isEmpty()) {
             throw BrokerException.ofElement(
                     ErrorCode.UNSUPPORTED_VERSION,

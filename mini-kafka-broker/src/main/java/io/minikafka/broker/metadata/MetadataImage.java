@@ -19,12 +19,23 @@ public record MetadataImage(
         Map<String, TopicImage> topics,
         Map<Integer, BrokerImage> brokers,
         long nextProducerId,
-        SecurityImage security) {
+        SecurityImage security,
+        BrokerConfigs brokerConfigs) {
     public static final MetadataImage EMPTY = new MetadataImage(Map.of(), 0);
 
     public MetadataImage {
         topics = Collections.unmodifiableMap(new TreeMap<>(topics));
         brokers = Collections.unmodifiableMap(new TreeMap<>(brokers));
+    }
+
+    /** Metadata in which nobody has changed settings of brokers. */
+    public MetadataImage(
+            long version,
+            Map<String, TopicImage> topics,
+            Map<Integer, BrokerImage> brokers,
+            long nextProducerId,
+            SecurityImage security) {
+        this(version, topics, brokers, nextProducerId, security, BrokerConfigs.EMPTY);
     }
 
     /** The metadata of a broker without a cluster and without users. */
@@ -48,7 +59,7 @@ public record MetadataImage(
     }
 
     public MetadataImage withNextProducerId(long next) {
-        return new MetadataImage(version, topics, brokers, next, security);
+        return new MetadataImage(version, topics, brokers, next, security, brokerConfigs);
     }
 
     /** Without users, permissions and quotas, for everybody else than brokers. */
@@ -57,7 +68,7 @@ public record MetadataImage(
     }
 
     MetadataImage with(SecurityImage newSecurity) {
-        return new MetadataImage(version, topics, brokers, nextProducerId, newSecurity);
+        return new MetadataImage(version, topics, brokers, nextProducerId, newSecurity, brokerConfigs);
     }
 
     /** How many partitions all topics have. */
@@ -77,6 +88,10 @@ public record MetadataImage(
     }
 
     MetadataImage with(Map<String, TopicImage> newTopics) {
-        return new MetadataImage(version, newTopics, brokers, nextProducerId, security);
+        return new MetadataImage(version, newTopics, brokers, nextProducerId, security, brokerConfigs);
+    }
+
+    MetadataImage with(BrokerConfigs newConfigs) {
+        return new MetadataImage(version, topics, brokers, nextProducerId, security, newConfigs);
     }
 }

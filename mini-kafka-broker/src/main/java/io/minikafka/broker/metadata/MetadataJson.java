@@ -11,7 +11,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -54,7 +56,18 @@ public final class MetadataJson {
                 in.listOrEmpty("brokers", MetadataJson::readBroker).stream()
                         .collect(Collectors.toMap(BrokerImage::id, Function.identity())),
                 in.int64("nextProducerId", 0, Long.MAX_VALUE),
-                in.has("security") ? SecurityJson.readImage(in.object("security")) : SecurityImage.EMPTY);
+                in.has("security") ? SecurityJson.readImage(in.object("security")) : SecurityImage.EMPTY,
+                readBrokerConfigs(in));
+    }
+
+    private static BrokerConfigs readBrokerConfigs(JsonObject in) {
+        Map<Integer, Map<String, String>> byBroker = new HashMap<>();
+        for (JsonObject broker : in.listOrEmpty("brokerConfigs", object -> object)) {
+            byBroker.put(
+                    broker.int32("broker", BrokerConfigs.ALL, Integer.MAX_VALUE),
+                    TopicJson.readConfigs(broker.object("configs")));
+        }
+        return new BrokerConfigs(byBroker);
     }
 
     static BrokerImage readBroker(JsonObject in) {
@@ -122,6 +135,9 @@ public final class MetadataJson {
             }
             out.writeEndArray();
         }
+        if (!image.brokerConfigs().isEmpty()) {
+            write(out, image.brokerConfigs());
+        }
         out.writeArrayFieldStart("topics");
         for (TopicImage topic : image.topics().values()) {
             TopicJson.write(out, topic);
@@ -133,6 +149,17 @@ public final class MetadataJson {
             out.writeEndObject();
         }
         out.writeEndObject();
+    }
+
+    private static void write(JsonGenerator out, BrokerConfigs configs) throws IOException {
+        out.writeArrayFieldStart("brokerConfigs");
+        for (int broker : configs.byBroker().keySet()) {
+            out.writeStartObject();
+            out.writeNumberField("broker", broker);
+            TopicJson.writeConfigs(out, "configs", configs.of(broker));
+            out.writeEndObject();
+        }
+        out.writeEndArray();
     }
 
     static void write(JsonGenerator out, BrokerImage broker) throws IOException {

@@ -86,6 +86,7 @@ public record ClusterMetrics(int brokerId, MetadataStore metadata, IsrChangeCoun
 
     private static long count(MetadataImage image, BiPredicate<TopicImage, PartitionImage> concerned) {
         return image.topics().values().stream()
+                .map(image.brokerConfigs()::withSharedDefaults)
                 .mapToLong(topic -> topic.replicas().stream()
                         .filter(partition -> concerned.test(topic, partition))
                         .count())

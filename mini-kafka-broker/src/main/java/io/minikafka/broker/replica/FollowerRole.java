@@ -36,6 +36,7 @@ final class FollowerRole implements PartitionRole {
     private boolean ended; // guarded by the lock, as the next one
     private CompletableFuture<Void> truncation = CompletableFuture.completedFuture(null); // the last one
     private volatile HighWatermark highWatermark; // written by whoever appends or truncates
+    private volatile Optional<ReplicationThrottle> throttle = Optional.empty(); // written by the metadata thread
     private volatile boolean isMoving; // written by the metadata thread
     private volatile boolean lacksCommitted; // the leader's log; written by the thread for slow work
 
@@ -58,12 +59,29 @@ final class FollowerRole implements PartitionRole {
         this.logs = logs;
         this.context = context;
         this.highWatermark = state.highWatermark();
-        this.isMoving = image.isMovingTo(context.brokerId());
     }
 
-    /** The partition has changed, but not its leader epoch. On the metadata thread. */
-    void apply(PartitionImage next) {
+    /**
+     * Takes the partition's image: the first one, and each later one of the same leader epoch. On the metadata thread.
+     *
+     * @param named the throttle, if the topic names this replica
+     */
+    void apply(PartitionImage next, Optional<ReplicationThrottle> named) {
         isMoving = next.isMovingTo(context.brokerId());
+        throttle = next.isr().contains(context.brokerId()) ? Optional.empty() : named;
+    }
+
+    /** Counts records that it has got. */
+    void received(int bytes) {
+        Optional<ReplicationThrottle> now = throttle;
+        if (now.isPresent()) {
+            now.get().record(bytes);
+        }
+    }
+
+    /** Whether it must not fetch now, because it is not in sync and the throttle is exceeded. */
+    boolean isHeldBack() {
+        return throttle.filter(ReplicationThrottle::isExceeded).isPresent();
     }
 
     /** Whether the partition moves to this broker, and the leader does not wait for it yet. */

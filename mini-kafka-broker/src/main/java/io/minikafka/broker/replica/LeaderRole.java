@@ -50,6 +50,7 @@ public final class LeaderRole implements PartitionRole {
     private Optional<BrokerException> refusal = Optional.empty(); // once another broker leads; guarded by the lock
     private volatile PartitionImage image; // written by the metadata thread; null before the first epoch
     private volatile HighWatermark highWatermark; // written under the lock
+    private volatile Optional<ReplicationThrottle> throttle = Optional.empty(); // written by the metadata thread
     private volatile long nextCheckMs; // a race costs a check too many
     private volatile long refusedUntilMs; // the same
 
@@ -87,6 +88,25 @@ public final class LeaderRole implements PartitionRole {
         partition.lead(next.leaderEpoch(), this);
         followers.wake(); // they ask with the old epoch, and get an error
         change(() -> {}, Runnable::run);
+    }
+
+    /** On the metadata thread. */
+    void throttleWith(Optional<ReplicationThrottle> next) {
+        throttle = next;
+    }
+
+    /** Whether the follower gets no records now, because it is not in sync and the throttle is exceeded. */
+    public boolean holdsBack(int follower) {
+        Optional<ReplicationThrottle> now = throttle;
+        return now.isPresent() && !image.isr().contains(follower) && now.get().isExceeded();
+    }
+
+    /** Counts records that the follower gets. */
+    public void sent(int follower, int bytes) {
+        Optional<ReplicationThrottle> now = throttle;
+        if (now.isPresent() && !image.isr().contains(follower)) {
+            now.get().record(bytes);
+        }
     }
 
     List<Integer> isr() {

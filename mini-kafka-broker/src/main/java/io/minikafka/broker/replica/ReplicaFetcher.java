@@ -264,13 +264,14 @@ final class ReplicaFetcher implements AutoCloseable {
 
     private void append(Copy copy, Fetch.Records element, ByteBuf records) {
         long highWatermark = element.offsets.highWatermark;
+        copy.role.received(records.readableBytes());
         int pauseMs = copy.role.isMoving() ? pauseMs(records.readableBytes()) : 0;
         if (!copy.role.append(records.nioBuffer(), highWatermark)) {
             byte[] batches = ByteBufUtil.getBytes(records);
             slowly(copy, () -> copy.role.appendSlowly(ByteBuffer.wrap(batches), highWatermark), pauseMs);
         } else if (records.isReadable()) {
             goesOn(copy);
-            if (pauseMs == 0) {
+            if (pauseMs == 0 && !copy.role.isHeldBack()) {
                 changed.add(copy);
             } else {
                 retryLater(copy, pauseMs);
@@ -332,7 +333,12 @@ final class ReplicaFetcher implements AutoCloseable {
     }
 
     private void goOn(Copy copy) {
-        if (copies.get(copy.role.id()) == copy) {
+        if (copies.get(copy.role.id()) != copy || closed) {
+            return;
+        }
+        if (copy.role.isHeldBack()) {
+            retryLater(copy, MAX_WAIT_MS);
+        } else {
             name(copy);
         }
     }

@@ -8,9 +8,11 @@ import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.storage.DataFolder;
+import io.minikafka.broker.topic.DynamicKeys;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.PartitionRole;
 import io.minikafka.broker.topic.ReplicaRoles;
+import io.minikafka.broker.topic.ThrottledReplicas;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.CurrentLeader;
@@ -44,6 +46,8 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
     private final Map<TopicPartition, LeaderRole> leaders = new ConcurrentHashMap<>(); // the metadata thread writes
     private final Map<TopicPartition, FollowerRole> followers = new ConcurrentHashMap<>(); // the same
     private final IsrChangeCounts isrChanges = new IsrChangeCounts();
+    private final ReplicationThrottle leaderThrottle;
+    private final ReplicationThrottle followerThrottle;
     private Map<TopicPartition, HighWatermark> stored; // by the last process; for the first image
 
     /** The replicas whose last records recovery has removed, and what had been committed. */
@@ -60,6 +64,10 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
         this.logs = logs;
         this.threads = threads;
         this.checkpoint = new HighWatermarks(folder);
+        this.leaderThrottle = new ReplicationThrottle(
+                DynamicKeys.LEADER_RATE, ThrottledReplicas.LEADERS, context.brokerId(), context.nowMs());
+        this.followerThrottle = new ReplicationThrottle(
+                DynamicKeys.FOLLOWER_RATE, ThrottledReplicas.FOLLOWERS, context.brokerId(), context.nowMs());
         this.stored = checkpoint.load();
     }
 
@@ -70,6 +78,8 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
         }
         boolean moved = !next.brokers().equals(image.brokers());
         image = next;
+        leaderThrottle.apply(next.brokerConfigs());
+        followerThrottle.apply(next.brokerConfigs());
         BrokerImage self = next.brokers().get(context.brokerId());
         if (self != null && self.state() == BrokerImage.State.STOPPING) {
             endCopying(); // nobody counts on this broker now, and no leader should wait for it
@@ -100,15 +110,17 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
     }
 
     @Override
-    public boolean assign(Partition replica, TopicImage topic) {
+    public boolean assign(Partition replica, TopicImage own) {
+        TopicImage topic = image.brokerConfigs().withSharedDefaults(own);
         PartitionImage next = topic.replicas().get(replica.id().partition());
         PartitionRole role = replica.role();
         boolean leads = next.leader() == context.brokerId();
         if (leads && role instanceof LeaderRole leader) {
             isrChanges.count(leader.isr(), next.isr());
+            leader.throttleWith(leaderThrottle.covering(topic, replica.id()));
             leader.apply(topic, next);
         } else if (!leads && role instanceof FollowerRole follower && replica.leaderEpoch() == next.leaderEpoch()) {
-            follower.apply(next);
+            follower.apply(next, followerThrottle.covering(topic, replica.id()));
         } else {
             CompletableFuture<HighWatermark> ended = endRole(replica, refusal(replica.id(), next));
             if (!ended.isDone()) {
@@ -118,7 +130,7 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
             if (leads) {
                 lead(replica, topic, ended.join());
             } else {
-                follow(replica, next, ended.join());
+                follow(replica, topic, ended.join());
             }
         }
         return leads;
@@ -136,15 +148,18 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
 
     private void lead(Partition replica, TopicImage topic, HighWatermark known) {
         LeaderRole leader = new LeaderRole(replica, known, context);
+        leader.throttleWith(leaderThrottle.covering(topic, replica.id()));
         leader.begin(topic, topic.replicas().get(replica.id().partition()));
         leaders.put(replica.id(), leader);
     }
 
-    private void follow(Partition replica, PartitionImage next, HighWatermark known) {
+    private void follow(Partition replica, TopicImage topic, HighWatermark known) {
+        PartitionImage next = topic.replicas().get(replica.id().partition());
         replica.endLeadership(); // first: the state begins with what the log has then
         FollowerState state = new FollowerState(next, new CopiedLog(replica), known);
         FollowerRole follower =
                 new FollowerRole(replica, next, () -> refusal(replica.id(), next), state, logs, context);
+        follower.apply(next, followerThrottle.covering(topic, replica.id()));
         replica.follow(next.leaderEpoch(), follower);
         followers.put(replica.id(), follower);
         copy(follower);

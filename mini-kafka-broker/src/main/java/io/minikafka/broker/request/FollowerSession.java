@@ -184,6 +184,9 @@ final class FollowerSession {
                 forget(id);
                 return 0;
             }
+            if (entry.leader.holdsBack(replica.brokerId)) {
+                return 0; // it stays due, and the follower's wait ends ten times a second
+            }
             LogRegion region = read(log, entry.asked, maxBytes);
             if (region.isEmpty() && !entry.watched) {
                 entry.watched = true;
@@ -193,6 +196,7 @@ final class FollowerSession {
             due.remove(entry);
             if (!region.isEmpty()) {
                 entry.answered = true;
+                entry.leader.sent(replica.brokerId, region.sizeInBytes());
                 news.regions.add(region);
                 tell(entry, partition, region.sizeInBytes(), news);
             }

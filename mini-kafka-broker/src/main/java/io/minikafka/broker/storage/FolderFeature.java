@@ -14,7 +14,9 @@ public enum FolderFeature {
     CLASSIC_GROUPS(2, "a group of the classic protocol"),
     REGEX_SUBSCRIPTIONS(2, "a subscription by regular expression"),
     NEWER_TOPIC_CONFIGS(2, "a topic config that older versions do not know"),
-    IMMEDIATE_FLUSH(3, "a topic with flush.ms=0");
+    IMMEDIATE_FLUSH(3, "a topic with flush.ms=0"),
+    KAFKA_TOPIC_CONFIGS(3, "a topic config, or a value of one, that older versions refuse"),
+    BROKER_CONFIGS(3, "settings that were changed while the broker ran");
 
     private final int format;
     private final String description;

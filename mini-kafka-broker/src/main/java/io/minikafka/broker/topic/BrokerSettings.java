@@ -28,10 +28,8 @@ public record BrokerSettings(List<Key<?>> keys, Map<String, String> given, Map<S
         return Map.copyOf(shown);
     }
 
-    ConfigSource sourceOf(Key<?> key) {
-        return given.containsKey(key.name())
-                ? sources.getOrDefault(key.name(), ConfigSource.BROKER)
-                : ConfigSource.DEFAULT;
+    ConfigSource sourceOf(String name) {
+        return given.containsKey(name) ? sources.getOrDefault(name, ConfigSource.BROKER) : ConfigSource.DEFAULT;
     }
 
     String valueOf(Key<?> key) {

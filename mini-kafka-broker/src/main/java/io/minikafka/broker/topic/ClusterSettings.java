@@ -15,7 +15,7 @@ final class ClusterSettings {
                     "-1",
                     Parser.int32Or(-1, 1, Integer.MAX_VALUE),
                     "Without effect on a single broker. In a cluster: how many replicas must have a record before acks=all is"
-                            + " answered; -1 for more than half of them, or 1 of 2. The broker's value is for new topics"),
+                            + " answered; -1 for half of them, rounded up. The value with which a broker starts is for new topics"),
             TopicSetting.of(
                     "unclean.leader.election.enable",
                     "unclean.leader.election.enable",

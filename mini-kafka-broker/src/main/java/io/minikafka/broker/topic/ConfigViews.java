@@ -1,57 +1,114 @@
 package io.minikafka.broker.topic;
 
+import static io.minikafka.broker.metadata.BrokerConfigs.MIN_INSYNC_REPLICAS;
+
+import io.minikafka.broker.metadata.BrokerConfigs;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.security.Access;
+import io.minikafka.broker.topic.ConfigView.Synonym;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.api.DescribeConfigs.Entry;
+import io.minikafka.common.config.Key;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Describes the configs of topics and the settings of the broker, each with its source. Threads: any. */
 public final class ConfigViews {
-    private static final String MIN_INSYNC_REPLICAS = "min.insync.replicas";
-
     private final MetadataStore metadata;
     private final BrokerSettings broker;
+    private final TopicDefaults defaults;
     private final InternalConfigs internal;
+    private final Path dataDir;
 
-    public ConfigViews(MetadataStore metadata, BrokerSettings broker, InternalConfigs internal) {
+    public ConfigViews(
+            MetadataStore metadata,
+            BrokerSettings broker,
+            TopicDefaults defaults,
+            InternalConfigs internal,
+            Path dataDir) {
         this.metadata = metadata;
         this.broker = broker;
+        this.defaults = defaults;
         this.internal = internal;
+        this.dataDir = dataDir;
     }
 
     /**
-     * All settings of the broker. They are read-only: a change needs a restart.
+     * All settings of this broker.
      *
      * @throws BrokerException {@link ErrorCode#CLUSTER_AUTHORIZATION_FAILED}
      */
-    public List<Entry> broker(Access access) {
+    public List<ConfigView> broker(Access access, AclOperation operation) {
+        access.requireCluster(operation);
+        return views(Stream.concat(broker.keys().stream(), DynamicKeys.THROTTLES.stream()), defaults.brokerId());
+    }
+
+    /** The same for the settings that can be changed for all brokers, without what is set for this one alone. */
+    public List<ConfigView> allBrokers(Access access, AclOperation operation) {
+        access.requireCluster(operation);
+        return views(DynamicKeys.ALL.stream(), BrokerConfigs.ALL);
+    }
+
+    /** The same for Kafka's names of facts that have another name here, or are no setting. They are read-only. */
+    public List<ConfigView> kafkaNames(Access access) {
         access.requireCluster(AclOperation.DESCRIBE_CONFIGS);
-        return broker.keys().stream()
-                .map(key -> new Entry(
-                        key.name(),
-                        effective(key.name(), broker.valueOf(key)),
-                        effective(key.name(), key.defaultText()),
-                        broker.sourceOf(key).wireName(),
-                        true,
-                        key.type(),
-                        key.meaning()))
-                .toList();
+        return KafkaNames.of(broker, defaults.brokerId(), dataDir);
+    }
+
+    private List<ConfigView> views(Stream<Key<?>> keys, int brokerId) {
+        BrokerConfigs dynamic = metadata.image().brokerConfigs();
+        return keys.map(key -> view(key, synonyms(key, dynamic, brokerId))).toList();
+    }
+
+    private ConfigView view(Key<?> key, List<Synonym> synonyms) {
+        Synonym first = synonyms.get(0);
+        boolean isDynamic =
+                first.source() == ConfigSource.DYNAMIC_BROKER || first.source() == ConfigSource.DYNAMIC_DEFAULT;
+        Entry entry = new Entry(
+                key.name(),
+                effective(key.name(), first.value()),
+                effective(key.name(), isDynamic ? synonyms.get(1).value() : key.defaultText()),
+                first.source().wireName(),
+                !DynamicKeys.ALL.contains(key),
+                key.type(),
+                key.meaning());
+        return new ConfigView(entry, synonyms);
+    }
+
+    /** In Kafka's order of precedence. The last one is the built-in default. */
+    private List<Synonym> synonyms(Key<?> key, BrokerConfigs dynamic, int brokerId) {
+        String name = key.name();
+        List<Synonym> synonyms = new ArrayList<>();
+        if (brokerId != BrokerConfigs.ALL && dynamic.of(brokerId).containsKey(name)) {
+            synonyms.add(new Synonym(name, dynamic.of(brokerId).get(name), ConfigSource.DYNAMIC_BROKER));
+        }
+        if (dynamic.of(BrokerConfigs.ALL).containsKey(name)) {
+            synonyms.add(new Synonym(name, dynamic.of(BrokerConfigs.ALL).get(name), ConfigSource.DYNAMIC_DEFAULT));
+        }
+        if (broker.sourceOf(name) != ConfigSource.DEFAULT && !DynamicKeys.THROTTLES.contains(key)) {
+            synonyms.add(new Synonym(name, broker.valueOf(key), broker.sourceOf(name)));
+        }
+        synonyms.add(new Synonym(name, key.defaultText(), ConfigSource.DEFAULT));
+        return synonyms;
     }
 
     /** What -1 means for a new topic now. Kafka's tools do not know that these settings may be -1. */
     private String effective(String name, String value) {
-        int replicas = Math.max(1, Math.min(3, metadata.image().brokers().size()));
+        int replicas = Math.max(1, Math.min(3, metadata.brokers().size()));
         return switch (value.equals("-1") ? name : "") {
-            case "default.replication.factor" -> Integer.toString(replicas);
-            case MIN_INSYNC_REPLICAS -> Integer.toString((replicas + 1) / 2);
+            case "default.replication.factor",
+                    "offsets.topic.replication.factor",
+                    "transaction.state.log.replication.factor" -> Integer.toString(replicas);
+            case MIN_INSYNC_REPLICAS, "transaction.state.log.min.isr" -> Integer.toString((replicas + 1) / 2);
             default -> value;
         };
     }
@@ -68,13 +125,29 @@ public final class ConfigViews {
      * @param operation for which the client wants them
      * @throws BrokerException {@link ErrorCode#TOPIC_AUTHORIZATION_FAILED}, {@link ErrorCode#UNKNOWN_TOPIC_OR_PARTITION}
      */
-    public List<Entry> topic(Access access, AclOperation operation, String name) {
+    public List<ConfigView> topic(Access access, AclOperation operation, String name) {
         TopicImage topic = metadata.topic(access, operation, name);
-        Map<String, String> base = internal.base(topic);
-        Map<String, String> set = internal.of(topic);
-        return TopicConfig.settings().stream()
-                .map(setting -> entry(topic, setting, base, set))
-                .toList();
+        BrokerConfigs dynamic = metadata.image().brokerConfigs();
+        Map<String, String> current = defaults.with(dynamic);
+        List<ConfigView> views = new ArrayList<>();
+        for (TopicSetting<?> setting : TopicSettings.ALL) {
+            String config = setting.topicKey().name();
+            Key<?> key = setting.brokerKey();
+            if (topic.isInternal() && config.equals(MIN_INSYNC_REPLICAS)) { // only the broker sets it, at the creation
+                String own = topic.configs().getOrDefault(config, key.defaultText());
+                views.add(view(topic, config, key, own, List.of(new Synonym(config, own, ConfigSource.BROKER))));
+            } else {
+                views.add(view(topic, config, key, current.get(config), synonyms(key, dynamic, defaults.brokerId())));
+            }
+        }
+        for (Key<?> key : TopicOnlyConfigs.KEYS) {
+            views.add(view(topic, key.name(), key, key.defaultText(), builtIn(key)));
+        }
+        return views;
+    }
+
+    private static List<Synonym> builtIn(Key<?> key) {
+        return List.of(new Synonym(key.name(), key.defaultText(), ConfigSource.DEFAULT));
     }
 
     /**
@@ -86,25 +159,32 @@ public final class ConfigViews {
                 .topic(partition.topic())
                 .filter(topic -> partition.partition() >= 0 && partition.partition() < topic.partitionCount())
                 .filter(topic -> access.allows(AclOperation.DELETE, ResourceType.TOPIC, topic.name()))
-                .filter(topic -> TopicConfig.isOnlyCompacted(internal.of(topic), broker))
+                .filter(topic -> TopicConfig.isOnlyCompacted(
+                        internal.of(topic), defaults.with(metadata.image().brokerConfigs())))
                 .isPresent();
     }
 
-    private Entry entry(TopicImage topic, TopicSetting<?> setting, Map<String, String> base, Map<String, String> set) {
-        String name = setting.topicKey().name();
+    /** @param inherited the places that {@code defaultValue} comes from */
+    private ConfigView view(TopicImage topic, String name, Key<?> key, String defaultValue, List<Synonym> inherited) {
         boolean alterable = internal.isAlterable(topic, name);
-        ConfigSource source = base.containsKey(name) ? ConfigSource.BROKER : broker.sourceOf(setting.brokerKey());
+        Map<String, String> base = internal.base(topic);
+        String fallback = base.getOrDefault(name, defaultValue);
+        String value = fallback;
+        List<Synonym> synonyms = new ArrayList<>();
         if (alterable && topic.configs().containsKey(name)) {
-            source = ConfigSource.TOPIC;
+            value = topic.configs().get(name);
+            synonyms.add(new Synonym(name, value, ConfigSource.TOPIC));
         }
-        String fallback = base.getOrDefault(name, broker.valueOf(setting.brokerKey()));
-        return new Entry(
+        synonyms.addAll(
+                base.containsKey(name) ? List.of(new Synonym(key.name(), fallback, ConfigSource.BROKER)) : inherited);
+        Entry entry = new Entry(
                 name,
-                effective(topic, name, set.getOrDefault(name, fallback)),
+                effective(topic, name, value),
                 effective(topic, name, fallback),
-                source.wireName(),
+                synonyms.get(0).source().wireName(),
                 !alterable,
-                setting.brokerKey().type(),
-                setting.brokerKey().meaning());
+                key.type(),
+                key.meaning());
+        return new ConfigView(entry, synonyms);
     }
 }

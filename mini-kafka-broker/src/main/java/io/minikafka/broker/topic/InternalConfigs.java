@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The configs of internal topics. Users may alter how the logs are laid out, compacted and flushed. The broker decides the
+ * The configs of internal topics. Users may alter how the logs are laid out, compacted, flushed and throttled. The broker decides the
  * rest and ignores what was set.
  *
  * @param configs by topic, the configs that differ from the broker's settings
@@ -26,7 +26,9 @@ public record InternalConfigs(Map<String, Map<String, String>> configs) {
             "max.compaction.lag.ms",
             "flush.policy",
             "flush.ms",
-            "flush.messages");
+            "flush.messages",
+            ThrottledReplicas.LEADERS.name(),
+            ThrottledReplicas.FOLLOWERS.name());
 
     /**
      * For topics of which only the last record of each key counts.

@@ -1,7 +1,5 @@
 package io.minikafka.broker.topic;
 
-import java.util.Map;
-
 /**
  * The broker's settings for topics that clients create.
  *
@@ -9,9 +7,4 @@ import java.util.Map;
  * @param partitions for topics that do not set their number
  * @param replicationFactor the same; -1 follows the number of brokers in the cluster
  */
-public record NewTopicSettings(
-        Map<String, String> configs, int partitions, int replicationFactor, TopicNameRule nameRule) {
-    public NewTopicSettings {
-        configs = Map.copyOf(configs);
-    }
-}
+public record NewTopicSettings(TopicDefaults configs, int partitions, int replicationFactor, TopicNameRule nameRule) {}

@@ -23,14 +23,14 @@ import java.util.stream.Collectors;
 public final class TopicChanges {
     private final MetadataStore metadata;
     private final TopicRegistry registry;
-    private final Map<String, String> defaults;
+    private final TopicDefaults defaults;
     private final InternalConfigs internal;
 
     /** Topics whose new partitions could neither be created nor removed from the metadata, and how many partitions have a log. */
     private final Map<String, Integer> withoutLogs = new ConcurrentHashMap<>();
 
     public TopicChanges(
-            MetadataStore metadata, TopicRegistry registry, Map<String, String> defaults, InternalConfigs internal) {
+            MetadataStore metadata, TopicRegistry registry, TopicDefaults defaults, InternalConfigs internal) {
         this.metadata = metadata;
         this.registry = registry;
         this.defaults = defaults;
@@ -145,7 +145,7 @@ public final class TopicChanges {
         MetadataCommand command = new MetadataCommand.AlterConfigs(name, set, unset);
         Map<String, String> all = new HashMap<>(internal.base(topic));
         all.putAll(command.applyTo(image).existing(name).configs());
-        TopicConfig.of(name, all, defaults);
+        TopicConfig.of(name, all, defaults.with(image.brokerConfigs()));
         return command;
     }
 

@@ -1,5 +1,6 @@
 package io.minikafka.broker.topic;
 
+import io.minikafka.broker.metadata.BrokerConfigs;
 import io.minikafka.broker.metadata.TopicImage;
 import java.util.Map;
 import java.util.TreeSet;
@@ -7,7 +8,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells the broker's log which topics were created, changed and deleted. */
+/** Tells the broker's log which topics were created, changed and deleted, and which settings of brokers have changed. */
 final class TopicLog {
     private static final Logger LOG = LoggerFactory.getLogger(TopicLog.class);
 
@@ -31,6 +32,20 @@ final class TopicLog {
 
     static void reconfigured(TopicImage before, TopicImage after) {
         LOG.info("Topic {} has new configs: {}", after.name(), difference(before.configs(), after.configs()));
+    }
+
+    static void reconfigured(BrokerConfigs before, BrokerConfigs after) {
+        TreeSet<Integer> brokers = new TreeSet<>(before.byBroker().keySet());
+        brokers.addAll(after.byBroker().keySet());
+        for (int broker : brokers) {
+            String difference = difference(before.of(broker), after.of(broker));
+            if (!difference.isEmpty()) {
+                LOG.info(
+                        "New settings for {}: {}",
+                        broker == BrokerConfigs.ALL ? "all brokers" : "broker " + broker,
+                        difference);
+            }
+        }
     }
 
     /** For example {@code retention.ms=5000 (not set before), cleanup.policy not set (compact before)}. */

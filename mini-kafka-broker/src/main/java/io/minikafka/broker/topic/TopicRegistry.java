@@ -1,6 +1,7 @@
 package io.minikafka.broker.topic;
 
 import io.minikafka.broker.log.LogManager;
+import io.minikafka.broker.metadata.BrokerConfigs;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.TopicIds;
 import io.minikafka.broker.metadata.TopicImage;
@@ -35,13 +36,13 @@ public final class TopicRegistry {
     private volatile Map<UUID, ServedTopic> topicsById = Map.of(); // published before topics, by the same thread
 
     public TopicRegistry(LogManager logs, Map<String, String> defaults, InternalConfigs internal, EventExecutor owner) {
-        this(logs, defaults, internal, owner, ReplicaRoles.ALONE);
+        this(logs, new TopicDefaults(BrokerConfigs.ALL, defaults), internal, owner, ReplicaRoles.ALONE);
     }
 
     /** @param roles decides in a cluster which partitions this broker has and leads */
     public TopicRegistry(
             LogManager logs,
-            Map<String, String> defaults,
+            TopicDefaults defaults,
             InternalConfigs internal,
             EventExecutor owner,
             ReplicaRoles roles) {
@@ -72,6 +73,12 @@ public final class TopicRegistry {
     public void apply(MetadataImage before, MetadataImage after) {
         assert owner.inEventLoop();
         roles.apply(after);
+        boolean hasNewDefaults =
+                !after.brokerConfigs().byBroker().equals(before.brokerConfigs().byBroker());
+        if (hasNewDefaults) {
+            replicas.takeDefaults(after);
+            TopicLog.reconfigured(before.brokerConfigs(), after.brokerConfigs());
+        }
         Map<String, ServedTopic> served = topics;
         Map<String, ServedTopic> next = new HashMap<>(served);
         for (TopicImage topic : before.topics().values()) {
@@ -87,6 +94,9 @@ public final class TopicRegistry {
                 replicas.create(topic).ifPresent(created -> next.put(topic.name(), created));
             } else {
                 next.computeIfPresent(topic.name(), (name, now) -> replicas.change(before.existing(name), topic, now));
+                if (hasNewDefaults) {
+                    next.computeIfPresent(topic.name(), (name, now) -> replicas.reconfigure(now, topic));
+                }
             }
         }
         publish(next);

@@ -29,14 +29,15 @@ final class TopicReplicas {
     private static final Logger LOG = LoggerFactory.getLogger(TopicReplicas.class);
 
     private final LogManager logs;
-    private final Map<String, String> defaults;
+    private final TopicDefaults defaults;
     private final InternalConfigs internal;
     private final EventExecutor owner;
     private final ReplicaRoles roles;
+    private Map<String, String> currentDefaults;
 
     TopicReplicas(
             LogManager logs,
-            Map<String, String> defaults,
+            TopicDefaults defaults,
             InternalConfigs internal,
             EventExecutor owner,
             ReplicaRoles roles) {
@@ -45,10 +46,28 @@ final class TopicReplicas {
         this.internal = internal;
         this.owner = owner;
         this.roles = roles;
+        this.currentDefaults = defaults.atStart();
+    }
+
+    /** Takes the defaults of an image. They apply to the topics that are opened or reconfigured from now on. */
+    void takeDefaults(MetadataImage image) {
+        currentDefaults = defaults.with(image.brokerConfigs());
+    }
+
+    /** Applies the current defaults. The role of a leader depends on {@code min.insync.replicas}. */
+    ServedTopic reconfigure(ServedTopic served, TopicImage topic) {
+        configure(served, topic);
+        return roles == ReplicaRoles.ALONE ? served : assignAgain(served);
+    }
+
+    private void configure(ServedTopic served, TopicImage topic) {
+        TopicConfig config = config(topic);
+        served.partitions().forEach(partition -> partition.reconfigure(config));
     }
 
     /** See {@link TopicRegistry#open}. */
     Map<String, ServedTopic> open(MetadataImage image) {
+        takeDefaults(image);
         Map<TopicPartition, LogSpec> specs = new LinkedHashMap<>();
         for (TopicImage topic : image.topics().values()) {
             LogSpec spec = spec(topic);
@@ -106,8 +125,7 @@ final class TopicReplicas {
 
     ServedTopic change(TopicImage before, TopicImage topic, ServedTopic served) {
         if (!topic.configs().equals(before.configs())) {
-            TopicConfig config = config(topic);
-            served.partitions().forEach(partition -> partition.reconfigure(config));
+            configure(served, topic);
             TopicLog.reconfigured(before, topic);
         }
         if (roles != ReplicaRoles.ALONE) {
@@ -165,7 +183,7 @@ final class TopicReplicas {
     }
 
     private TopicConfig config(TopicImage topic) {
-        return TopicConfig.of(topic.name(), internal.of(topic), defaults);
+        return TopicConfig.ofStored(internal.of(topic), currentDefaults);
     }
 
     /** @param opened at least the logs of the partitions that this broker has */

@@ -10,6 +10,11 @@ import io.minikafka.common.config.Parser;
  */
 record TopicSetting<T>(Key<T> topicKey, Key<T> brokerKey) {
 
+    /** Returns this setting with another range for the topic. */
+    TopicSetting<T> withTopicRange(Parser<T> parser) {
+        return new TopicSetting<>(new Key<>(topicKey.name(), "", parser, topicKey.meaning()), brokerKey);
+    }
+
     static <T> TopicSetting<T> of(
             String topicName, String brokerName, String defaultText, Parser<T> parser, String meaning) {
         return new TopicSetting<>(

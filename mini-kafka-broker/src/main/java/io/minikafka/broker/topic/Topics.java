@@ -1,5 +1,8 @@
 package io.minikafka.broker.topic;
 
+import static io.minikafka.broker.metadata.BrokerConfigs.MIN_INSYNC_REPLICAS;
+
+import io.minikafka.broker.metadata.BrokerConfigs;
 import io.minikafka.broker.metadata.MetadataCommand;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataStore;
@@ -32,8 +35,6 @@ public final class Topics {
 
     /** More partitions in one request could use up the inodes of the disk. */
     static final int MAX_PARTITIONS = 10_000;
-
-    private static final String MIN_INSYNC_REPLICAS = "min.insync.replicas";
 
     private final MetadataStore metadata;
     private final TopicRegistry registry;
@@ -114,7 +115,10 @@ public final class Topics {
                     "topic " + spec.name() + " with " + spec.replicationFactor() + " replicas; allowed: 1 to "
                             + Short.MAX_VALUE + ", or -1 for the default of " + settings.replicationFactor());
         }
-        TopicConfig.of(spec.name(), spec.configs(), settings.configs());
+        TopicConfig.of(
+                spec.name(),
+                spec.configs(),
+                settings.configs().with(metadata.image().brokerConfigs()));
         return new MetadataCommand.CreateTopic(
                 image(spec, spec.partitions() == -1 ? settings.partitions() : spec.partitions()));
     }
@@ -129,10 +133,12 @@ public final class Topics {
                         spec.replicas().stream().map(PartitionImage::chosen).toList());
     }
 
-    /** Adds the broker's minimum of replicas in sync, because all brokers of a cluster have to agree on it. */
+    /** Adds the broker's minimum of replicas in sync, because all brokers of a cluster have to agree on it. They do on a dynamic one. */
     private Map<String, String> configs(Spec spec) {
-        String minimum = settings.configs().get(MIN_INSYNC_REPLICAS);
-        if (!metadata.isCluster() || minimum.equals("-1") || TopicNames.isInternal(spec.name())) {
+        String minimum = settings.configs().atStart().get(MIN_INSYNC_REPLICAS);
+        boolean isDynamic =
+                metadata.image().brokerConfigs().of(BrokerConfigs.ALL).containsKey(MIN_INSYNC_REPLICAS);
+        if (!metadata.isCluster() || isDynamic || minimum.equals("-1") || TopicNames.isInternal(spec.name())) {
             return spec.configs();
         }
         Map<String, String> configs = new HashMap<>(spec.configs());
@@ -169,12 +175,16 @@ public final class Topics {
         return topic;
     }
 
-    /** Creates an internal topic, unless it exists. Clients can read it when the future completes. */
-    public CompletableFuture<Void> createInternal(String name, int partitions) {
-        if (metadata.image().topic(name).isPresent()) {
+    /**
+     * Creates an internal topic, unless it exists. Clients can read it when the future completes. In a cluster, -1 replicas follow the
+     * number of brokers, whatever the default of other topics is.
+     */
+    public CompletableFuture<Void> createInternal(Spec spec) {
+        if (metadata.image().topic(spec.name()).isPresent()) {
             return CompletableFuture.completedFuture(null);
         }
-        TopicImage topic = image(new Spec(name, partitions, -1, Map.of()), partitions);
+        TopicImage topic = image(spec, spec.partitions())
+                .withReplicationFactor(metadata.isCluster() ? spec.replicationFactor() : 1);
         return unlessItExists(
                 metadata.submit(new MetadataCommand.CreateTopic(topic)).thenCompose(image -> checkServed(topic)));
     }

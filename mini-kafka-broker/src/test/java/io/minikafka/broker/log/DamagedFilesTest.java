@@ -242,7 +242,7 @@ final class DamagedFilesTest {
             broker.broker()
                     .state()
                     .topics()
-                    .createInternal("__transaction_state", 1)
+                    .createInternal(new Topics.Spec("__transaction_state", 1, -1, Map.of()))
                     .join();
         }
         Files.writeString(data.resolve("__consumer_offsets-0/compaction-swap"), "");

@@ -27,6 +27,7 @@ import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.topic.InternalConfigs;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicConfig;
+import io.minikafka.broker.topic.TopicDefaults;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.turns.FirstTurn;
 import io.minikafka.common.TopicPartition;
@@ -83,7 +84,11 @@ final class ReplicaBroker {
                 new IoThrottle(Long.MAX_VALUE, System::nanoTime));
         replicas = new ReplicaManager(context, folder, logs, new ReplicaThreads(copying, slow, slow));
         registry = new TopicRegistry(
-                logs, TopicConfig.defaults(Map.of()), new InternalConfigs(Map.of()), metadata, replicas);
+                logs,
+                new TopicDefaults(id, TopicConfig.defaults(Map.of())),
+                new InternalConfigs(Map.of()),
+                metadata,
+                replicas);
         image = first;
         metadata.submit(() -> registry.open(first)).syncUninterruptibly();
         copying.next().scheduleAtFixedRate(replicas::check, 50, 50, TimeUnit.MILLISECONDS);

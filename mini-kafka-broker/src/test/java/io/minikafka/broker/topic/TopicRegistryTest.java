@@ -108,8 +108,12 @@ final class TopicRegistryTest {
         MetadataImage before = ordersInEpoch(0);
         MetadataImage after = ordersInEpoch(1);
         NewLeader roles = new NewLeader();
-        TopicRegistry member =
-                new TopicRegistry(logs, TopicConfig.defaults(Map.of()), new InternalConfigs(Map.of()), owner, roles);
+        TopicRegistry member = new TopicRegistry(
+                logs,
+                new TopicDefaults(1, TopicConfig.defaults(Map.of())),
+                new InternalConfigs(Map.of()),
+                owner,
+                roles);
         member.open(before);
         List<TopicPartition> served = new ArrayList<>();
         roles.beforeSecond = () -> served.add(

@@ -54,7 +54,7 @@ final class ConfigTarget {
             throw new CliException(
                     ExitCode.NOT_FOUND,
                     shown() + " has no config " + name,
-                    Nearest.hint(
+                    Nearest.settingHint(
                             name,
                             names,
                             "mini-kafka configs show " + (isBroker() ? "--broker" : topic) + " lists them"));

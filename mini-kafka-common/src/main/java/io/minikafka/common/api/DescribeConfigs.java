@@ -5,6 +5,7 @@ import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.rpc.RpcError;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,18 +13,54 @@ import java.util.Optional;
 public final class DescribeConfigs {
     private DescribeConfigs() {}
 
+    /** What a request wants to know of the broker that answers. */
+    public enum View {
+        /** All its settings. */
+        SETTINGS("settings"),
+        /** The settings that can be changed for all brokers, without what is set for this broker alone. */
+        ALL_BROKERS("allBrokers"),
+        /** Its loggers and their levels. */
+        LOGGERS("loggers");
+
+        private final String wireName;
+
+        View(String wireName) {
+            this.wireName = wireName;
+        }
+
+        static View read(JsonObject in) {
+            String name = in.string("view", SETTINGS.wireName);
+            return Arrays.stream(values())
+                    .filter(view -> view.wireName.equals(name))
+                    .findFirst()
+                    .orElseThrow(() -> in.wrong("view", "settings, allBrokers or loggers"));
+        }
+
+        void write(JsonGenerator out) throws IOException {
+            if (this != SETTINGS) {
+                out.writeStringField("view", wireName);
+            }
+        }
+    }
+
     /** The topics, and whether the result includes the broker's configs. */
     public static final class Request implements ApiRequest<Result> {
         public final List<String> topics;
         public final boolean broker;
+        public final View view;
 
         public Request(List<String> topics, boolean broker) {
+            this(topics, broker, View.SETTINGS);
+        }
+
+        public Request(List<String> topics, boolean broker, View view) {
+            this.view = view;
             this.topics = Lists.distinct("params.topics", topics);
             this.broker = broker;
         }
 
         static Request read(JsonObject in) {
-            return new Request(in.stringsOrEmpty("topics"), in.bool("broker", false));
+            return new Request(in.stringsOrEmpty("topics"), in.bool("broker", false), View.read(in));
         }
 
         @Override
@@ -40,6 +77,7 @@ public final class DescribeConfigs {
         public void writeFields(JsonGenerator out) throws IOException {
             Lists.writeStrings(out, "topics", topics);
             out.writeBooleanField("broker", broker);
+            view.write(out);
         }
     }
 
@@ -50,7 +88,8 @@ public final class DescribeConfigs {
         public final String value;
         /** The value that applies if nobody sets this config here; empty if there is no default. */
         public final String defaultValue;
-        /** {@code topic}, {@code broker}, {@code file}, {@code command line} or {@code default}. */
+        /** {@code topic}, {@code dynamic broker}, {@code dynamic default}, {@code broker}, {@code file}, {@code environment},
+         * {@code command line} or {@code default}. */
         public final String source;
         /** Whether {@code alterConfigs} refuses to change it. */
         public final boolean readOnly;
@@ -138,14 +177,22 @@ public final class DescribeConfigs {
     public static final class Result implements ApiMessage {
         public final List<Topic> topics;
         public final List<Entry> broker;
+        /** What {@link #broker} shows. An older broker has only {@link View#SETTINGS}, whatever the request says. */
+        public final View view;
 
         public Result(List<Topic> topics, List<Entry> broker) {
+            this(topics, broker, View.SETTINGS);
+        }
+
+        public Result(List<Topic> topics, List<Entry> broker, View view) {
+            this.view = view;
             this.topics = List.copyOf(topics);
             this.broker = List.copyOf(broker);
         }
 
         static Result read(JsonObject in) {
-            return new Result(in.listOrEmpty("topics", Topic::read), in.listOrEmpty("broker", Entry::read));
+            return new Result(
+                    in.listOrEmpty("topics", Topic::read), in.listOrEmpty("broker", Entry::read), View.read(in));
         }
 
         @Override
@@ -157,6 +204,7 @@ public final class DescribeConfigs {
         public void writeFields(JsonGenerator out) throws IOException {
             Lists.write(out, "topics", topics);
             Lists.write(out, "broker", broker);
+            view.write(out);
         }
     }
 }

@@ -1,0 +1,28 @@
+package io.minikafka.broker.topic;
+
+import io.minikafka.broker.metadata.BrokerConfigs;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The defaults of topic configs on one broker.
+ *
+ * @param atStart by the names of topic configs, from the settings with which the broker was started
+ */
+public record TopicDefaults(int brokerId, Map<String, String> atStart) {
+    /** The defaults that apply with these dynamic configs, by the names of topic configs. */
+    Map<String, String> with(BrokerConfigs dynamic) {
+        if (dynamic.isEmpty()) {
+            return atStart;
+        }
+        Map<String, String> settings = new HashMap<>();
+        for (TopicSetting<?> setting : TopicSettings.ALL) {
+            String name = setting.brokerKey().name();
+            settings.put(
+                    name,
+                    dynamic.value(brokerId, name)
+                            .orElse(atStart.get(setting.topicKey().name())));
+        }
+        return TopicConfig.defaults(settings);
+    }
+}

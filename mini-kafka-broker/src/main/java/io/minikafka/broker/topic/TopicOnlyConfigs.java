@@ -1,0 +1,22 @@
+package io.minikafka.broker.topic;
+
+import io.minikafka.common.config.Key;
+import io.minikafka.common.config.Parser;
+import java.util.List;
+
+/** The topic configs that no broker setting is the default of. Tools that copy a topic send those of tiered storage, too. */
+final class TopicOnlyConfigs {
+    private static final String NO_TIERS = "Without effect: there is no tiered storage";
+
+    static final List<Key<?>> KEYS = List.of(
+            ThrottledReplicas.LEADERS,
+            ThrottledReplicas.FOLLOWERS,
+            new Key<>(
+                    "remote.storage.enable", "false", Parser.bool(), "There is no tiered storage, so true is refused"),
+            new Key<>("remote.log.copy.disable", "false", Parser.bool(), NO_TIERS),
+            new Key<>("remote.log.delete.on.disable", "false", Parser.bool(), NO_TIERS),
+            new Key<>("local.retention.ms", "-2", Parser.int64(-2, Long.MAX_VALUE), NO_TIERS),
+            new Key<>("local.retention.bytes", "-2", Parser.int64(-2, Long.MAX_VALUE), NO_TIERS));
+
+    private TopicOnlyConfigs() {}
+}
