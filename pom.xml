@@ -21,6 +21,7 @@
         <module>mini-kafka-producer</module>
         <module>mini-kafka-consumer</module>
         <module>mini-kafka-admin</module>
+        <module>mini-kafka-bom</module>
         <module>mini-kafka-cli</module>
         <module>mini-kafka-distribution</module>
         <module>mini-kafka-integration-tests</module>
@@ -127,6 +128,7 @@
         <awaitility.version>4.3.0</awaitility.version>
         <jqwik.version>1.10.1</jqwik.version>
         <archunit.version>1.5.0</archunit.version>
+        <snakeyaml.version>2.7</snakeyaml.version>
         <selenium.version>4.52.0</selenium.version>
         <!-- Its message specifications become the classes of mini-kafka-wire. Otherwise test scope only: the reference
              that our messages, record batches and files are checked against. -->
@@ -536,6 +538,15 @@
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-jar-plugin</artifactId>
                     <version>3.5.1</version>
+                    <configuration>
+                        <archive>
+                            <manifestEntries>
+                                <Implementation-Title>${project.artifactId}</Implementation-Title>
+                                <Implementation-Version>${project.version}</Implementation-Version>
+                                <SCM-Revision>${commit}</SCM-Revision>
+                            </manifestEntries>
+                        </archive>
+                    </configuration>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
@@ -678,6 +689,40 @@
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-dependency-plugin</artifactId>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-antrun-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <!-- Sets the property "commit": a hash, with -dirty if files were changed, or "unknown" without git. -->
+                        <id>commit</id>
+                        <phase>generate-resources</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <exportAntProperties>true</exportAntProperties>
+                            <target>
+                                <!-- Only this repository counts, not one that has these sources in a folder. -->
+                                <exec executable="git" dir="${maven.multiModuleProjectDirectory}" failifexecutionfails="false"
+                                      outputproperty="git.answer" errorproperty="git.error" resultproperty="git.status">
+                                    <arg line="--git-dir=.git describe --always --dirty --abbrev=12 --exclude=*"/>
+                                </exec>
+                                <condition property="commit" value="${git.answer}" else="unknown">
+                                    <equals arg1="${git.status}" arg2="0"/>
+                                </condition>
+                                <!-- Written only when it changes: Maven makes a jar again for a newer file, not for a new manifest. -->
+                                <echo file="${project.build.directory}/${project.artifactId}.commit" message="${commit}"/>
+                                <copy todir="${project.build.outputDirectory}/META-INF" overwrite="true">
+                                    <fileset file="${project.build.directory}/${project.artifactId}.commit">
+                                        <different targetdir="${project.build.outputDirectory}/META-INF"/>
+                                    </fileset>
+                                </copy>
+                            </target>
+                        </configuration>
+                    </execution>
+                </executions>
             </plugin>
         </plugins>
     </build>

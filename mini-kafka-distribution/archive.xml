@@ -12,6 +12,10 @@
             <fileMode>0755</fileMode>
         </file>
         <file>
+            <source>mini-kafka.cmd</source>
+            <lineEnding>crlf</lineEnding>
+        </file>
+        <file>
             <source>../mini-kafka-broker/target/mini-kafka-broker.jar</source>
             <outputDirectory>lib</outputDirectory>
         </file>
@@ -24,7 +28,7 @@
             <outputDirectory>lib</outputDirectory>
         </file>
         <file>
-            <source>../README.md</source>
+            <source>README.md</source>
         </file>
         <file>
             <source>../NOTICE</source>
@@ -49,6 +53,14 @@
         <fileSet>
             <directory>../docs</directory>
             <outputDirectory>docs</outputDirectory>
+        </fileSet>
+        <fileSet>
+            <directory>target/licenses</directory>
+            <outputDirectory>licenses</outputDirectory>
+            <includes>
+                <include>**/*LICENSE*</include>
+                <include>**/NOTICE*</include>
+            </includes>
         </fileSet>
     </fileSets>
 </assembly>

@@ -221,6 +221,13 @@
             <artifactId>logback-core</artifactId>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <!-- Reads the files for containers in config. -->
+            <groupId>org.yaml</groupId>
+            <artifactId>snakeyaml</artifactId>
+            <version>${snakeyaml.version}</version>
+            <scope>test</scope>
+        </dependency>
         <!-- Kafka's table of broker configs loads these. -->
         <dependency>
             <groupId>org.apache.kafka</groupId>

@@ -109,6 +109,18 @@
     </dependencies>
 
     <build>
+        <resources>
+            <resource>
+                <directory>src/main/resources</directory>
+            </resource>
+            <resource>
+                <directory>..</directory>
+                <includes>
+                    <include>NOTICE</include>
+                </includes>
+                <targetPath>META-INF</targetPath>
+            </resource>
+        </resources>
         <plugins>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
@@ -190,6 +202,13 @@
                                         <Automatic-Module-Name>io.minikafka.test</Automatic-Module-Name>
                                     </manifestEntries>
                                 </transformer>
+                                <!-- Our notice first, then those of the libraries, which have files of the same name. -->
+                                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                                    <resource>META-INF/NOTICE</resource>
+                                </transformer>
+                                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                                    <resource>META-INF/LICENSE.txt</resource>
+                                </transformer>
                             </transformers>
                             <filters>
                                 <filter>
@@ -199,9 +218,14 @@
                                     </includes>
                                 </filter>
                                 <filter>
+                                    <artifact>io.minikafka:mini-kafka-broker</artifact>
+                                    <excludes>
+                                        <exclude>META-INF/NOTICE</exclude> <!-- the same as this module's -->
+                                    </excludes>
+                                </filter>
+                                <filter>
                                     <artifact>*:*</artifact>
                                     <excludes>
-                                        <exclude>META-INF/MANIFEST.MF</exclude>
                                         <exclude>META-INF/*.properties</exclude>
                                         <exclude>META-INF/maven/**</exclude>
                                         <exclude>META-INF/native-image/**</exclude>

@@ -37,6 +37,13 @@
                 <type>pom</type>
                 <scope>import</scope>
             </dependency>
+            <dependency>
+                <groupId>io.minikafka</groupId>
+                <artifactId>mini-kafka-bom</artifactId>
+                <version>${mini-kafka.version}</version>
+                <type>pom</type>
+                <scope>import</scope>
+            </dependency>
         </dependencies>
     </dependencyManagement>
 
@@ -48,17 +55,14 @@
         <dependency>
             <groupId>io.minikafka</groupId>
             <artifactId>mini-kafka-producer</artifactId>
-            <version>${mini-kafka.version}</version>
         </dependency>
         <dependency>
             <groupId>io.minikafka</groupId>
             <artifactId>mini-kafka-consumer</artifactId>
-            <version>${mini-kafka.version}</version>
         </dependency>
         <dependency>
             <groupId>io.minikafka</groupId>
             <artifactId>mini-kafka-admin</artifactId>
-            <version>${mini-kafka.version}</version>
         </dependency>
         <dependency>
             <groupId>org.springframework.boot</groupId>
@@ -68,7 +72,6 @@
         <dependency>
             <groupId>io.minikafka</groupId>
             <artifactId>mini-kafka-test</artifactId>
-            <version>${mini-kafka.version}</version>
             <scope>test</scope>
         </dependency>
     </dependencies>

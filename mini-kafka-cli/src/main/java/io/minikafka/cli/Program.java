@@ -1,6 +1,5 @@
 package io.minikafka.cli;
 
-import io.minikafka.cli.connection.OwnVersion;
 import io.minikafka.cli.demo.JavaProgram;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
@@ -8,6 +7,7 @@ import io.minikafka.cli.failure.Failures;
 import io.minikafka.cli.terminal.BrokenPipe;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.SoftwareVersion;
 import io.minikafka.common.config.Nearest;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -85,7 +85,7 @@ public final class Program {
 
     private CommandLine with(List<String> names) {
         CommandLine root = new CommandLine(new Root());
-        root.getCommandSpec().version("mini-kafka " + OwnVersion.current().orElse("(built without a version)"));
+        root.getCommandSpec().versionProvider(() -> new String[] {"mini-kafka " + SoftwareVersion.withCommit()});
         boolean needsAll = names.contains("completion");
         (needsAll ? Commands.NAMES : names).forEach(name -> commands.addTo(root, name));
         return root.setExpandAtFiles(false) // no argument files: a value may begin with @

@@ -119,7 +119,10 @@ final class LauncherTest {
         assertThat(home.resolve("mvn-calls"))
                 .content()
                 .hasLineCount(1)
-                .contains("-pl mini-kafka-broker,mini-kafka-quorum -Dlint.skip -am package");
+                .contains("-pl mini-kafka-broker,mini-kafka-cli,mini-kafka-quorum -Dlint.skip -am package");
+        assertThat(home.resolve(".build/mini-kafka-cli.jar"))
+                .as("the first command after the broker needs no second build")
+                .exists();
 
         Path source = Files.writeString(home.resolve("mini-kafka-common/A.java"), "class A {}");
         Files.setLastModifiedTime(source, FileTime.fromMillis(System.currentTimeMillis() + 5000));
@@ -376,7 +379,9 @@ final class LauncherTest {
         assertThat(ended.out)
                 .startsWith("java ")
                 .endsWith("-jar " + home.toRealPath() + "/.build/mini-kafka-broker.jar dump-log --check a folder\n");
-        assertThat(home.resolve("mvn-calls")).content().contains("-pl mini-kafka-broker -Dlint.skip -am");
+        assertThat(home.resolve("mvn-calls"))
+                .content()
+                .contains("-pl mini-kafka-broker,mini-kafka-cli,mini-kafka-quorum -Dlint.skip -am");
     }
 
     @Test

@@ -16,4 +16,11 @@ final class SoftwareVersionTest {
                 .contains(
                         "<artifactId>mini-kafka</artifactId>\n    <version>" + SoftwareVersion.CURRENT + "</version>");
     }
+
+    @Test
+    void theBillOfMaterialsHasItToo() {
+        assertThat(Path.of("..", "mini-kafka-bom", "pom.xml"))
+                .content()
+                .contains("<artifactId>mini-kafka-bom</artifactId>\n    <version>" + SoftwareVersion.CURRENT + "<");
+    }
 }

@@ -1,0 +1,44 @@
+@echo off
+rem Runs a command of Mini Kafka on Windows, from the unpacked archive. "mini-kafka --help" lists the commands.
+setlocal EnableExtensions DisableDelayedExpansion
+
+set "lib=%~dp0lib"
+if not exist "%lib%\mini-kafka-cli.jar" goto no_jars
+
+set "java="
+if defined JAVA_HOME set "java=%JAVA_HOME%\bin\java.exe"
+if not defined JAVA_HOME for %%j in (java.exe) do set "java=%%~$PATH:j"
+if not defined java goto no_java
+if not exist "%java%" goto no_java
+
+set "small=-XX:+UseSerialGC -XX:-UsePerfData"
+set "quick=-XX:TieredStopAtLevel=1"
+rem The arguments are passed on as one text: "shift" would split them at each = , and ;
+set arguments=%*
+
+if [%1]==[broker] goto broker
+if "%~1"=="dump-log" goto dump_log
+if "%~1"=="demo" goto demo
+if "%~1"=="perf" set "quick="
+"%java%" %small% %quick% %MINI_KAFKA_OPTS% -jar "%lib%\mini-kafka-cli.jar" %*
+exit /b %errorlevel%
+
+:broker
+"%java%" %small% -Xms16m -Xmx256m %MINI_KAFKA_OPTS% -jar "%lib%\mini-kafka-broker.jar" %arguments:*broker=%
+exit /b %errorlevel%
+
+:dump_log
+"%java%" %small% %MINI_KAFKA_OPTS% -jar "%lib%\mini-kafka-broker.jar" %*
+exit /b %errorlevel%
+
+:demo
+"%java%" %small% %quick% %MINI_KAFKA_OPTS% -jar "%lib%\mini-kafka-cli.jar" %* --broker-class-path "%lib%\mini-kafka-broker.jar"
+exit /b %errorlevel%
+
+:no_jars
+echo mini-kafka: there is no lib\mini-kafka-cli.jar beside this script; run the one of the unpacked archive 1>&2
+exit /b 1
+
+:no_java
+echo mini-kafka: Java 17 or newer is needed; set JAVA_HOME to its folder, or unset it and put java.exe on the PATH 1>&2
+exit /b 1
