@@ -139,12 +139,18 @@ final class TestFolder implements AutoCloseable {
         if (!Files.exists(folder)) {
             return;
         }
+        Path mark = folder.resolve(MARK);
         List<Path> deepestFirst;
         try (Stream<Path> files = Files.walk(folder)) {
-            deepestFirst = files.sorted(Comparator.reverseOrder()).toList();
+            deepestFirst = files.skip(1)
+                    .filter(file -> !file.equals(mark))
+                    .sorted(Comparator.reverseOrder())
+                    .toList();
         }
         for (Path file : deepestFirst) {
             Files.deleteIfExists(file);
         }
+        Files.deleteIfExists(mark); // last: if Windows keeps a file that is open, a later process tries again
+        Files.deleteIfExists(folder);
     }
 }

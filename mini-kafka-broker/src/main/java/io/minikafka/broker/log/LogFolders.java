@@ -43,6 +43,7 @@ final class LogFolders {
     private final ReentrantLock creating = new ReentrantLock(); // two names may lead to one folder
     private final Set<TopicPartition> named = ConcurrentHashMap.newKeySet(); // whose folder has exactly their name
     private final Set<TopicPartition> adopted = ConcurrentHashMap.newKeySet();
+    private final Set<Path> undeleted = ConcurrentHashMap.newKeySet(); // renamed ones whose deletion has failed
     private final AtomicLong renames = new AtomicLong(); // of deleted folders
     private final AtomicLong syncedRenames = new AtomicLong();
 
@@ -225,16 +226,26 @@ final class LogFolders {
 
     private void deleteLater(Path path) {
         try {
-            storage.execute(() -> {
-                try {
-                    syncRenames(); // after a power cut, the old name must not return with half of the files
-                    files.deleteFolder(path);
-                } catch (IOException e) {
-                    LOG.warn("{} could not be deleted, the next start tries again: {}", path, e.toString());
-                }
-            });
+            storage.execute(() -> delete(path));
         } catch (RejectedExecutionException e) {
             LOG.debug("{} is deleted at the next start", path, e);
+        }
+    }
+
+    /** Tries again what could not be deleted, as on Windows while a file is open. Waits for the disk. */
+    void deleteAgain() {
+        undeleted.forEach(this::delete);
+    }
+
+    private void delete(Path path) {
+        try {
+            syncRenames(); // after a power cut, the old name must not return with half of the files
+            files.deleteFolder(path);
+            undeleted.remove(path);
+        } catch (IOException e) {
+            if (undeleted.add(path)) {
+                LOG.warn("{} could not be deleted, each checkpoint tries again: {}", path, e.toString());
+            }
         }
     }
 

@@ -401,6 +401,7 @@ public final class LogManager {
      * @return whether everything was flushed
      */
     public boolean checkpoint() {
+        folders.deleteAgain();
         boolean complete = true;
         for (PartitionLog log : openLogs()) { // without the lock: a truncation does not wait for the fsyncs of all logs
             complete &= flushes.flush(log);

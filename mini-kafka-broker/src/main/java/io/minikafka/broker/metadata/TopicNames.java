@@ -1,5 +1,6 @@
 package io.minikafka.broker.metadata;
 
+import io.minikafka.broker.storage.LocalFileSystem;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.Optional;
@@ -59,6 +60,18 @@ public final class TopicNames {
         if (other.isPresent() && image.topic(name).isEmpty() && diskIgnoresCase.getAsBoolean()) {
             throw invalid("topic name \"" + name + "\" collides with topic " + other.get()
                     + ": the broker's disk ignores case, so names that differ only in case are not allowed");
+        }
+    }
+
+    /**
+     * On Windows, refuses a name whose folders would be devices: {@code aux.x-0} is the device AUX there, but {@code aux-0} is not.
+     *
+     * @throws BrokerException {@link ErrorCode#INVALID_TOPIC_EXCEPTION}
+     */
+    public static void checkNoDevice(String name) {
+        if (LocalFileSystem.isWindows() && name.matches("(?i)(con|prn|aux|nul|com[0-9]|lpt[0-9])\\..*")) {
+            throw invalid("topic name \"" + name + "\" is not allowed on Windows, where a name that begins with \""
+                    + name.substring(0, name.indexOf('.') + 1) + "\" stands for a device; use - in place of the dot");
         }
     }
 

@@ -63,7 +63,7 @@ final class FolderLock implements AutoCloseable {
         Path lockPath = folder.resolve(FILE);
         FileChannel lockFile =
                 files.open(lockPath, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-        lock(folder, lockFile, 0, Long.MAX_VALUE, lockFile);
+        lock(folder, lockFile, lockFile);
         try {
             Path metaPath = folder.resolve(FolderMeta.FILE);
             FolderMeta created = files.exists(metaPath) ? null : FolderMeta.create(brokerId);
@@ -71,7 +71,7 @@ final class FolderLock implements AutoCloseable {
                 files.replace(metaPath, created.toJson());
             }
             FileChannel metaFile = files.open(metaPath, StandardOpenOption.READ, StandardOpenOption.WRITE);
-            lock(folder, metaFile, LOCKED_BYTE, 1, lockFile);
+            lock(folder, metaFile, lockFile);
             String bootId = bootId();
             String before = line(1, lockFile);
             String owner = "process " + ProcessHandle.current().pid() + ", broker " + brokerId;
@@ -85,11 +85,10 @@ final class FolderLock implements AutoCloseable {
     }
 
     /** Closes {@code file} if another process has locked it. */
-    private static void lock(Path folder, FileChannel file, long position, long size, FileChannel lockFile)
-            throws IOException {
+    private static void lock(Path folder, FileChannel file, FileChannel lockFile) throws IOException {
         FileLock lock;
         try {
-            lock = file.tryLock(position, size, false);
+            lock = file.tryLock(LOCKED_BYTE, 1, false);
         } catch (OverlappingFileLockException e) {
             // This process holds the lock. The file stays open: closing it would release that lock.
             throw inUse(folder, lockFile);
@@ -168,7 +167,7 @@ final class FolderLock implements AutoCloseable {
             files.replace(path, content);
         } finally {
             metaFile = files.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
-            lock(folder, metaFile, LOCKED_BYTE, 1, lockFile);
+            lock(folder, metaFile, lockFile);
         }
     }
 

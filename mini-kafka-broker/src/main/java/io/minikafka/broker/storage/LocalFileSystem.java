@@ -19,18 +19,27 @@ import java.util.Set;
 
 /** The file system of this machine. Only their owner may read the files and folders that it creates. */
 public final class LocalFileSystem implements FileSystem {
+    /** Of Java's platforms, only Windows has no POSIX permissions. */
+    private static final boolean WINDOWS =
+            !FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
+
     private static final FileAttribute<?>[] FILE = ownerOnly("rw-------");
     private static final FileAttribute<?>[] FOLDER = ownerOnly("rwx------");
 
     private final OpenFiles openFiles = new OpenFiles();
 
-    /** Empty where files have no POSIX permissions. */
+    /** Whether the files of this machine follow the rules of Windows. */
+    public static boolean isWindows() {
+        return WINDOWS;
+    }
+
+    /** On Windows, a new file has the permissions of its folder. */
     private static FileAttribute<?>[] ownerOnly(String permissions) {
-        return FileSystems.getDefault().supportedFileAttributeViews().contains("posix")
-                ? new FileAttribute<?>[] {
+        return WINDOWS
+                ? new FileAttribute<?>[0]
+                : new FileAttribute<?>[] {
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
-                }
-                : new FileAttribute<?>[0];
+                };
     }
 
     @Override
@@ -85,6 +94,9 @@ public final class LocalFileSystem implements FileSystem {
 
     @Override
     public void syncFolder(Path folder) throws IOException {
+        if (WINDOWS) {
+            return; // Java cannot open a folder there; Kafka leaves this step out too
+        }
         try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
             force(channel, folder);
         }

@@ -2,7 +2,12 @@ package io.minikafka.broker.storage;
 
 import io.minikafka.common.TopicPartition;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -61,7 +66,30 @@ public final class PartitionFolders {
             to = folder.path()
                     .resolve(name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH - suffix.length())) + suffix);
         } while (folder.files().exists(to));
-        folder.files().rename(from, to);
+        try {
+            folder.files().rename(from, to);
+        } catch (AccessDeniedException e) {
+            moveFiles(folder.files(), from, to);
+        }
         return to;
+    }
+
+    /**
+     * Windows renames no folder in which a file is open, but it renames open files. The newest segment goes first and the topic id
+     * last, so that a crash leaves the beginning of the log, and says whose it is.
+     */
+    private static void moveFiles(FileSystem files, Path from, Path to) throws IOException {
+        List<Path> content = new ArrayList<>(files.list(from));
+        content.sort(Comparator.comparing((Path file) -> file.endsWith(PartitionMetadata.FILE))
+                .thenComparing(Comparator.reverseOrder()));
+        files.createFolders(to);
+        for (Path file : content) {
+            try {
+                files.rename(file, to.resolve(file.getFileName()));
+            } catch (NoSuchFileException e) {
+                // The storage thread has just removed a deleted segment.
+            }
+        }
+        files.delete(from);
     }
 }

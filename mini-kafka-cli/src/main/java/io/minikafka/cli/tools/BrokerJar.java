@@ -2,6 +2,7 @@ package io.minikafka.cli.tools;
 
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,13 +36,16 @@ public final class BrokerJar {
     }
 
     /**
-     * Starts it so that Ctrl-C in the terminal does not reach it: whoever started it stops it.
+     * Starts it so that Ctrl-C in the terminal does not reach it: whoever started it stops it. Windows has no shell for that.
      *
      * @param jvmOptions further ones of its virtual machine
      * @param log gets its standard error
      */
     public Process startBehindTerminal(List<String> jvmOptions, List<String> args, Path log) throws IOException {
-        List<String> command = new ArrayList<>(List.of("sh", "-c", "trap '' INT; exec \"$@\"", "sh"));
+        List<String> command = new ArrayList<>();
+        if (File.separatorChar == '/') {
+            command.addAll(List.of("sh", "-c", "trap '' INT; exec \"$@\"", "sh"));
+        }
         command.addAll(command(jvmOptions, args));
         return new ProcessBuilder(command)
                 .redirectOutput(ProcessBuilder.Redirect.INHERIT)
