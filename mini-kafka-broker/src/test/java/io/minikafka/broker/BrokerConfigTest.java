@@ -250,6 +250,18 @@ final class BrokerConfigTest {
                 "secret"));
         properties.put("cluster.keystore.location", "/cluster.p12");
         properties.put("ssl.key.password", "secret");
+        properties.putAll(Map.of(
+                "log.format", "json",
+                "offsets.topic.replication.factor", "47",
+                "transaction.state.log.replication.factor", "48",
+                "transaction.state.log.min.isr", "49",
+                "group.consumer.session.timeout.ms", "50"));
+        properties.putAll(Map.of(
+                "process.roles", "broker",
+                "controller.quorum.voters", "",
+                "controller.quorum.bootstrap.servers", "",
+                "controller.listener.names", "",
+                "cluster.joinable", "true"));
         assertThat(properties.keySet())
                 .containsExactlyInAnyOrderElementsOf(
                         BrokerConfig.KEYS.stream().map(Key::name).toList());
@@ -257,9 +269,10 @@ final class BrokerConfigTest {
         BrokerConfig config = BrokerConfig.of(properties);
 
         assertThat(config.cluster().orElseThrow().toString())
-                .isEqualTo("ClusterConfig[name=orders, rack=here, brokers=[a/<unresolved>:1, b/<unresolved>:2], "
-                        + "sessionTimeout=PT1.043S, replicationFactor=2, replicaLagMax=PT1.044S, replicaFetchers=3, moveBytesPerSecond=1045, "
-                        + "elections=ElectionConfig[unclean=true, preferred=false]]");
+                .isEqualTo(
+                        "ClusterConfig[name=orders, rack=here, role=BROKER, brokers=[a/<unresolved>:1, b/<unresolved>:2], "
+                                + "sessionTimeout=PT1.043S, replicationFactor=2, replicaLagMax=PT1.044S, replicaFetchers=3, moveBytesPerSecond=1045, "
+                                + "elections=ElectionConfig[unclean=true, preferred=false]]");
         assertThat(config.network().toString())
                 .isEqualTo("NetworkConfig[host=::1, port=0, threads=5, maxRequestBytes=2048, maxQueuedBytes=4096, "
                         + "maxConnections=9, maxConnectionsPerIp=8, maxIdle=PT0.077S]");
@@ -298,14 +311,18 @@ final class BrokerConfigTest {
         assertThat(config.checkpointInterval()).isEqualTo(Duration.ofMillis(10));
         assertThat(config.watchdogTimeout()).isEqualTo(Duration.ofMillis(38));
         assertThat(config.flushThreads()).isEqualTo(32);
+        assertThat(config.offsetsTopic().replicationFactor()).isEqualTo(47);
+        assertThat(config.transactions().stateTopic().replicationFactor()).isEqualTo(48);
+        assertThat(config.transactions().stateTopic().configs()).isEqualTo(Map.of("min.insync.replicas", "49"));
         assertThat(config.offsetsPartitions()).isEqualTo(2);
         assertThat(config.groups().toString())
-                .isEqualTo("GroupConfig[minSessionTimeoutMs=13, maxSessionTimeoutMs=14, heartbeatIntervalMs=15, "
-                        + "initialRebalanceDelayMs=39, "
-                        + "limits=Limits[maxSize=16, offsetMetadataMaxBytes=12, memoryBytes=40], "
-                        + "expiry=Expiry[retention=PT33M, checkInterval=PT0.034S]]");
+                .isEqualTo(
+                        "GroupConfig[minSessionTimeoutMs=13, maxSessionTimeoutMs=14, consumerSessionTimeoutMs=50, heartbeatIntervalMs=15, "
+                                + "initialRebalanceDelayMs=39, "
+                                + "limits=Limits[maxSize=16, offsetMetadataMaxBytes=12, memoryBytes=40], "
+                                + "expiry=Expiry[retention=PT33M, checkInterval=PT0.034S]]");
         assertThat(config.transactions().toString())
-                .isEqualTo("TransactionSettings[statePartitions=41, stateSegmentBytes=1042, "
+                .isEqualTo("TransactionSettings[statePartitions=41, stateSegmentBytes=1042, stateReplicas=48, stateMinInsync=49, "
                         + "coordinator=TransactionConfig[maxTimeoutMs=43, expiration=PT0.044S, maxIds=5000, "
                         + "maxOpenPartitions=20000, maxEpoch=32766]]");
         assertThat(InternalConfigs.compacted(Map.of("__consumer_offsets", config.offsetsSegmentBytes()))

@@ -13,7 +13,6 @@ final class TestSettings {
     private static final String ADDRESS =
             "the broker takes a free port, which bootstrapServers() names; port=9092 gives it a fixed one";
     private static final String FOLDER = "the broker has a temporary folder of its own";
-    private static final String REPLICAS = "there is one broker, and so one replica";
 
     /** Settings that tests of Kafka's own broker need, and why they are to be left out here. */
     private static final Map<String, String> NOT_NEEDED = Map.of(
@@ -21,11 +20,7 @@ final class TestSettings {
             "advertised.listeners", ADDRESS,
             "listener.security.protocol.map", ADDRESS,
             "log.dir", FOLDER,
-            "log.dirs", FOLDER,
-            "default.replication.factor", REPLICAS,
-            "offsets.topic.replication.factor", REPLICAS,
-            "transaction.state.log.replication.factor", REPLICAS,
-            "transaction.state.log.min.isr", REPLICAS);
+            "log.dirs", FOLDER);
 
     private TestSettings() {}
 
@@ -48,6 +43,9 @@ final class TestSettings {
                 "log.cleaner.backoff.ms", "300000", // a jump of the clock takes its time for each look
                 "offsets.retention.check.interval.ms", "3600000",
                 "group.initial.rebalance.delay.ms", "0"));
+        if (wanted.containsKey("node.id")) {
+            settings.remove("broker.id");
+        }
         settings.putAll(wanted);
         settings.put("data.dir", folder.data().toString());
         return settings;

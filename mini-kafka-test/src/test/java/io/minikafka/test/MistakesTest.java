@@ -1,5 +1,6 @@
 package io.minikafka.test;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
@@ -9,11 +10,21 @@ import org.junit.jupiter.api.Test;
 final class MistakesTest {
     @Test
     void settingsThatOnlyKafkasOwnBrokerNeedsAreToBeLeftOut() {
-        assertThatThrownBy(() -> MiniKafka.start(
-                        Map.of("listeners", "PLAINTEXT://localhost:9092", "offsets.topic.replication.factor", "1")))
+        assertThatThrownBy(() ->
+                        MiniKafka.start(Map.of("listeners", "PLAINTEXT://localhost:9092", "log.dirs", "/tmp/kafka")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("leave out listeners=PLAINTEXT://localhost:9092: the broker takes a free port")
-                .hasMessageContaining("leave out offsets.topic.replication.factor=1: there is one broker");
+                .hasMessageContaining("leave out log.dirs=/tmp/kafka: the broker has a temporary folder");
+    }
+
+    @Test
+    void otherSettingsOfKafkaAreTaken() {
+        try (MiniKafka kafka = MiniKafka.start(
+                Map.of("node.id", "7", "offsets.topic.replication.factor", "1", "num.io.threads", "2"))) {
+            kafka.createTopic("orders").send("orders", "ann", "one coffee");
+
+            assertThat(kafka.topic("orders").records()).hasSize(1);
+        }
     }
 
     @Test

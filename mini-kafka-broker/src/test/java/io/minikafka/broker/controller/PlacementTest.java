@@ -61,6 +61,19 @@ final class PlacementTest {
         assertThat(counts(four, PartitionImage::replicas)).isEqualTo(Map.of(1, 4L, 2, 4L, 3, 4L, 4, 4L));
     }
 
+    @Test
+    void anInternalTopicGrowsToItsReplicationFactor() {
+        TopicImage offsets = new TopicImage("__consumer_offsets", "id", 1, 4, Map.of(), 0);
+        MetadataImage alone = Controller.preview(cluster(1), new CreateTopic(offsets));
+        Draft draft = new Draft(new MetadataImage(1, alone.topics(), cluster(5).brokers(), 0, SecurityImage.EMPTY), 0);
+
+        new Moves(false).advance(draft);
+
+        assertThat(alone.existing(offsets.name()).replicas().get(0).replicas()).hasSize(1);
+        assertThat(draft.partition(new TopicPartition(offsets.name(), 0)).replicas())
+                .hasSize(4);
+    }
+
     /** Otherwise all records of a new topic would go to one broker until it has as many partitions as the others. */
     @Test
     void aNewTopicIsSpreadAlsoIfABrokerHasLessThanTheOthers() {

@@ -44,4 +44,19 @@ final class NearestTest {
         assertThat(Nearest.hint("orders", List.of(), "see topics list")).isEqualTo("see topics list");
         assertThat(Nearest.hint("ordres", NAMES, "")).isEqualTo("did you mean orders?");
     }
+
+    @Test
+    void aSettingIsSuggestedOnlyForItsMisspellings() {
+        List<String> names = List.of("log.retention.ms", "log.retention.bytes", "fetch.max.bytes");
+
+        assertThat(List.of("log.retention.sm", "log.retenton.ms", "LOG_RETENTION_MS", "logRetentionMs"))
+                .allSatisfy(typed -> assertThat(Nearest.setting(typed, names)).contains("log.retention.ms"));
+        assertThat(List.of(
+                        "log.retention.hours",
+                        "log.retention.s",
+                        "log.retention.mb",
+                        "log.retention",
+                        "fetch.min.bytes"))
+                .allSatisfy(typed -> assertThat(Nearest.setting(typed, names)).isEmpty());
+    }
 }

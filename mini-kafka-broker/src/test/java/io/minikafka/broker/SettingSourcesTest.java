@@ -1,0 +1,167 @@
+package io.minikafka.broker;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.minikafka.broker.topic.ConfigSource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How files, variables and options give settings together. */
+final class SettingSourcesTest {
+    @TempDir
+    Path folder;
+
+    private static CommandLineOptions parse(Map<String, String> variables, String... args) {
+        return CommandLineOptions.parse(args, variables);
+    }
+
+    private String file(String name, String content) throws IOException {
+        return Files.writeString(folder.resolve(name), content).toString();
+    }
+
+    @Test
+    void aFileAndOverridesAreGivenAsToKafkasScript() throws IOException {
+        String file = file("server", "node.id=1\nnum.partitions=2\n");
+
+        CommandLineOptions options =
+                parse(Map.of(), file, "--override", "num.partitions=3", "--override", "log.dirs=d");
+
+        assertThat(options.properties()).isEqualTo(Map.of("node.id", "1", "num.partitions", "3", "log.dirs", "d"));
+        assertThat(options.notes())
+                .containsExactly("num.partitions=3 from --set overrides num.partitions=2 from " + file);
+        assertThatThrownBy(() -> parse(Map.of(), "none.properties"))
+                .hasMessageContaining("none.properties does not exist");
+        assertThatThrownBy(() -> parse(Map.of(), file, file)).hasMessage(file + " is not an option");
+    }
+
+    @Test
+    void aFileIsReadAsEditorsSaveIt() throws IOException {
+        String text = "node.id=1\r\n# für Köln\r\nnum.partitions=2\r\n";
+
+        for (byte[] bytes :
+                List.of(("\uFEFF" + text).getBytes(UTF_8), text.getBytes(UTF_16), text.getBytes(ISO_8859_1))) {
+            Path file = Files.write(folder.resolve("server.properties"), bytes);
+
+            assertThat(parse(Map.of(), file.toString()).properties())
+                    .isEqualTo(Map.of("node.id", "1", "num.partitions", "2"));
+        }
+    }
+
+    @Test
+    void theStrongestSourceCountsWhicheverNameItUses() throws IOException {
+        long seed = new Random().nextLong();
+        Random random = new Random(seed);
+        List<String> names = List.of("data.dir", "log.dirs", "log.dir");
+        for (int sources = 1; sources < 64; sources++) {
+            List<String> args = new ArrayList<>(List.of("--broker-id", "1"));
+            Map<String, String> variables = new HashMap<>();
+            for (int source = 0; source < 6; source++) {
+                String value = "folder" + source;
+                String name = names.get(source == 2 ? 1 + random.nextInt(2) : random.nextInt(3));
+                String variable = name.replace('.', '_').toUpperCase(Locale.ROOT);
+                switch ((sources & (1 << source)) == 0 ? -1 : source) {
+                    case 0 -> args.addAll(List.of("--config", file("defaults", name + "=" + value)));
+                    case 1 -> args.add(file("server.properties", name + "=" + value));
+                    case 2 -> variables.put("KAFKA_" + variable, value);
+                    case 3 -> variables.put("MINI_KAFKA_" + variable, value);
+                    case 4 -> args.addAll(List.of("--set", name + "=" + value));
+                    case 5 -> args.addAll(List.of("--data-dir", value));
+                    default -> {}
+                }
+            }
+
+            CommandLineOptions options = parse(variables, args.toArray(new String[0]));
+
+            assertThat(BrokerConfig.of(options.properties()).dataDir())
+                    .as("seed %d: %s %s", seed, args, variables)
+                    .isEqualTo(Path.of("folder" + (31 - Integer.numberOfLeadingZeros(sources))));
+            assertThat(options.notes()).as("seed %d", seed).hasSize(Integer.bitCount(sources) - 1);
+        }
+    }
+
+    @Test
+    void variablesCountAsInKafkasImage() {
+        CommandLineOptions options = parse(Map.of(
+                "KAFKA_NUM_PARTITIONS", "4",
+                "KAFKA_LISTENER_NAME_A__B___C_SSL_CLIENT_AUTH", "required",
+                "KAFKA_ADVERTISED_LISTENERS", "IN://kafka:29092,OUT://[::1]:9092",
+                "KAFKA_SSL_KEYSTORE_FILENAME", "keys.jks",
+                "KAFKA_SSL_KEYSTORE_CREDENTIALS", "password",
+                "MINI_KAFKA_PROTECTED_MODE", "false"));
+
+        assertThat(options.properties())
+                .isEqualTo(Map.of(
+                        "num.partitions", "4",
+                        "listener.name.a_b-c.ssl.client.auth", "required",
+                        "advertised.listeners", "IN://kafka:29092,OUT://[::1]:9092",
+                        "listeners", "IN://0.0.0.0:29092,OUT://0.0.0.0:9092",
+                        "ssl.keystore.location", "/etc/kafka/secrets/keys.jks",
+                        "ssl.keystore.password", "${file:/etc/kafka/secrets/password}",
+                        "protected.mode", "false"));
+        assertThat(options.sources().values()).containsOnly(ConfigSource.BROKER);
+        assertThat(options.notes()).isEmpty();
+    }
+
+    @Test
+    void variablesThatAreNoSettingsAreNamedWithoutTheirValues() {
+        Map<String, String> variables = new HashMap<>(Map.of(
+                "KAFKA_HOME", "hush",
+                "KAFKA_OPTS", "hush",
+                "KAFKA_PORT", "tcp://10.0.0.1:9092",
+                "KAFKA_PORT_9092_TCP_PORT", "9092",
+                "KAFKA_HEADLESS_SERVICE_HOST", "10.0.0.1",
+                "MINI_KAFKA_PORT", "tcp://10.0.0.1:9092",
+                "KAFKA_HOST", "hush",
+                "KAFKA_NUM_PARTITION", "4",
+                "MINI_KAFKA_AUTHENTICATON", "required",
+                "CLUSTER_ID", "hush"));
+        List<String> named = List.copyOf(variables.keySet());
+        variables.putAll(Map.of("MINI_KAFKA_OPTS", "-Xmx1g", "MINI_KAFKA_BOOTSTRAP", "a:1", "PORT", "80"));
+
+        CommandLineOptions options = parse(variables);
+
+        assertThat(options.properties()).isEmpty();
+        assertThat(options.notes())
+                .singleElement()
+                .asString()
+                .contains(named)
+                .contains("KAFKA_HOST (MINI_KAFKA_HOST is one)", "(did you mean KAFKA_NUM_PARTITIONS?)")
+                .contains("(did you mean MINI_KAFKA_AUTHENTICATION?)")
+                .doesNotContain("hush", "MINI_KAFKA_OPTS", "BOOTSTRAP");
+    }
+
+    @Test
+    void anOverriddenSecretIsNamedButNotShown() {
+        CommandLineOptions options = parse(
+                Map.of("KAFKA_SSL_KEY_PASSWORD", "hush1", "KAFKA_LISTENER_NAME_A_PLAIN_SASL_JAAS_CONFIG", "hush2"),
+                "--set=ssl.key.password=hush3",
+                "--set=listener.name.a.plain.sasl.jaas.config=hush4");
+
+        assertThat(options.notes())
+                .hasSize(2)
+                .contains("ssl.key.password from --set overrides ssl.key.password from KAFKA_SSL_KEY_PASSWORD")
+                .noneMatch(note -> note.contains("hush"));
+    }
+
+    @Test
+    void theBrokersOfACommandCanIgnoreVariables() {
+        Map<String, String> variables =
+                Map.of("KAFKA_NODE_ID", "7", "MINI_KAFKA_TLS", "on", "MINI_KAFKA_ADMIN_PASSWORD_FILE", "/secret");
+
+        assertThat(parse(variables, "--ignore-environment").properties())
+                .isEqualTo(Map.of("admin.password", "${file:/secret}"));
+    }
+}
