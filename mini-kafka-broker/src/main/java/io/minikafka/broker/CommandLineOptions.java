@@ -165,7 +165,7 @@ record CommandLineOptions(
     }
 
     private static Value valueOf(Variable variable) {
-        return new Value(variable.name(), variable.value(), ConfigSource.BROKER, variable.variable());
+        return new Value(variable.name(), variable.value(), ConfigSource.ENVIRONMENT, variable.variable());
     }
 
     private static List<Value> assignments(CommandLine.ParseResult parsed, List<String> problems) {

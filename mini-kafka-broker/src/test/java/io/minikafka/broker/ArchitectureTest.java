@@ -128,6 +128,21 @@ final class ArchitectureTest {
                 .check(CLASSES);
     }
 
+    /** A broker inside another program, as that of the test kit is, takes no settings from its variables. */
+    @Test
+    void onlyTheBrokersOwnProcessReadsVariables() {
+        noClasses()
+                .that()
+                .resideInAPackage("..broker..")
+                .and()
+                .doNotBelongToAnyOf(CommandLineOptions.class, LoggingSetup.class)
+                .should()
+                .callMethod(System.class, "getenv")
+                .orShould()
+                .callMethod(System.class, "getenv", String.class)
+                .check(CLASSES);
+    }
+
     @Test
     void requestsNeverActAsTheBroker() {
         noClasses()

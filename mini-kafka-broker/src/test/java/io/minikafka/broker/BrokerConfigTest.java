@@ -322,9 +322,10 @@ final class BrokerConfigTest {
                                 + "limits=Limits[maxSize=16, offsetMetadataMaxBytes=12, memoryBytes=40], "
                                 + "expiry=Expiry[retention=PT33M, checkInterval=PT0.034S]]");
         assertThat(config.transactions().toString())
-                .isEqualTo("TransactionSettings[statePartitions=41, stateSegmentBytes=1042, stateReplicas=48, stateMinInsync=49, "
-                        + "coordinator=TransactionConfig[maxTimeoutMs=43, expiration=PT0.044S, maxIds=5000, "
-                        + "maxOpenPartitions=20000, maxEpoch=32766]]");
+                .isEqualTo(
+                        "TransactionSettings[statePartitions=41, stateSegmentBytes=1042, stateReplicas=48, stateMinInsync=49, "
+                                + "coordinator=TransactionConfig[maxTimeoutMs=43, expiration=PT0.044S, maxIds=5000, "
+                                + "maxOpenPartitions=20000, maxEpoch=32766]]");
         assertThat(InternalConfigs.compacted(Map.of("__consumer_offsets", config.offsetsSegmentBytes()))
                         .configs())
                 .isEqualTo(Map.of("__consumer_offsets", Map.of("cleanup.policy", "compact", "segment.bytes", "1032")));

@@ -111,7 +111,7 @@ final class SettingSourcesTest {
                         "ssl.keystore.location", "/etc/kafka/secrets/keys.jks",
                         "ssl.keystore.password", "${file:/etc/kafka/secrets/password}",
                         "protected.mode", "false"));
-        assertThat(options.sources().values()).containsOnly(ConfigSource.BROKER);
+        assertThat(options.sources().values()).containsOnly(ConfigSource.ENVIRONMENT);
         assertThat(options.notes()).isEmpty();
     }
 

@@ -54,7 +54,7 @@ final class Moves {
     }
 
     private static void takeBack(TopicPartition id, PartitionImage partition, Draft draft) {
-        if (!new PartitionChange(draft.topics().get(id.topic()), partition).cancelMove()) {
+        if (!new PartitionChange(draft.withSharedDefaults(id.topic()), partition).cancelMove()) {
             throw new BrokerException(
                     ErrorCode.INVALID_REPLICA_ASSIGNMENT,
                     id + " must go on to move: only " + partition.isr() + " have all of its records");
@@ -95,7 +95,7 @@ final class Moves {
     }
 
     private static void endIfComplete(TopicPartition id, Draft draft) {
-        PartitionChange change = new PartitionChange(draft.topics().get(id.topic()), draft.partition(id));
+        PartitionChange change = new PartitionChange(draft.withSharedDefaults(id.topic()), draft.partition(id));
         if (change.endMove(draft::isActive)) {
             draft.change(id, moved -> moved.endMove(draft::isActive));
         }
