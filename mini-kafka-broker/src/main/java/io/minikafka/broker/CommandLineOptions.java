@@ -80,7 +80,7 @@ record CommandLineOptions(
             return answer(commandLine.getUsageMessage());
         }
         if (parsed.hasMatchedOption(VERSION)) {
-            return answer("mini-kafka " + SoftwareVersion.CURRENT);
+            return answer("mini-kafka " + SoftwareVersion.withCommit());
         }
         List<String> problems = new ArrayList<>();
         List<String> notes = new ArrayList<>();

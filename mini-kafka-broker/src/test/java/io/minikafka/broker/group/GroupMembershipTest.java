@@ -4,11 +4,13 @@ import static io.minikafka.broker.group.GroupHarness.orders;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minikafka.broker.group.classic.MemberIdentity;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
@@ -132,6 +134,29 @@ final class GroupMembershipTest {
         assertThat(b.connection.notified).containsExactly("b");
         assertThat(b.beat().assigned).hasSize(4);
         assertRefused(ErrorCode.UNKNOWN_MEMBER_ID, a::beat);
+    }
+
+    @Test
+    void aMemberThatRequestsNoSessionTimeoutGetsTheBrokers() {
+        GroupHarness broker = new GroupHarness(new GroupConfig(
+                1_000, 10_000, 7_000, 3_000, 100, new GroupConfig.Limits(2, 16, 64 << 20), GroupHarness.EXPIRY));
+        MemberHeartbeat join = MemberHeartbeat.ofKafka(
+                new MemberIdentity("a", Optional.empty(), "client", "host"),
+                MemberHeartbeat.JOIN,
+                new MemberHeartbeat.Subscription(
+                        Optional.of(List.of("orders")),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(60_000),
+                        Optional.empty()),
+                Optional.of(Set.of()));
+        GroupHarness.outcome(broker.coordinator.heartbeat(GroupHarness.GROUP, join, broker.member("a").connection));
+
+        broker.clock.advanceMs(6_999);
+        assertThat(broker.described().members).hasSize(1);
+        broker.clock.advanceMs(1);
+
+        assertThat(broker.described().members).isEmpty();
     }
 
     @Test

@@ -64,9 +64,12 @@ public final class Nearest {
                 && IntStream.range(0, words.size()).allMatch(i -> isMisspelt(typed.get(i), words.get(i)));
     }
 
-    /** A word of two letters needs both of them: {@code mb} and {@code s} are other units than {@code ms}. */
+    /**
+     * A long word may have two slips if it begins right, which {@code deserializer} for {@code serializer} does not. A word of two
+     * letters needs both of them: {@code mb} and {@code s} are other units than {@code ms}.
+     */
     private static boolean isMisspelt(String typed, String word) {
-        int slips = word.length() < LONG_WORD_CHARS ? 1 : 2;
+        int slips = word.length() >= LONG_WORD_CHARS && typed.startsWith(word.substring(0, 1)) ? 2 : 1;
         return Math.abs(typed.length() - word.length()) <= slips
                 && distance(typed, word) <= slips
                 && (word.length() > 2 || word.chars().allMatch(letter -> typed.indexOf(letter) >= 0));
