@@ -1,12 +1,35 @@
 package io.minikafka.broker;
 
+import io.minikafka.common.api.Endpoint;
 import io.minikafka.common.config.ConfigException;
+import io.netty.handler.ssl.ClientAuth;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.Optional;
 
-/** Refuses to start a broker that other machines can reach, unless clients have to log in. */
+/** Refuses to start a broker that other machines can reach, unless clients have to log in or somebody has named the listener. */
 final class ProtectedMode {
     private ProtectedMode() {}
+
+    /**
+     * Returns a warning if other machines can use a named listener without proving who they are.
+     *
+     * @throws ConfigException with the ways out, if they could use the listener without a name
+     */
+    static Optional<String> check(ListenerConfig listener, boolean hasAcls) {
+        if (listener.protocol().hasLogins() || isLoopback(listener.host())) {
+            return Optional.empty();
+        }
+        if (!listener.isNamed()) {
+            check(listener.host(), listener.port());
+        }
+        if (listener.protocol().hasTls() && listener.tls().clientAuth() == ClientAuth.REQUIRE) {
+            return Optional.empty();
+        }
+        return Optional.of("The listener " + new Endpoint(listener.name(), listener.host(), listener.port()) + " is "
+                + listener.protocol() + " and has no logins: whoever reaches it can "
+                + (hasAcls ? "do what ACLs allow User:ANONYMOUS" : "read and delete everything"));
+    }
 
     /** @throws ConfigException with the ways out, if {@code host} is not a loopback address */
     static void check(String host, int port) {

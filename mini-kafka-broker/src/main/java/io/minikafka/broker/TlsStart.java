@@ -6,6 +6,7 @@ import io.minikafka.broker.metrics.CertificateMetrics;
 import io.minikafka.broker.network.Encryption;
 import io.minikafka.broker.network.ProtocolService;
 import io.minikafka.broker.network.Protocols;
+import io.minikafka.broker.network.SecurityProtocol;
 import io.minikafka.broker.rpc.RpcWithoutTls;
 import io.minikafka.broker.tls.Certificates;
 import io.minikafka.broker.tls.ClusterKey;
@@ -23,70 +24,86 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Gives the port TLS, if the settings want it. Only then are its classes loaded. */
+/**
+ * Gives listeners TLS, if the settings want it. Only then are its classes loaded.
+ *
+ * <p>Threads: the one that starts the broker.
+ */
 final class TlsStart {
     private static final Duration RELOAD_INTERVAL = Duration.ofSeconds(10);
     private static final Duration RENEWAL_INTERVAL = Duration.ofDays(1);
 
-    private TlsStart() {}
+    private final StartContext context;
+    private final Listeners listeners;
+    private final Path dataFolder;
+    private final EventExecutor worker;
+    private final Handshakes handshakes;
+    private final List<Certificates> certificates = new CopyOnWriteArrayList<>(); // the metrics read it
+    private KeyFiles made; // null until a listener needs it
+
+    TlsStart(StartContext context, Listeners listeners, Path dataFolder) {
+        this.context = context;
+        this.listeners = listeners;
+        this.dataFolder = dataFolder;
+        this.worker = context.threads.start("mini-kafka-tls");
+        this.handshakes = new Handshakes(worker);
+        context.clusterKey().ifPresent(ClusterKey::logAdvice);
+    }
 
     /**
-     * @param protocols what clients with TLS can speak
+     * Brokers with a key use TLS at each listener, also where clients do not.
+     *
+     * @param protocols what clients can speak
      * @param raft for the connections of other voters, in a cluster
      */
-    static Optional<Encryption> encryption(
-            StartContext context, Path dataFolder, Protocols protocols, Optional<ProtocolService> raft)
+    Optional<Encryption> encryption(ListenerConfig listener, Protocols protocols, Optional<ProtocolService> raft)
             throws IOException {
-        TlsConfig tls = context.config.tls();
-        if (tls.mode() == TlsConfig.Mode.OFF) {
-            return Optional.empty();
-        }
-        context.clusterKey().ifPresent(ClusterKey::logAdvice);
-        EventExecutor worker = context.threads.start("mini-kafka-tls");
-        KeyFiles files = tls.own().isPresent() ? tls.own().get() : made(context, dataFolder, worker);
-        Handshakes handshakes = new Handshakes(worker);
-        Certificates certificates = new Certificates(tls, files, handshakes, context.audit());
-        context.metrics.with(new CertificateMetrics(certificates, context.clock));
-        context.threads
-                .periodic()
-                .schedule("look for a new certificate", certificates::reload, worker, RELOAD_INTERVAL, RELOAD_INTERVAL);
-        Protocols plain = tls.isRequired()
-                ? new Protocols(new RpcWithoutTls(), new KafkaWithoutTls(), new HttpWithoutTls(), Optional.empty())
-                : protocols;
+        Optional<Encryption.Clients> clients =
+                listener.protocol().hasTls() ? Optional.of(clients(listener)) : Optional.empty();
         Optional<Encryption.Brokers> brokers = context.clusterKey()
                 .map(key -> new Encryption.Brokers(channel -> key.handler(channel, handshakes), raft.orElseThrow()));
-        return Optional.of(new Encryption(
-                certificates::handler,
-                EncryptedInbox::new,
-                EncryptedOutbox::new,
-                certificates::userOf,
-                plain,
-                brokers));
+        if (clients.isEmpty() && brokers.isEmpty()) {
+            return Optional.empty();
+        }
+        Protocols plain = clients.isPresent() && listener.tls().isRequired()
+                ? new Protocols(new RpcWithoutTls(), new KafkaWithoutTls(), new HttpWithoutTls(), Optional.empty())
+                : protocols;
+        return Optional.of(new Encryption(clients, EncryptedInbox::new, EncryptedOutbox::new, plain, brokers));
+    }
+
+    private Encryption.Clients clients(ListenerConfig listener) throws IOException {
+        TlsConfig tls = listener.tls();
+        Certificates own =
+                new Certificates(tls, tls.own().isPresent() ? tls.own().get() : made(), handshakes, context.audit());
+        certificates.add(own);
+        if (certificates.size() == 1) {
+            context.metrics.with(new CertificateMetrics(certificates, context.clock));
+        }
+        context.threads
+                .periodic()
+                .schedule("look for a new certificate", own::reload, worker, RELOAD_INTERVAL, RELOAD_INTERVAL);
+        boolean needsLogin = listener.isNamed() && listener.protocol() == SecurityProtocol.SASL_SSL; // as in Kafka
+        return new Encryption.Clients(own::handler, needsLogin ? connection -> Optional.empty() : own::userOf);
     }
 
     /** Clients check the end of a certificate by the real time, whatever the clock of the broker says in a test. */
-    private static KeyFiles made(StartContext context, Path dataFolder, EventExecutor worker) throws IOException {
-        MadeCertificate made =
-                new MadeCertificate(dataFolder.resolve("tls"), names(context.config), context.clusterKey());
-        KeyFiles files = made.renew(Instant.now());
+    private KeyFiles made() throws IOException {
+        if (made != null) {
+            return made;
+        }
+        MadeCertificate certificate =
+                new MadeCertificate(dataFolder.resolve("tls"), listeners.hosts(), context.clusterKey());
+        made = certificate.renew(Instant.now());
         Runnable renew = () -> {
             try {
-                made.renew(Instant.now());
+                certificate.renew(Instant.now());
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
         };
         context.threads.periodic().schedule("renew the certificate", renew, worker, RENEWAL_INTERVAL, RENEWAL_INTERVAL);
-        return files;
-    }
-
-    private static Set<String> names(BrokerConfig config) {
-        Set<String> names = new TreeSet<>(
-                List.of(config.network().host(), config.advertised().host()));
-        names.removeAll(Set.of("", "0.0.0.0", "::"));
-        return names;
+        return made;
     }
 }

@@ -44,7 +44,9 @@ final class BrokerTable {
                 request.rack(),
                 request.format(),
                 State.FENCED,
-                leaving));
+                leaving,
+                request.endpoints(),
+                request.role()));
         heardMs.put(request.id(), draft.nowMs);
         offline.remove(request.id());
         if (request.tailLost() || newFolder) {

@@ -4,6 +4,8 @@ import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.metadata.MetadataCommand;
 import io.minikafka.broker.replica.IsrProposal;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.Endpoint;
+import io.minikafka.common.api.NodeRole;
 import io.minikafka.common.error.BrokerException;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +25,23 @@ public sealed interface ControllerRequest {
      *
      * @param tailLost whether the ends of its logs may be missing, because the machine has stopped or the disk is new
      */
-    record RegisterBroker(int id, String folderId, String host, int port, String rack, int format, boolean tailLost)
+    record RegisterBroker(
+            int id,
+            String folderId,
+            String host,
+            int port,
+            String rack,
+            int format,
+            boolean tailLost,
+            List<Endpoint> endpoints,
+            NodeRole role)
             implements ControllerRequest {
+        /** Of a broker with one address for brokers and clients. */
+        public RegisterBroker(
+                int id, String folderId, String host, int port, String rack, int format, boolean tailLost) {
+            this(id, folderId, host, port, rack, format, tailLost, List.of(), NodeRole.COMBINED);
+        }
+
         @Override
         public void decide(Controller controller, Draft draft) {
             controller.brokers.register(this, draft);

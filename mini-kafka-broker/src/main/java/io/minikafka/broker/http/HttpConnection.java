@@ -201,7 +201,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Serve
     /** With a certificate, a client can send requests of others, as a proxy does: then their permissions count. */
     private boolean logsIn(HttpCall call) {
         return router.logins()
-                .filter(logins -> peer.mustLogIn() || isFromBroker() || logins.isNamedIn(call))
+                .filter(logins -> peer.mustLogIn() || isFromBroker() || (peer.mayLogIn() && logins.isNamedIn(call)))
                 .isPresent();
     }
 

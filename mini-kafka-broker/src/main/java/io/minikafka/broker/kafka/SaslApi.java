@@ -2,6 +2,8 @@ package io.minikafka.broker.kafka;
 
 import io.minikafka.broker.health.OncePerMinute;
 import io.minikafka.broker.network.ClientName;
+import io.minikafka.broker.network.Encryption;
+import io.minikafka.broker.network.SecurityProtocol;
 import io.minikafka.broker.request.ClientLogin;
 import io.minikafka.broker.security.Logins;
 import io.minikafka.broker.security.SaslLogin;
@@ -48,12 +50,14 @@ final class SaslApi {
     }
 
     private void handshake(SaslHandshakeRequest request, KafkaCall<SaslHandshakeResponse> call) {
-        if (logins.isEmpty()) {
+        if (logins.isEmpty() || !call.client().mayLogIn()) {
             line.say(unsaid -> LOG.info(
-                    "{}, client id \"{}\", wants to log in with SASL, which this broker does not have: set"
-                            + " security.protocol to PLAINTEXT in the client{}",
+                    "{}, client id \"{}\", wants to log in with SASL, which this {} does not have: set"
+                            + " security.protocol to {} in the client{}",
                     call.client().remoteAddress(),
                     ClientName.shown(call.clientId()),
+                    logins.isEmpty() ? "broker" : "listener",
+                    SecurityProtocol.of(Encryption.isOn(call.client().channel()), false),
                     OncePerMinute.more(unsaid, "such requests")));
             call.reply(refusal(call.code(ErrorCode.ILLEGAL_SASL_STATE))); // the client gives up at once
             return;

@@ -1,15 +1,21 @@
 package io.minikafka.broker.metadata;
 
+import io.minikafka.common.api.Endpoint;
+import io.minikafka.common.api.NodeRole;
 import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * A broker of the cluster.
  *
  * @param folderId identifies the data folder: a broker with a new disk has another one
  * @param epoch the version of the metadata in which this start of the broker was registered
+ * @param host with {@code port}: where the other brokers reach it
  * @param rack where it is, so that consumers nearby can read from it; empty if it does not say
  * @param format see {@link MetadataFormat}
  * @param leaving whether its replicas move away, because an administrator removes it. It may be dead.
+ * @param endpoints where clients reach it, one for each listener; none if that is {@code host} and {@code port}
  */
 public record BrokerImage(
         int id,
@@ -20,7 +26,23 @@ public record BrokerImage(
         String rack,
         int format,
         State state,
-        boolean leaving) {
+        boolean leaving,
+        List<Endpoint> endpoints,
+        NodeRole role) {
+    /** A broker with one address for brokers and clients. */
+    public BrokerImage(
+            int id,
+            String folderId,
+            long epoch,
+            String host,
+            int port,
+            String rack,
+            int format,
+            State state,
+            boolean leaving) {
+        this(id, folderId, epoch, host, port, rack, format, state, leaving, List.of(), NodeRole.COMBINED);
+    }
+
     /** A broker of this version that does not say where it is. */
     public BrokerImage(int id, String folderId, long epoch, String host, int port, State state, boolean leaving) {
         this(id, folderId, epoch, host, port, "", MetadataFormat.NEWEST, state, leaving);
@@ -39,15 +61,28 @@ public record BrokerImage(
         return InetSocketAddress.createUnresolved(host, port);
     }
 
+    /**
+     * Where the clients of a listener reach it; empty if it has no such listener. A listener without a name matches any, so that
+     * the brokers of a cluster can get named listeners one after the other.
+     */
+    public Optional<Endpoint> endpoint(String listener) {
+        if (endpoints.isEmpty()) {
+            return Optional.of(new Endpoint("", host, port));
+        }
+        return endpoints.stream()
+                .filter(own -> own.listener.equals(listener) || own.listener.isEmpty() || listener.isEmpty())
+                .findFirst();
+    }
+
     public BrokerImage with(State newState) {
-        return new BrokerImage(id, folderId, epoch, host, port, rack, format, newState, leaving);
+        return new BrokerImage(id, folderId, epoch, host, port, rack, format, newState, leaving, endpoints, role);
     }
 
     public BrokerImage withEpoch(long newEpoch) {
-        return new BrokerImage(id, folderId, newEpoch, host, port, rack, format, state, leaving);
+        return new BrokerImage(id, folderId, newEpoch, host, port, rack, format, state, leaving, endpoints, role);
     }
 
     public BrokerImage leave() {
-        return new BrokerImage(id, folderId, epoch, host, port, rack, format, state, true);
+        return new BrokerImage(id, folderId, epoch, host, port, rack, format, state, true, endpoints, role);
     }
 }

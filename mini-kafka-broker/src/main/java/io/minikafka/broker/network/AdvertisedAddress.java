@@ -1,8 +1,9 @@
 package io.minikafka.broker.network;
 
-import io.minikafka.broker.security.Access;
 import io.minikafka.common.config.Parser;
+import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
+import java.util.Arrays;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -28,13 +29,29 @@ public record AdvertisedAddress(String host, int port) {
                     || WHITE_SPACE.matcher(text).find()) {
                 throw new IllegalArgumentException(text);
             }
-            return text;
+            return withoutBrackets(text);
         });
+    }
+
+    /** Brackets separate an IPv6 address from its port. Where the port has a field of its own, clients do not expect them. */
+    public static String withoutBrackets(String host) {
+        return host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
+    }
+
+    /** Whether a socket with this host listens at all addresses of the machine. */
+    public static boolean isWildcard(String host) {
+        byte[] address = NetUtil.createByteArrayFromIpAddressString(host);
+        return host.isEmpty() || (address != null && Arrays.equals(address, new byte[address.length]));
+    }
+
+    /** In its shortest form, and without the number of a network interface. */
+    private static String hostOf(InetSocketAddress local) {
+        return NetUtil.toAddressString(local.getAddress());
     }
 
     /** Returns what to tell a client that reached the broker at {@code local}. The result is not resolved. */
     public InetSocketAddress reachedAt(InetSocketAddress local) {
         return InetSocketAddress.createUnresolved(
-                host.isEmpty() ? Access.hostOf(local) : host, port == 0 ? local.getPort() : port);
+                host.isEmpty() ? hostOf(local) : host, port == 0 ? local.getPort() : port);
     }
 }

@@ -10,22 +10,28 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * TLS on the port that all protocols share.
+ * TLS on one listener.
  *
- * @param handlers makes the first handler of an encrypted connection
- * @param inbox makes the one before it, which gives it the bytes that have come when there is time to decrypt them
+ * @param clients empty if only brokers may use TLS
+ * @param inbox makes the handler before that of TLS, which gives it the bytes that have come when there is time to decrypt them
  * @param outbox makes the one behind it, which gives it answers when there is time to encrypt them
- * @param userOf the user whose certificate the client has shown
  * @param plain how connections without TLS are served, or refused
  * @param brokers how the other brokers of the cluster connect, if they have a key in common
  */
 public record Encryption(
-        Function<Channel, SslHandler> handlers,
+        Optional<Clients> clients,
         BiFunction<ConnectionMemory, SslHandler, ChannelHandler> inbox,
         Supplier<ChannelHandler> outbox,
-        Function<SslHandler, Optional<String>> userOf,
         Protocols plain,
         Optional<Brokers> brokers) {
+    /**
+     * Connections of clients.
+     *
+     * @param handlers makes the first handler of an encrypted connection
+     * @param userOf the user whose certificate the client has shown
+     */
+    public record Clients(Function<Channel, SslHandler> handlers, Function<SslHandler, Optional<String>> userOf) {}
+
     /**
      * Connections of brokers.
      *

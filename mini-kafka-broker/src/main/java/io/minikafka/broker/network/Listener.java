@@ -3,6 +3,7 @@ package io.minikafka.broker.network;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
@@ -14,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The listening socket. Netty closes it for good when an Error, such as a lack of memory, hits while it accepts a
+ * A listening socket. Netty closes it for good when an Error, such as a lack of memory, hits while it accepts a
  * connection; {@link #ensureOpen} then binds again.
  *
  * <p>Threads: any; its monitor guards the fields and is held while binding.
@@ -35,7 +36,7 @@ final class Listener {
 
     /** Binds, and returns the address with the port that it got. */
     synchronized InetSocketAddress open(String host, int port) throws IOException {
-        bind(new InetSocketAddress(host, port), host + ":" + port);
+        bind(new InetSocketAddress(host, port), shown(host, port));
         address = (InetSocketAddress) channel.localAddress();
         return address;
     }
@@ -45,10 +46,14 @@ final class Listener {
         try (ServerSocketChannel probe = ServerSocketChannel.open()) { // of a class that Netty uses, too
             probe.bind(new InetSocketAddress(host, port));
         } catch (UnresolvedAddressException e) {
-            throw failure(host + ":" + port, "unknown host", e);
+            throw failure(shown(host, port), "unknown host", e);
         } catch (SocketException e) {
-            throw failure(host + ":" + port, e.getMessage(), e);
+            throw failure(shown(host, port), e.getMessage(), e);
         }
+    }
+
+    private static String shown(String host, int port) {
+        return NetUtil.toSocketAddressString(host, port);
     }
 
     private void bind(InetSocketAddress to, String shown) throws IOException {
@@ -80,7 +85,7 @@ final class Listener {
             return Optional.empty();
         }
         try {
-            bind(address, address.getAddress().getHostAddress() + ":" + address.getPort());
+            bind(address, shown(address.getAddress().getHostAddress(), address.getPort()));
             LOG.warn("Port {} was closed by a failure and is open again", address.getPort());
             return Optional.empty();
         } catch (IOException e) {

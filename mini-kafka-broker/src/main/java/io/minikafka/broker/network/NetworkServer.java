@@ -17,15 +17,18 @@ import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.handler.timeout.IdleStateHandler;
+import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.RejectedExecutionHandlers;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -33,7 +36,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Accepts connections and gives each its pipeline.
+ * Accepts connections and gives each its pipeline. All listeners share the event loops, the memory and the limits of connections.
  *
  * <p>Threads: one thread starts and closes it, and one accepts connections. The event loops add and remove them, hence the concurrent
  * map.
@@ -52,27 +55,47 @@ public final class NetworkServer implements AutoCloseable {
 
     private static final Duration DRAIN_LIMIT = Duration.ofSeconds(5);
 
+    /** Of an accepted connection: where it has come in. */
+    private static final AttributeKey<Door> DOOR = AttributeKey.valueOf(Door.class, "door");
+
     private final NetworkConfig config;
-    private final Protocols protocols;
-    private final Optional<Encryption> encryption;
     private final ForeignProtocolLog foreign = new ForeignProtocolLog(System::nanoTime);
     private final EventLoopGroup loops;
     private final EventLoopGroup acceptor; // the same for a broker with one loop, which is to be small
     private final Function<ConnectionMemory, ChannelHandler> firstTurns;
     private final Map<Channel, ProtocolDetector> connections = new ConcurrentHashMap<>();
     private final ConnectionPlaces places;
-    private final Door door = new Door();
     private final Newcomers newcomers;
     private final OpenConnections open;
     private final OncePerMinute strangers = new OncePerMinute();
-    private final Listener listener;
+    private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+    private ListenerService only; // null unless the constructor has got it
 
     /**
      * @param files says how many connections the operating system allows
      * @param loops from {@link #newLoops}; {@link #close} ends them
      * @param firstTurns makes the handler that passes on the first bytes of a client when it is its turn
-     * @param protocols those that are served; only inside TLS if {@code encryption} says so
      */
+    public NetworkServer(
+            NetworkConfig config,
+            OpenFiles files,
+            EventLoopGroup loops,
+            Function<ConnectionMemory, ChannelHandler> firstTurns,
+            OpenConnections open) {
+        this.config = config;
+        this.open = open;
+        this.loops = loops;
+        this.firstTurns = firstTurns;
+        this.acceptor = config.threads() == 1
+                ? loops
+                : new MultiThreadIoEventLoopGroup(
+                        1, new DefaultThreadFactory("mini-kafka-accept"), Transport.BEST.handlers());
+        this.newcomers = new Newcomers(
+                acceptor.next(), channel -> channel.attr(DOOR).get().letIn(channel));
+        this.places = new ConnectionPlaces(config, files, open, connections);
+    }
+
+    /** A server with one listener, which {@link #start} opens at the host and port of {@code config}. */
     public NetworkServer(
             NetworkConfig config,
             OpenFiles files,
@@ -81,19 +104,8 @@ public final class NetworkServer implements AutoCloseable {
             Protocols protocols,
             Optional<Encryption> encryption,
             OpenConnections open) {
-        this.config = config;
-        this.protocols = protocols;
-        this.encryption = encryption;
-        this.open = open;
-        this.loops = loops;
-        this.firstTurns = firstTurns;
-        this.acceptor = config.threads() == 1
-                ? loops
-                : new MultiThreadIoEventLoopGroup(
-                        1, new DefaultThreadFactory("mini-kafka-accept"), Transport.BEST.handlers());
-        this.newcomers = new Newcomers(acceptor.next(), door::letIn);
-        this.places = new ConnectionPlaces(config, files, open, connections);
-        this.listener = new Listener(bootstrap());
+        this(config, files, loops, firstTurns, open);
+        this.only = new ListenerService(open.onlyListener(), protocols, encryption);
     }
 
     /** Creates the event loops of a server. Their threads start with their first tasks. */
@@ -113,22 +125,37 @@ public final class NetworkServer implements AutoCloseable {
         Listener.requireFree(config.host(), config.port());
     }
 
+    /** Fails as {@link #listen} would if another program listens at the port. */
+    public static void requireFreePort(String host, int port) throws IOException {
+        Listener.requireFree(host, port);
+    }
+
     /** The thread that accepts connections. */
     public EventExecutor acceptor() {
         return acceptor.next();
     }
 
-    /** Binds the port and returns its address. If that fails, the exception names the address. */
+    /** Opens the one listener that the constructor has got. */
     public InetSocketAddress start() throws IOException {
-        return listener.open(config.host(), config.port());
+        return listen(config.host(), config.port(), only);
     }
 
-    /** Opens the port again if a failure has closed it. Returns what is wrong if that failed. */
+    /** Binds a port and returns its address. If that fails, the exception names the address. */
+    public InetSocketAddress listen(String host, int port, ListenerService service) throws IOException {
+        Listener listener = new Listener(bootstrap(service));
+        InetSocketAddress address = listener.open(host, port);
+        listeners.add(listener);
+        return address;
+    }
+
+    /** Opens the ports again that a failure has closed. Returns what is wrong if that failed. */
     public Optional<String> ensureOpen() {
-        return listener.ensureOpen();
+        return listeners.stream()
+                .flatMap(listener -> listener.ensureOpen().stream())
+                .reduce((first, second) -> first + "; " + second);
     }
 
-    private ServerBootstrap bootstrap() {
+    private ServerBootstrap bootstrap(ListenerService service) {
         // With epoll, Netty would look at all sockets after each connection that it has accepted.
         RecvByteBufAllocator accepted = new ServerChannelRecvByteBufAllocator().respectMaybeMoreData(false);
         return new ServerBootstrap()
@@ -137,12 +164,12 @@ public final class NetworkServer implements AutoCloseable {
                 .option(ChannelOption.RECVBUF_ALLOCATOR, accepted)
                 .option(ChannelOption.SO_BACKLOG, 4096) // others would wait for a second if it were full
                 .option(ChannelOption.SO_REUSEADDR, true)
-                .handler(door)
+                .handler(new Door())
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childHandler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel channel) {
-                        serve(channel);
+                        serve(channel, service);
                     }
                 });
     }
@@ -166,6 +193,7 @@ public final class NetworkServer implements AutoCloseable {
                 channel.unsafe().closeForcibly();
                 places.leave(channel);
             } else {
+                channel.attr(DOOR).set(this);
                 newcomers.add(channel);
             }
         }
@@ -184,11 +212,12 @@ public final class NetworkServer implements AutoCloseable {
         }
     }
 
-    private void serve(Channel channel) {
-        Peer peer = open.add(channel.remoteAddress());
+    private void serve(Channel channel, ListenerService service) {
+        Peer peer = open.add(channel.remoteAddress(), service.policy());
         SendBuffers.limit(channel, peer, open::count);
         ConnectionMemory memory = new ConnectionMemory(channel, peer, open.memory());
-        ProtocolDetector connection = new ProtocolDetector(channel, peer, memory, protocols, encryption, foreign);
+        ProtocolDetector connection =
+                new ProtocolDetector(channel, peer, memory, service.protocols(), service.encryption(), foreign);
         connections.put(channel, connection);
         newcomers.begun();
         connection.ended().addListener(done -> {
@@ -221,7 +250,7 @@ public final class NetworkServer implements AutoCloseable {
 
     /** Accepts no more connections and requests, and answers those that wait. Returns when that is done, or after 5 s. */
     public void drain() {
-        listener.close();
+        listeners.forEach(Listener::close);
         Map<Channel, ServedConnection> left = Map.copyOf(connections);
         left.forEach((channel, connection) -> channel.eventLoop().execute(connection::drain));
         long deadline = System.nanoTime() + DRAIN_LIMIT.toNanos();
@@ -234,10 +263,13 @@ public final class NetworkServer implements AutoCloseable {
         });
     }
 
-    /** Closes all connections and ends the event loops. Returns when they have ended. */
+    /** Closes all connections and ends the event loops. Returns when they have ended. A second call does nothing. */
     @Override
     public void close() {
-        listener.close(); // event loops may end without closing their channels
+        if (loops.isShuttingDown() && acceptor.isShuttingDown()) {
+            return;
+        }
+        listeners.forEach(Listener::close); // event loops may end without closing their channels
         connections.keySet().forEach(Channel::close);
         acceptor.execute(newcomers::close);
         loops.shutdownGracefully(0, 5, TimeUnit.SECONDS).awaitUninterruptibly();

@@ -34,10 +34,15 @@ public final class OpenConnections {
     }
 
     /** Adds an accepted connection. The caller removes it when it has ended. */
-    Peer add(SocketAddress address) {
-        Peer peer = new Peer(accepted.incrementAndGet(), address, clock.millis(), traffic, logins, closings);
+    Peer add(SocketAddress address, ListenerPolicy listener) {
+        Peer peer = new Peer(accepted.incrementAndGet(), address, clock.millis(), traffic, listener, closings);
         open.add(peer);
         return peer;
+    }
+
+    /** Of a server with one listener. */
+    ListenerPolicy onlyListener() {
+        return ListenerPolicy.unnamed(logins);
     }
 
     void remove(Peer peer) {

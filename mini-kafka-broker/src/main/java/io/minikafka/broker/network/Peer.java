@@ -30,6 +30,7 @@ public final class Peer {
     private final long connectedMs;
     private final ConnectionStats stats = new ConnectionStats();
     private final ConnectionStats all;
+    private final ListenerPolicy listener;
     private final LoginPolicy logins;
     private final ClosingLog closings;
     private volatile Access initial; // written by the event loop
@@ -45,13 +46,14 @@ public final class Peer {
             SocketAddress address,
             long connectedMs,
             ConnectionStats all,
-            LoginPolicy logins,
+            ListenerPolicy listener,
             ClosingLog closings) {
         this.id = id;
         this.address = address;
         this.connectedMs = connectedMs;
         this.all = all;
-        this.logins = logins;
+        this.listener = listener;
+        this.logins = listener.logins();
         this.closings = closings;
         this.initial = logins.anonymous(Access.hostOf(address));
         this.mustLogIn = logins.isRequired();
@@ -74,6 +76,11 @@ public final class Peer {
         principal = access.principal();
     }
 
+    /** Where it has connected. */
+    public ListenerPolicy listener() {
+        return listener;
+    }
+
     /** What it may do without a login. */
     public Access initialAccess() {
         return initial;
@@ -89,9 +96,9 @@ public final class Peer {
         return logins.trustsNames();
     }
 
-    /** Whether it can log in. That counts more than its certificate. */
+    /** Whether it can log in. That counts more than its certificate. A broker logs in for its users at any listener. */
     public boolean mayLogIn() {
-        return logins.isRequired();
+        return logins.isRequired() || initial.isBroker();
     }
 
     /** Somebody has logged in on this connection. */

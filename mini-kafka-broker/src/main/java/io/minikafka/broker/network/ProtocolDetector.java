@@ -89,7 +89,7 @@ final class ProtocolDetector extends ByteToMessageDecoder implements ServedConne
                 if (encryption.isPresent()) {
                     decrypt(ctx, in, encryption.get());
                 } else {
-                    refuse(ctx, in, ForeignProtocol.TLS, Unpooled.wrappedBuffer(TLS_ALERT));
+                    refuseTls(ctx, in);
                 }
             }
             case HTTP2 ->
@@ -108,7 +108,14 @@ final class ProtocolDetector extends ByteToMessageDecoder implements ServedConne
     private void decrypt(ChannelHandlerContext ctx, ByteBuf in, Encryption with) {
         ClientHello from = with.brokers().isPresent() ? ClientHello.of(in) : ClientHello.CLIENT;
         if (from == ClientHello.CLIENT) {
-            decrypt(ctx, with, with.handlers(), tls -> with.userOf().apply(tls).ifPresent(peer::certified));
+            with.clients()
+                    .ifPresentOrElse(
+                            clients -> decrypt(
+                                    ctx,
+                                    with,
+                                    clients.handlers(),
+                                    tls -> clients.userOf().apply(tls).ifPresent(peer::certified)),
+                            () -> refuseTls(ctx, in));
         } else if (from == ClientHello.BROKER) {
             decrypt(ctx, with, with.brokers().orElseThrow().handlers(), tls -> peer.certifiedAsBroker());
         } else if (from == ClientHello.VOTER) {
@@ -165,6 +172,10 @@ final class ProtocolDetector extends ByteToMessageDecoder implements ServedConne
         name(protocol);
         in.skipBytes(in.readableBytes());
         ctx.writeAndFlush(answer).addListener(written -> Linger.close(channel));
+    }
+
+    private void refuseTls(ChannelHandlerContext ctx, ByteBuf in) {
+        refuse(ctx, in, ForeignProtocol.TLS, Unpooled.wrappedBuffer(TLS_ALERT));
     }
 
     private static ByteBuf http2Refusal() {

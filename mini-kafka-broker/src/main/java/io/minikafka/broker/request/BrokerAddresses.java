@@ -3,27 +3,32 @@ package io.minikafka.broker.request;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.network.AdvertisedAddress;
+import io.minikafka.common.api.Endpoint;
 import io.minikafka.common.api.Metadata;
+import io.minikafka.common.error.CurrentLeader;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The addresses at which a client can reach the brokers.
+ * The addresses at which a client can reach the brokers: those of the listener at which it has connected.
  *
  * <p>Threads: any.
  */
 public final class BrokerAddresses {
     private final int brokerId;
-    private final AdvertisedAddress advertised;
     private final MetadataStore metadata;
 
     /** @param brokerId of this broker */
-    public BrokerAddresses(int brokerId, AdvertisedAddress advertised, MetadataStore metadata) {
+    public BrokerAddresses(int brokerId, MetadataStore metadata) {
         this.brokerId = brokerId;
-        this.advertised = advertised;
         this.metadata = metadata;
+    }
+
+    /** The listener of each client has the advertised address. */
+    public BrokerAddresses(int brokerId, AdvertisedAddress unused, MetadataStore metadata) {
+        this(brokerId, metadata);
     }
 
     /** The id of this broker. */
@@ -35,7 +40,7 @@ public final class BrokerAddresses {
         return metadata.isCluster();
     }
 
-    /** All brokers that are there now; without a cluster, this one. */
+    /** All brokers that are there now and have the listener of the client; without a cluster, this one. */
     public List<Metadata.Broker> all(Client client) {
         return metadata.isCluster() ? select(broker -> !isFenced(broker), client) : List.of(own(client));
     }
@@ -48,7 +53,7 @@ public final class BrokerAddresses {
     private List<Metadata.Broker> select(Predicate<BrokerImage> selected, Client client) {
         return metadata.brokers().values().stream()
                 .filter(selected)
-                .map(broker -> address(broker, client))
+                .flatMap(broker -> address(broker, client).stream())
                 .toList();
     }
 
@@ -56,31 +61,52 @@ public final class BrokerAddresses {
         return broker.state() == BrokerImage.State.FENCED;
     }
 
-    /** Empty if the broker is not there now. */
+    /** Empty if the broker is not there now, or lacks the listener of the client. */
     Optional<Metadata.Broker> of(int id, Client client) {
         return id == brokerId
                 ? Optional.of(own(client))
                 : Optional.ofNullable(metadata.brokers().get(id))
                         .filter(broker -> !isFenced(broker))
-                        .map(broker -> address(broker, client));
+                        .flatMap(broker -> address(broker, client));
     }
 
     /** This broker. */
     public Metadata.Broker own(Client client) {
-        InetSocketAddress address = advertised.reachedAt(client.localAddress());
+        InetSocketAddress address = client.listener().advertised().reachedAt(client.localAddress());
         BrokerImage registered = metadata.brokers().get(brokerId);
         return new Metadata.Broker(
                 brokerId, address.getHostString(), address.getPort(), registered == null ? "" : registered.rack());
     }
 
-    /** A client that reaches this broker at another address than it has registered reaches those on the same host there, too. */
-    private Metadata.Broker address(BrokerImage broker, Client client) {
-        Metadata.Broker own = own(client);
-        if (broker.id() == brokerId) {
-            return own;
-        }
-        BrokerImage registered = metadata.brokers().get(brokerId);
-        boolean sameHost = registered != null && registered.host().equals(broker.host());
-        return new Metadata.Broker(broker.id(), sameHost ? own.host : broker.host(), broker.port(), broker.rack());
+    /** A broker in any state. Empty if it is not known, or lacks the listener of the client. */
+    public Optional<Metadata.Broker> known(int id, Client client) {
+        return Optional.ofNullable(metadata.brokers().get(id)).flatMap(broker -> address(broker, client));
+    }
+
+    /** A leader as an error names it, with the address for this client. */
+    public Optional<CurrentLeader> leader(CurrentLeader named, Client client) {
+        return known(named.id, client)
+                .map(broker -> new CurrentLeader(named.id, broker.host, broker.port, named.leaderEpoch));
+    }
+
+    private Optional<Metadata.Broker> address(BrokerImage broker, Client client) {
+        return broker.id() == brokerId
+                ? Optional.of(own(client))
+                : broker.endpoint(client.listener().name())
+                        .map(endpoint ->
+                                new Metadata.Broker(broker.id(), host(endpoint, client), endpoint.port, broker.rack()));
+    }
+
+    /**
+     * A client that reaches this broker at another address than it has registered reaches those on the same host there, too. That
+     * does not hold for {@code ::1}, which a broker may not have got.
+     */
+    private String host(Endpoint other, Client client) {
+        String reached = own(client).host;
+        boolean isSameHost = Optional.ofNullable(metadata.brokers().get(brokerId))
+                .flatMap(registered -> registered.endpoint(client.listener().name()))
+                .filter(registered -> registered.host.equals(other.host))
+                .isPresent();
+        return isSameHost && !reached.equals("::1") ? reached : other.host;
     }
 }

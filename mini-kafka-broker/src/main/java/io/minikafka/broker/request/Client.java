@@ -2,6 +2,7 @@ package io.minikafka.broker.request;
 
 import io.minikafka.broker.group.MemberConnection;
 import io.minikafka.broker.network.ClientName;
+import io.minikafka.broker.network.ListenerPolicy;
 import io.minikafka.broker.network.Peer;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.security.Quotas;
@@ -135,6 +136,16 @@ public final class Client implements MemberConnection {
     /** The broker's address as this client reached it. */
     public InetSocketAddress localAddress() {
         return (InetSocketAddress) channel.localAddress();
+    }
+
+    /** Where it has connected. On any thread. */
+    public ListenerPolicy listener() {
+        return peer.listener();
+    }
+
+    /** Whether its listener has logins. */
+    public boolean mayLogIn() {
+        return peer.mayLogIn();
     }
 
     public SocketAddress remoteAddress() {

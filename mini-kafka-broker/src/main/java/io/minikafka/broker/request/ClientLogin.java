@@ -3,6 +3,7 @@ package io.minikafka.broker.request;
 import io.minikafka.broker.network.Encryption;
 import io.minikafka.broker.security.Login;
 import io.minikafka.broker.security.Logins;
+import io.minikafka.broker.security.SaslConfig;
 import io.minikafka.broker.security.SaslLogin;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -32,7 +33,7 @@ public final class ClientLogin {
 
     /** The mechanisms that this client may use. */
     public List<String> mechanisms(Logins with) {
-        return with.mechanisms(Encryption.isPrivate(client.channel()));
+        return with.mechanisms(sasl(), Encryption.isPrivate(client.channel()));
     }
 
     /**
@@ -46,7 +47,11 @@ public final class ClientLogin {
         next = null;
         next = client.access().isBroker()
                 ? with.beginForwarded(mechanism)
-                : with.begin(mechanism, Encryption.isPrivate(client.channel()), client.host());
+                : with.begin(sasl(), mechanism, Encryption.isPrivate(client.channel()), client.host());
+    }
+
+    private SaslConfig sasl() {
+        return client.listener().logins().sasl();
     }
 
     /** Whether a token is being checked. */

@@ -25,6 +25,9 @@ public final class LoginHandler implements HandlerSet {
         if (logins.isEmpty()) {
             throw refusal("this broker has no logins: connect without user and password");
         }
+        if (!exchange.client().mayLogIn()) {
+            throw refusal("this listener has no logins: connect without user and password, or to another port");
+        }
         if (!exchange.client().isKeptOpen()) {
             throw refusal(
                     "a login belongs to a connection; over HTTP, send the header Authorization with each request");

@@ -8,12 +8,17 @@ import io.minikafka.common.acl.Acl;
  * @param authorizer decides what clients may do, before and after their login
  * @param isRequired whether clients have to log in before they may do anything
  * @param inCluster whether there are other brokers
+ * @param sasl how clients log in
  */
-public record LoginPolicy(Authorizer authorizer, boolean isRequired, boolean inCluster) {
+public record LoginPolicy(Authorizer authorizer, boolean isRequired, boolean inCluster, SaslConfig sasl) {
     /** Everybody may do everything, without a login. */
     public static final LoginPolicy OPEN = new LoginPolicy(Authorizer.OFF, false, true);
 
     private static final String ANONYMOUS = Acl.USER + "ANONYMOUS";
+
+    public LoginPolicy(Authorizer authorizer, boolean isRequired, boolean inCluster) {
+        this(authorizer, isRequired, inCluster, SaslConfig.DEFAULT);
+    }
 
     /** Whether everybody may do everything, without a login. */
     public boolean isOpen() {

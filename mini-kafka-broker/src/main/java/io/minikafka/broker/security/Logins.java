@@ -1,6 +1,7 @@
 package io.minikafka.broker.security;
 
 import io.minikafka.common.acl.Acl;
+import io.minikafka.common.config.Secret;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.sasl.ScramMechanism;
@@ -29,8 +30,8 @@ public final class Logins {
     /** A broker has shown its certificate, and says for whom it asks (RFC 4422, appendix A). */
     public static final String EXTERNAL = "EXTERNAL";
 
-    private static final String PLAIN = "PLAIN";
-    private static final String OAUTHBEARER = "OAUTHBEARER";
+    private static final String PLAIN = SaslConfig.PLAIN;
+    private static final String OAUTHBEARER = SaslConfig.OAUTHBEARER;
     private static final String PASSWORD = "password";
     private static final String TOKEN = "token";
     private static final String COOKIE = "cookie";
@@ -84,6 +85,18 @@ public final class Logins {
         return token.isPresent()
                 ? CompletableFuture.completedFuture(login(token.get(), host))
                 : check(user, password, host).thenApply(found -> login(found, host, PASSWORD));
+    }
+
+    /** The same at a listener that may have users of its own. */
+    CompletableFuture<Login> withPassword(SaslConfig sasl, String user, String password, String host) {
+        Secret own = sasl.plainUsers().get(user);
+        if (own == null) {
+            return withPassword(user, password, host);
+        }
+        return attempts.run(new LoginAttempts.Attempt(user, host, PASSWORD), () -> {
+            passwords.check(own, password);
+            return new Login(access(user, host, PASSWORD), 0, now -> true);
+        });
     }
 
     private CompletableFuture<UserImage> check(String name, String password, String host) {
@@ -165,9 +178,13 @@ public final class Logins {
     /**
      * The mechanisms of SASL with which a client can log in.
      *
-     * @param isPrivate whether nobody else can read what the client sends. Otherwise it must not send its password
+     * @param isPrivate whether nobody else can read what the client sends. Otherwise it must not send its password,
+     *     unless the operator has enabled such a mechanism by name
      */
-    public List<String> mechanisms(boolean isPrivate) {
+    public List<String> mechanisms(SaslConfig sasl, boolean isPrivate) {
+        if (!sasl.mechanisms().isEmpty()) {
+            return sasl.mechanisms();
+        }
         List<String> names = new ArrayList<>();
         Arrays.stream(ScramMechanism.values()).forEach(mechanism -> names.add(mechanism.wireName));
         if (isPrivate) {
@@ -184,17 +201,19 @@ public final class Logins {
      *
      * @throws BrokerException {@link ErrorCode#UNSUPPORTED_SASL_MECHANISM} if it is not one of {@link #mechanisms}
      */
-    public SaslLogin begin(String mechanism, boolean isPrivate, String host) {
-        if (!mechanisms(isPrivate).contains(mechanism)) {
+    public SaslLogin begin(SaslConfig sasl, String mechanism, boolean isPrivate, String host) {
+        List<String> allowed = mechanisms(sasl, isPrivate);
+        if (!allowed.contains(mechanism)) {
             throw BrokerException.ofElement(
                     ErrorCode.UNSUPPORTED_SASL_MECHANISM,
-                    "mechanism \"" + mechanism + "\"; allowed: " + String.join(", ", mechanisms(isPrivate))
-                            + (isPrivate ? "" : ", and with TLS also PLAIN"));
+                    "mechanism \"" + mechanism + "\"; allowed: " + String.join(", ", allowed)
+                            + (isPrivate || !sasl.mechanisms().isEmpty() ? "" : ", and with TLS also PLAIN"));
         }
         return ScramMechanism.of(mechanism)
                 .<SaslLogin>map(scram ->
                         new ScramLogin(scram, image, nonce(), attempts, host, user -> login(user, host, mechanism)))
-                .orElseGet(() -> mechanism.equals(PLAIN) ? new PlainLogin(this, host) : new BearerLogin(this, host));
+                .orElseGet(
+                        () -> mechanism.equals(PLAIN) ? new PlainLogin(this, sasl, host) : new BearerLogin(this, host));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.minikafka.broker.security;
 
+import io.minikafka.common.config.Secret;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.sasl.ScramMechanism;
@@ -71,6 +72,13 @@ final class Passwords {
         right.values().removeIf(old -> old.untilNanos - now <= 0);
         right.put(new Sender(name, host), new Right(quickHash(password), user.credentials(), now + REMEMBERED_NANOS));
         return user;
+    }
+
+    /** Compares with a password of the settings. The time does not tell how much of it is right. */
+    void check(Secret expected, String password) {
+        if (!MessageDigest.isEqual(quickHash(expected.value()), quickHash(password))) {
+            throw wrong();
+        }
     }
 
     /**

@@ -21,7 +21,13 @@ final class PeerTest {
         byte[] address = InetAddress.getByName("fe80::1").getAddress();
         InetSocketAddress client = new InetSocketAddress(Inet6Address.getByAddress(null, address, 2), 1234);
 
-        Peer peer = new Peer(1, client, 0, new ConnectionStats(), LoginPolicy.OPEN, new ClosingLog(System::nanoTime));
+        Peer peer = new Peer(
+                1,
+                client,
+                0,
+                new ConnectionStats(),
+                ListenerPolicy.unnamed(LoginPolicy.OPEN),
+                new ClosingLog(System::nanoTime));
 
         assertThat(peer.initialAccess().host()).isEqualTo("fe80:0:0:0:0:0:0:1");
     }
@@ -35,7 +41,7 @@ final class PeerTest {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 1234),
                 0,
                 new ConnectionStats(),
-                new LoginPolicy(Authorizer.OFF, false, inCluster),
+                ListenerPolicy.unnamed(new LoginPolicy(Authorizer.OFF, false, inCluster)),
                 new ClosingLog(System::nanoTime));
 
         peer.named(ClientName.of(Optional.of(ClientName.BROKER), Optional.empty()));

@@ -21,6 +21,12 @@ public final class TestPeer {
     }
 
     public static Peer of(Channel channel, LoginPolicy logins) {
-        return new Peer(1, channel.remoteAddress(), 0, new ConnectionStats(), logins, new ClosingLog(System::nanoTime));
+        return new Peer(
+                1,
+                channel.remoteAddress(),
+                0,
+                new ConnectionStats(),
+                ListenerPolicy.unnamed(logins),
+                new ClosingLog(System::nanoTime));
     }
 }

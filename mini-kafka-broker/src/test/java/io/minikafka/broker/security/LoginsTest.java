@@ -259,7 +259,7 @@ final class LoginsTest {
     }
 
     private String challenge(String user) {
-        SaslLogin login = logins.begin("SCRAM-SHA-256", false, HOST);
+        SaslLogin login = logins.begin(SaslConfig.DEFAULT, "SCRAM-SHA-256", false, HOST);
         byte[] first = ("n,,n=" + user + ",r=nonce").getBytes(StandardCharsets.UTF_8);
         return new String(login.next(first).join().token(), StandardCharsets.UTF_8);
     }
@@ -297,7 +297,7 @@ final class LoginsTest {
 
     @Test
     void aNewPasswordEndsLoginsThatHaveBegun() {
-        SaslLogin login = logins.begin("SCRAM-SHA-512", false, HOST);
+        SaslLogin login = logins.begin(SaslConfig.DEFAULT, "SCRAM-SHA-512", false, HOST);
         ScramClient client = client(ScramMechanism.SCRAM_SHA_512, "ann", "annsPassword");
         byte[] proof = client.prove(login.next(client.first()).join().token());
         image = image(user("ann", "annsNewPassword"));
@@ -331,7 +331,7 @@ final class LoginsTest {
     }
 
     private Login scramLogin(String user, String password) {
-        SaslLogin login = logins.begin("SCRAM-SHA-512", false, HOST);
+        SaslLogin login = logins.begin(SaslConfig.DEFAULT, "SCRAM-SHA-512", false, HOST);
         ScramClient client = client(ScramMechanism.SCRAM_SHA_512, user, password);
         byte[] proof = client.prove(login.next(client.first()).join().token());
         CompletableFuture<SaslLogin.Answer> answer = login.next(proof);
@@ -343,8 +343,8 @@ final class LoginsTest {
 
     @Test
     void passwordsAreOnlyTakenWhereNobodyListens() {
-        assertThat(logins.mechanisms(false)).containsExactly("SCRAM-SHA-256", "SCRAM-SHA-512");
-        assertThat(logins.mechanisms(true)).contains("PLAIN");
+        assertThat(logins.mechanisms(SaslConfig.DEFAULT, false)).containsExactly("SCRAM-SHA-256", "SCRAM-SHA-512");
+        assertThat(logins.mechanisms(SaslConfig.DEFAULT, true)).contains("PLAIN");
     }
 
     @ParameterizedTest
@@ -359,7 +359,7 @@ final class LoginsTest {
                 "\0ann\0a\0b"
             })
     void whatIsNoPlainTokenIsRefused(String token) {
-        assertThat(logins.begin("PLAIN", true, HOST).next(token.getBytes(StandardCharsets.UTF_8)))
+        assertThat(logins.begin(SaslConfig.DEFAULT, "PLAIN", true, HOST).next(token.getBytes(StandardCharsets.UTF_8)))
                 .isCompletedExceptionally();
     }
 }

@@ -101,7 +101,7 @@ final class RefusedLogins {
         ScramClient scram = new ScramClient(
                 sha256, "ann", (salt, count) -> sha256.saltedPassword("annsPassword", salt, count), "nonce");
         byte[] first = scram.first();
-        byte[] challenge = logins.begin(sha256.wireName, true, "192.0.2.1")
+        byte[] challenge = logins.begin(SaslConfig.DEFAULT, sha256.wireName, true, "192.0.2.1")
                 .next(first)
                 .join()
                 .token();
@@ -125,12 +125,13 @@ final class RefusedLogins {
     }
 
     int mechanisms() {
-        return logins.mechanisms(true).size();
+        return logins.mechanisms(SaslConfig.DEFAULT, true).size();
     }
 
     /** A stranger sends these messages in one login. Where one has Ann's nonce, it gets that of this login. */
     void logIn(int mechanism, List<byte[]> messages) {
-        SaslLogin login = logins.begin(logins.mechanisms(true).get(mechanism), true, newAddress());
+        SaslLogin login = logins.begin(
+                SaslConfig.DEFAULT, logins.mechanisms(SaslConfig.DEFAULT, true).get(mechanism), true, newAddress());
         String nonce = seenNonce;
         for (byte[] message : messages) {
             byte[] sent = latin1(latin1(message).replace(seenNonce, nonce));

@@ -3,6 +3,7 @@ package io.minikafka.common.api;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.minikafka.common.rpc.JsonObject;
 import java.io.IOException;
+import java.util.List;
 
 /** {@code registerBroker}: a broker has started, and joins its cluster if it does not belong to it yet. */
 public final class RegisterBroker {
@@ -12,7 +13,7 @@ public final class RegisterBroker {
         public final String clusterId;
         public final int brokerId;
         public final String folderId;
-        /** Where the other brokers and clients reach it. */
+        /** Where the other brokers reach it. */
         public final String host;
 
         public final int port;
@@ -24,6 +25,11 @@ public final class RegisterBroker {
         /** Whether the ends of its logs may be missing, because the machine has stopped or the disk is new. */
         public final boolean tailLost;
 
+        /** Where clients reach it; none if that is {@link #host} and {@link #port}. */
+        public final List<Endpoint> endpoints;
+
+        public final NodeRole role;
+
         public Request(
                 String clusterId,
                 int brokerId,
@@ -33,6 +39,20 @@ public final class RegisterBroker {
                 String rack,
                 int format,
                 boolean tailLost) {
+            this(clusterId, brokerId, folderId, host, port, rack, format, tailLost, List.of(), NodeRole.COMBINED);
+        }
+
+        public Request(
+                String clusterId,
+                int brokerId,
+                String folderId,
+                String host,
+                int port,
+                String rack,
+                int format,
+                boolean tailLost,
+                List<Endpoint> endpoints,
+                NodeRole role) {
             this.clusterId = clusterId;
             this.brokerId = brokerId;
             this.folderId = folderId;
@@ -41,6 +61,8 @@ public final class RegisterBroker {
             this.rack = rack;
             this.format = format;
             this.tailLost = tailLost;
+            this.endpoints = List.copyOf(endpoints);
+            this.role = role;
         }
 
         static Request read(JsonObject in) {
@@ -52,7 +74,9 @@ public final class RegisterBroker {
                     in.int32("port", 1, 65_535),
                     in.string("rack", ""),
                     in.int32("format", 1, Integer.MAX_VALUE, 1),
-                    in.bool("tailLost", true));
+                    in.bool("tailLost", true),
+                    Endpoint.readAll(in),
+                    NodeRole.read(in));
         }
 
         @Override
@@ -75,6 +99,8 @@ public final class RegisterBroker {
             out.writeStringField("rack", rack);
             out.writeNumberField("format", format);
             out.writeBooleanField("tailLost", tailLost);
+            Endpoint.writeAll(out, endpoints);
+            role.writeField(out);
         }
     }
 

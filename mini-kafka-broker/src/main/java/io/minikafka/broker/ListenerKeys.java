@@ -1,0 +1,134 @@
+package io.minikafka.broker;
+
+import io.minikafka.broker.network.SecurityProtocol;
+import io.minikafka.broker.security.SaslConfig;
+import io.minikafka.common.api.Endpoint;
+import io.minikafka.common.config.ConfigException;
+import io.minikafka.common.config.Key;
+import io.minikafka.common.config.Parser;
+import io.minikafka.common.config.Settings;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The settings of listeners. Their names and their forms are Kafka's. */
+final class ListenerKeys {
+    /** Begins the name of a setting for one listener. */
+    static final String OVERRIDE = "listener.name.";
+
+    private static final Pattern ENDPOINT =
+            Pattern.compile("([\\w.-]+)://(?:\\[([\\w.:%-]+)]|([\\w.:%-]*)):(\\d{1,5})");
+    private static final Parser<List<Endpoint>> ENDPOINTS =
+            Parser.anyNumberOf(new Parser<>("NAME://HOST:PORT", ListenerKeys::endpoint));
+    private static final String PROTOCOLS = "PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL";
+
+    static final Key<List<Endpoint>> LISTENERS = new Key<>(
+            "listeners",
+            "",
+            ENDPOINTS,
+            "Named addresses to listen at, such as INSIDE://:29092,OUTSIDE://:9092; without HOST, all of the machine."
+                    + " Each serves all protocols. None means one listener at host and port");
+    static final Key<List<Endpoint>> ADVERTISED = new Key<>(
+            "advertised.listeners",
+            "",
+            ENDPOINTS,
+            "The address that the clients of each listener get for this broker, if it is not the one in listeners");
+    static final Key<Map<String, SecurityProtocol>> PROTOCOL_MAP = new Key<>(
+            "listener.security.protocol.map",
+            "SASL_SSL:SASL_SSL,PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_PLAINTEXT:SASL_PLAINTEXT",
+            new Parser<>("NAME:PROTOCOL,… with each name once; a protocol is " + PROTOCOLS, ListenerKeys::protocols),
+            "What each listener demands of its clients: nothing, TLS, a login, or both");
+    static final Key<String> INTER_BROKER_NAME = new Key<>(
+            "inter.broker.listener.name",
+            "",
+            Parser.text(),
+            "In a cluster: the listener at whose advertised address the brokers reach each other; none means the one that"
+                    + " security.inter.broker.protocol names, or the only one");
+    static final Key<SecurityProtocol> INTER_BROKER_PROTOCOL = new Key<>(
+            "security.inter.broker.protocol",
+            "PLAINTEXT",
+            new Parser<>(PROTOCOLS, text -> SecurityProtocol.valueOf(normal(text))),
+            "In place of inter.broker.listener.name: the listener that has the name of this protocol");
+    static final Key<List<String>> MECHANISMS = new Key<>(
+            "sasl.enabled.mechanisms",
+            "",
+            Parser.anyNumberOf(
+                    Parser.oneOf(SaslConfig.PLAIN, "SCRAM-SHA-256", "SCRAM-SHA-512", SaslConfig.OAUTHBEARER)),
+            "How clients may log in with SASL. None means SCRAM, and where nobody else can read the connection also the"
+                    + " others");
+
+    /** In the order of {@code docs/config.md}. */
+    static final List<Key<?>> KEYS =
+            List.of(LISTENERS, ADVERTISED, PROTOCOL_MAP, INTER_BROKER_NAME, INTER_BROKER_PROTOCOL, MECHANISMS);
+
+    private ListenerKeys() {}
+
+    /** The settings that have a key. */
+    static Map<String, String> withoutOverrides(Map<String, String> properties) {
+        Map<String, String> rest = new HashMap<>(properties);
+        rest.keySet().removeIf(name -> name.startsWith(OVERRIDE));
+        return rest;
+    }
+
+    /**
+     * Decides the listeners.
+     *
+     * @param given the settings that somebody has set, with those for single listeners
+     * @param isFlag whether the setting with this name is from the command line
+     * @throws ConfigException if the settings do not fit together
+     */
+    static Listeners of(Settings s, Map<String, String> given, Predicate<String> isFlag) {
+        List<String> warnings = new ArrayList<>();
+        ListenerAddresses addresses = new ListenerAddresses(s, given, isFlag, warnings::add);
+        ListenerSecurity security = new ListenerSecurity(s, given, warnings::add);
+        List<ListenerConfig> all = security.secure(addresses.all());
+        if (s.get(BrokerConfig.PROTECTED_MODE)) {
+            for (ListenerConfig listener : all) {
+                ProtectedMode.check(listener, security.of(all).hasAcls()).ifPresent(warnings::add);
+            }
+        }
+        boolean isListed = !s.get(LISTENERS).isEmpty();
+        boolean isAdvertised = !s.get(ADVERTISED).isEmpty()
+                || !s.get(BrokerConfig.ADVERTISED_HOST).isEmpty()
+                || s.get(BrokerConfig.ADVERTISED_PORT) != 0;
+        return new Listeners(
+                all,
+                addresses.amongBrokers(all),
+                !isListed && !given.containsKey(BrokerConfig.HOST.name()),
+                !isListed && isAdvertised,
+                security.of(all),
+                List.copyOf(warnings));
+    }
+
+    /** The case of a name does not count. */
+    static String normal(String name) {
+        return name.strip().toUpperCase(Locale.ROOT);
+    }
+
+    private static Endpoint endpoint(String text) {
+        Matcher parts = ENDPOINT.matcher(text);
+        if (!parts.matches() || Integer.parseInt(parts.group(4)) > 65_535) {
+            throw new IllegalArgumentException(text);
+        }
+        String host = parts.group(2) == null ? parts.group(3) : parts.group(2);
+        return new Endpoint(normal(parts.group(1)), host, Integer.parseInt(parts.group(4)));
+    }
+
+    private static Map<String, SecurityProtocol> protocols(String text) {
+        Map<String, SecurityProtocol> protocols = new HashMap<>();
+        for (String pair : text.split(",", -1)) {
+            String[] parts = pair.split(":", -1);
+            if (!pair.isBlank()
+                    && (parts.length != 2
+                            || protocols.put(normal(parts[0]), SecurityProtocol.valueOf(normal(parts[1]))) != null)) {
+                throw new IllegalArgumentException(text);
+            }
+        }
+        return Map.copyOf(protocols);
+    }
+}

@@ -1,0 +1,88 @@
+package io.minikafka.broker;
+
+import io.minikafka.broker.network.AdvertisedAddress;
+import io.minikafka.broker.network.SecurityProtocol;
+import io.minikafka.broker.security.SaslConfig;
+import io.minikafka.broker.security.SecurityConfig;
+import io.minikafka.broker.tls.TlsConfig;
+import io.netty.util.NetUtil;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The listeners of a broker, as its settings decide them. Immutable.
+ *
+ * @param all those for clients, then those of {@code controller.listener.names}
+ * @param amongBrokers the inter-broker listener, then those of {@code controller.listener.names}
+ * @param isDefaultHost whether no setting says where the broker listens
+ * @param prefersClusterList whether the advertised address is for clients only: brokers use that of {@code cluster.brokers}
+ * @param security has logins if any listener has them
+ * @param warnings for the log
+ */
+public record Listeners(
+        List<ListenerConfig> all,
+        List<ListenerConfig> amongBrokers,
+        boolean isDefaultHost,
+        boolean prefersClusterList,
+        SecurityConfig security,
+        List<String> warnings) {
+
+    /** The one listener of {@code host} and {@code port}. */
+    static Listeners of(BrokerConfig config) {
+        SecurityProtocol protocol = SecurityProtocol.of(
+                config.tls().mode() != TlsConfig.Mode.OFF, config.security().hasLogins());
+        List<ListenerConfig> one = List.of(new ListenerConfig(
+                "",
+                config.network().host(),
+                config.network().port(),
+                config.advertised(),
+                protocol,
+                config.tls(),
+                SaslConfig.DEFAULT));
+        return new Listeners(one, one, false, false, config.security(), List.of());
+    }
+
+    /** The one that the broker names when it is ready. */
+    public ListenerConfig first() {
+        return all.get(0);
+    }
+
+    ListenerConfig interBroker() {
+        return amongBrokers.get(0);
+    }
+
+    /** For what all listeners share, such as the cluster's key. Its mode is {@code AUTO} if any listener's is. */
+    TlsConfig tls() {
+        return all.stream()
+                .map(ListenerConfig::tls)
+                .min(Comparator.comparing((TlsConfig tls) -> tls.mode() != TlsConfig.Mode.AUTO)
+                        .thenComparing(tls -> tls.mode() == TlsConfig.Mode.OFF))
+                .orElseThrow();
+    }
+
+    /** False if the brokers of a cluster may do everything at their listeners without proving who they are. */
+    boolean needsClusterKey() {
+        return security.hasAcls()
+                || amongBrokers.stream().anyMatch(listener -> listener.protocol() != SecurityProtocol.PLAINTEXT);
+    }
+
+    /** The names and addresses at which the broker listens, and those that clients get. */
+    Set<String> hosts() {
+        Set<String> hosts = new TreeSet<>();
+        for (ListenerConfig listener : all) {
+            hosts.add(listener.host());
+            hosts.add(listener.advertised().host());
+        }
+        hosts.removeIf(AdvertisedAddress::isWildcard);
+        return hosts;
+    }
+
+    /** The same as the header {@code Host} has them. */
+    List<String> httpHosts() {
+        return hosts().stream()
+                .map(host -> NetUtil.isValidIpV6Address(host) ? "[" + host + "]" : host)
+                .toList();
+    }
+}

@@ -1,0 +1,10 @@
+package io.minikafka.broker.network;
+
+import java.util.Optional;
+
+/**
+ * How one listener serves its connections.
+ *
+ * @param protocols those that are served; only inside TLS if {@code encryption} says so
+ */
+public record ListenerService(ListenerPolicy policy, Protocols protocols, Optional<Encryption> encryption) {}
