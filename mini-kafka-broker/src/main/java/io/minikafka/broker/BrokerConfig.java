@@ -44,6 +44,7 @@ public record BrokerConfig(
         TlsConfig tls,
         SecurityConfig security,
         AdvertisedAddress advertised,
+        Listeners listeners,
         HttpConfig http,
         boolean autoCreateTopics,
         int defaultPartitions,
@@ -215,6 +216,7 @@ public record BrokerConfig(
                     List.of(CLEANER_DEDUPE_BYTES, CLEANER_IO_BYTES, CLEANER_BACKOFF_MS, PRODUCER_ID_EXPIRATION_MS),
                     List.of(OFFSETS_PARTITIONS, OFFSETS_SEGMENT_BYTES, OFFSETS_REPLICAS),
                     GroupKeys.KEYS,
+                    ListenerKeys.KEYS,
                     TlsConfig.KEYS,
                     SecurityConfig.KEYS,
                     JwtConfig.KEYS,
@@ -240,27 +242,27 @@ public record BrokerConfig(
         resolved.replaceAll(SettingText::toNumber);
         Translation translation = Translation.of(KEYS, resolved);
         Map<String, String> properties = translation.settings();
-        Settings s = parse(properties, translation.problems());
-        SecurityConfig security = SecurityConfig.of(s);
-        TlsConfig tls = TlsConfig.of(s);
-        if (s.get(PROTECTED_MODE) && !security.hasLogins()) {
-            ProtectedMode.check(s.get(HOST), s.get(PORT));
-        }
+        Settings s = parse(ListenerKeys.withoutOverrides(properties), translation.problems());
+        Listeners listeners = ListenerKeys.of(s, properties, name -> sources.get(name) == ConfigSource.COMMAND_LINE);
+        SecurityConfig security = listeners.security();
+        TlsConfig tls = listeners.tls();
         Map<String, String> topicDefaults = topicDefaults(properties);
         int id = s.get(BROKER_ID);
         Path dataDir = Path.of(s.get(DATA_DIR).isEmpty() ? "data/broker-" + id : s.get(DATA_DIR));
-        Optional<ClusterConfig> cluster = ClusterKeys.of(s, topicDefaults, dataDir, port -> port == s.get(PORT));
-        if (cluster.isPresent()) {
+        Optional<ClusterConfig> cluster = ClusterKeys.of(
+                s, topicDefaults, dataDir, port -> listeners.all().stream().anyMatch(own -> own.port() == port));
+        if (cluster.isPresent() && listeners.needsClusterKey()) {
             ClusterKeys.requireKey(tls, security);
         }
         return new BrokerConfig(
                 id,
                 dataDir,
-                network(s),
+                network(s, listeners),
                 tls,
                 security,
-                new AdvertisedAddress(s.get(ADVERTISED_HOST), s.get(ADVERTISED_PORT)),
-                HttpKeys.of(s, List.of(s.get(HOST), s.get(ADVERTISED_HOST)), security),
+                listeners.first().advertised(),
+                listeners,
+                HttpKeys.of(s, listeners.httpHosts(), security),
                 s.get(AUTO_CREATE),
                 s.get(NUM_PARTITIONS),
                 new TopicNameRule(s.get(TOPIC_NAME_TEMPLATE), TopicNameRule.Case.of(s.get(TOPIC_NAME_CASE))),
@@ -331,10 +333,10 @@ public record BrokerConfig(
         }
     }
 
-    private static NetworkConfig network(Settings s) {
+    private static NetworkConfig network(Settings s, Listeners listeners) {
         return new NetworkConfig(
-                s.get(HOST),
-                s.get(PORT),
+                listeners.first().host(),
+                listeners.first().port(),
                 s.get(NETWORK_THREADS),
                 s.get(REQUEST_MAX_BYTES),
                 s.get(QUEUED_MAX_BYTES),

@@ -263,8 +263,10 @@ final class BrokerConfigTest {
                 "controller.listener.names", "",
                 "cluster.joinable", "true"));
         assertThat(properties.keySet())
-                .containsExactlyInAnyOrderElementsOf(
-                        BrokerConfig.KEYS.stream().map(Key::name).toList());
+                .containsExactlyInAnyOrderElementsOf(BrokerConfig.KEYS.stream()
+                        .filter(key -> !ListenerKeys.KEYS.contains(key)) // they replace others, and have their own test
+                        .map(Key::name)
+                        .toList());
 
         BrokerConfig config = BrokerConfig.of(properties);
 
