@@ -5,6 +5,7 @@ import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataStore;
+import io.minikafka.broker.request.BrokerAddresses;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Responder;
@@ -97,6 +98,16 @@ record Brokers(
 
     /** @param waitMs how long the request lets the broker wait before it answers */
     CompletableFuture<JsonObject> ask(Client client, int broker, ApiMethod method, JsonObject params, int waitMs) {
+        return send(client, broker, method, params, waitMs)
+                .thenApply(result -> new ClientAddresses(addresses(), client).in(method, result));
+    }
+
+    BrokerAddresses addresses() {
+        return new BrokerAddresses(self, metadata);
+    }
+
+    private CompletableFuture<JsonObject> send(
+            Client client, int broker, ApiMethod method, JsonObject params, int waitMs) {
         if (broker == self) {
             return askSelf(client, method, params);
         }

@@ -5,6 +5,7 @@ import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.metadata.TopicNames;
+import io.minikafka.broker.request.BrokerAddresses;
 import io.minikafka.broker.request.CoordinatorFinder;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Forwarding;
@@ -163,6 +164,11 @@ public final class Forwarder implements Forwarding {
             return coordinator(TopicNames.TRANSACTION_STATE, params.string("transactionalId"));
         }
         return params.has("topic") ? OptionalInt.of(leaderOf(params)) : OptionalInt.empty();
+    }
+
+    @Override
+    public BrokerAddresses addresses() {
+        return brokers.addresses();
     }
 
     @Override

@@ -127,7 +127,8 @@ final class FetchApi {
                     topics,
                     call.client().access(),
                     Math.min(request.maxBytes, PartitionReader.MAX_BYTES),
-                    call::code)) {
+                    call::code,
+                    call::leaderIn)) {
                 if (!fetched.isEnough(minBytes)) {
                     return false;
                 }

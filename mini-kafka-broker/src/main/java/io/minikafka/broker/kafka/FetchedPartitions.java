@@ -16,6 +16,7 @@ import io.minikafka.wire.message.FetchResponse.FetchableTopicResponse;
 import io.minikafka.wire.message.FetchResponse.PartitionData;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
 
@@ -24,6 +25,7 @@ final class FetchedPartitions implements AutoCloseable {
     private final FetchSession session;
     private final PartitionReader reader;
     private final Function<ErrorCode, Short> codes;
+    private final Function<BrokerException, Optional<CurrentLeader>> leaderIn;
     private final List<News> news = new ArrayList<>();
     private NamedLeaders leaders = NamedLeaders.NONE;
     private boolean failed;
@@ -31,16 +33,26 @@ final class FetchedPartitions implements AutoCloseable {
 
     private record News(SessionPartition partition, PartitionData data) {}
 
-    private FetchedPartitions(FetchSession session, int maxBytes, Function<ErrorCode, Short> codes) {
+    private FetchedPartitions(
+            FetchSession session,
+            int maxBytes,
+            Function<ErrorCode, Short> codes,
+            Function<BrokerException, Optional<CurrentLeader>> leaderIn) {
         this.codes = codes;
+        this.leaderIn = leaderIn;
         this.session = session;
         this.reader = new PartitionReader(maxBytes);
     }
 
-    /** Checks the partitions that are due, and reads their records within {@code maxBytes}. {@code codes} gives the number of an error. */
+    /** Checks the partitions that are due, and reads their records within {@code maxBytes}. {@code codes} gives the number of an error, and {@code leaderIn} the leader that it names. */
     static FetchedPartitions of(
-            FetchSession session, TopicRegistry topics, Access access, int maxBytes, Function<ErrorCode, Short> codes) {
-        FetchedPartitions fetched = new FetchedPartitions(session, maxBytes, codes);
+            FetchSession session,
+            TopicRegistry topics,
+            Access access,
+            int maxBytes,
+            Function<ErrorCode, Short> codes,
+            Function<BrokerException, Optional<CurrentLeader>> leaderIn) {
+        FetchedPartitions fetched = new FetchedPartitions(session, maxBytes, codes, leaderIn);
         try {
             for (SessionPartition partition : session.due(access.version())) {
                 fetched.look(partition, topics, access);
@@ -66,7 +78,7 @@ final class FetchedPartitions implements AutoCloseable {
             PartitionData data = new PartitionData();
             data.errorCode = codes.apply(e.code());
             data.highWatermark = -1;
-            e.currentLeader().ifPresent(leader -> name(leader, data));
+            leaderIn.apply(e).ifPresent(leader -> name(leader, data));
             add(partition, data);
             failed = true;
         }

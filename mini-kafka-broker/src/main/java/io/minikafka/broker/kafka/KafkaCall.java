@@ -9,6 +9,7 @@ import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.ApiRequest;
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.CurrentLeader;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.RpcError;
 import io.minikafka.wire.MalformedMessageException;
@@ -61,6 +62,13 @@ final class KafkaCall<R> implements Responder<R> {
         this.head = head;
         this.turn = turn;
         this.writer = writer;
+    }
+
+    /** The leader that a failure names, with its address for this client. On any thread. */
+    Optional<CurrentLeader> leaderIn(BrokerException failure) {
+        return failure.currentLeader()
+                .flatMap(leader ->
+                        connection.dispatcher().forwarding().addresses().leader(leader, client()));
     }
 
     /**

@@ -229,7 +229,7 @@ final class ProduceApi {
                 return answer;
             } catch (BrokerException e) {
                 PartitionProduceResponse answer = ProduceApi.failed(data.index, call, e);
-                e.currentLeader().ifPresent(leader -> name(leader, answer));
+                call.leaderIn(e).ifPresent(leader -> name(leader, answer));
                 if (partition != null) {
                     answer.logStartOffset = partition.logStartOffset();
                 }

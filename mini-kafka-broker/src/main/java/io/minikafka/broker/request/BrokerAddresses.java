@@ -5,7 +5,9 @@ import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.network.AdvertisedAddress;
 import io.minikafka.common.api.Endpoint;
 import io.minikafka.common.api.Metadata;
+import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.CurrentLeader;
+import io.minikafka.common.error.ErrorCode;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
@@ -81,6 +83,21 @@ public final class BrokerAddresses {
     /** A broker in any state. Empty if it is not known, or lacks the listener of the client. */
     public Optional<Metadata.Broker> known(int id, Client client) {
         return Optional.ofNullable(metadata.brokers().get(id)).flatMap(broker -> address(broker, client));
+    }
+
+    /** Why a client cannot be sent to a broker. */
+    public BrokerException lacksListener(int id, Client client) {
+        return BrokerException.ofElement(
+                ErrorCode.COORDINATOR_NOT_AVAILABLE,
+                "broker " + id + " has no listener " + client.listener().name());
+    }
+
+    /** Whether the broker is known, and has no listener with the name of the client's. */
+    boolean isOutOfReach(int id, Client client) {
+        BrokerImage broker = metadata.brokers().get(id);
+        return broker != null
+                && id != brokerId
+                && broker.endpoint(client.listener().name()).isEmpty();
     }
 
     /** A leader as an error names it, with the address for this client. */

@@ -37,6 +37,9 @@ public interface Forwarding {
     /** Returns how to serve a request of which at least a part is for another broker; empty if this broker serves all of it. */
     Optional<Forwarded> route(ApiMethod method, JsonObject params, Origin origin);
 
+    /** Where clients reach the brokers. */
+    BrokerAddresses addresses();
+
     /** How this broker connects to the others; empty without TLS. */
     Optional<ClientTls> tls();
 

@@ -108,38 +108,52 @@ public final class MetadataHandler implements HandlerSet {
             Metadata.Request request,
             Exchange<Metadata.Result> exchange,
             Map<String, CompletableFuture<Void>> creations) {
-        Access access = exchange.client().access();
+        Client client = exchange.client();
+        Access access = client.access();
         List<Metadata.Topic> answers = new ArrayList<>();
         if (request.topics.isEmpty()) {
-            metadata.topics(access).forEach(topic -> answers.add(describe(access, topic)));
+            metadata.topics(access).forEach(topic -> answers.add(describe(client, topic)));
         } else {
             for (String name : request.topics.get()) {
-                answers.add(describe(access, name, Optional.ofNullable(creations.get(name))));
+                answers.add(describe(client, name, Optional.ofNullable(creations.get(name))));
             }
         }
+        List<Metadata.Broker> brokers = addresses.all(client);
         return new Metadata.Result(
                 identity.clusterId(),
-                metadata.isCluster() ? metadata.controller().orElse(NO_CONTROLLER) : identity.brokerId(),
-                addresses.all(exchange.client()),
+                metadata.isCluster() ? controller(brokers, client) : identity.brokerId(),
+                brokers,
                 answers);
     }
 
-    private Metadata.Topic describe(Access access, String name, Optional<CompletableFuture<Void>> creation) {
+    /** Clients send changes to the controller, and any broker takes them. So one stands in if they are not told of it. */
+    private int controller(List<Metadata.Broker> listed, Client client) {
+        int id = metadata.controller().orElse(NO_CONTROLLER);
+        return id == NO_CONTROLLER || addresses.known(id, client).isPresent()
+                ? id
+                : listed.stream()
+                        .mapToInt(broker -> broker.id)
+                        .filter(metadata.running()::contains)
+                        .min()
+                        .orElse(NO_CONTROLLER);
+    }
+
+    private Metadata.Topic describe(Client client, String name, Optional<CompletableFuture<Void>> creation) {
         try {
             creation.filter(CompletableFuture::isCompletedExceptionally).ifPresent(CompletableFuture::join);
             TopicName.check(name);
-            return describe(access, metadata.topic(access, AclOperation.DESCRIBE, name));
+            return describe(client, metadata.topic(client.access(), AclOperation.DESCRIBE, name));
         } catch (RuntimeException e) {
             RpcError error = RpcError.of(BrokerException.of(e));
             return new Metadata.Topic(name, Optional.empty(), false, 1, List.of(), Optional.of(error));
         }
     }
 
-    private Metadata.Topic describe(Access access, TopicImage topic) {
+    private Metadata.Topic describe(Client client, TopicImage topic) {
         Set<Integer> running = metadata.running();
         IntFunction<Metadata.Partition> description = metadata.isCluster()
-                ? partition -> replicated(topic, partition, running)
-                : partition -> single(access, topic, partition);
+                ? partition -> replicated(topic, partition, running, client)
+                : partition -> single(client.access(), topic, partition);
         return new Metadata.Topic(
                 topic.name(),
                 Optional.of(topic.topicId()),
@@ -162,12 +176,12 @@ public final class MetadataHandler implements HandlerSet {
                 served.filter(Partition::isOutOfService).isPresent() ? replicas : List.of());
     }
 
-    private static Metadata.Partition replicated(TopicImage topic, int partition, Set<Integer> running) {
+    private Metadata.Partition replicated(TopicImage topic, int partition, Set<Integer> running, Client client) {
         PartitionImage image = topic.replicas().get(partition);
         List<Integer> offline =
                 image.replicas().stream().filter(id -> !running.contains(id)).toList();
-        return new Metadata.Partition(
-                        partition, image.leader(), image.leaderEpoch(), image.replicas(), image.isr(), offline)
+        int leader = addresses.isOutOfReach(image.leader(), client) ? PartitionImage.NO_LEADER : image.leader();
+        return new Metadata.Partition(partition, leader, image.leaderEpoch(), image.replicas(), image.isr(), offline)
                 .with(new Metadata.SpecialReplicas(image.elr(), image.lastIsr(), image.adding(), image.removing()));
     }
 

@@ -11,6 +11,7 @@ import io.minikafka.common.api.ApiRequest;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Json;
+import io.minikafka.common.rpc.LeaderAddresses;
 import io.minikafka.common.rpc.MalformedRequestException;
 import io.minikafka.common.rpc.RpcError;
 import io.minikafka.common.rpc.RpcId;
@@ -140,7 +141,7 @@ public final class JsonRpc {
         try {
             RpcRequest request = incoming.envelope();
             id = request.id().orElse(null);
-            RpcResponder responder = new RpcResponder(client, id, outgoing);
+            RpcResponder responder = new RpcResponder(dispatcher, client, id, outgoing);
             ApiMethod method = ApiMethod.of(request.method())
                     .orElseThrow(() -> new BrokerException(
                             ErrorCode.METHOD_NOT_FOUND,
@@ -167,9 +168,9 @@ public final class JsonRpc {
             return () -> outgoing.replyToMalformed(RpcReply.error(e.id(), RpcError.of(e)), e.code());
         } catch (BrokerException e) {
             dispatcher.requests().unreadable().refused(e.code());
-            return new RpcResponder(client, id, outgoing).failing(e);
+            return new RpcResponder(dispatcher, client, id, outgoing).failing(e);
         } catch (Throwable t) { // errors too: memory that ran out for one request is there for the next
-            return new RpcResponder(client, id, outgoing).failing(BrokerException.of(t));
+            return new RpcResponder(dispatcher, client, id, outgoing).failing(BrokerException.of(t));
         }
     }
 
@@ -178,16 +179,27 @@ public final class JsonRpc {
     }
 
     /** @param id null for a notification, which is not answered */
-    private record RpcResponder(Client client, RpcId id, Outgoing outgoing) implements Responder<ApiMessage> {
+    private record RpcResponder(Dispatcher dispatcher, Client client, RpcId id, Outgoing outgoing)
+            implements Responder<ApiMessage> {
         @Override
         public Optional<ErrorCode> result(ApiMessage result, List<LogRegion> regions) {
+            Optional<ErrorCode> error = result.firstError();
             if (id == null) {
                 regions.forEach(LogRegion::close);
                 outgoing.none();
             } else {
-                outgoing.reply(RpcReply.result(id, ThrottledResult.of(result, client.throttleMs())), regions);
+                Json.Writer reply = RpcReply.result(id, ThrottledResult.of(result, client.throttleMs()));
+                outgoing.reply(error.isPresent() ? forClient(reply) : reply, regions);
             }
-            return result.firstError();
+            return error;
+        }
+
+        /** In a cluster, an error may name a leader. */
+        private Json.Writer forClient(Json.Writer reply) {
+            Forwarding cluster = dispatcher.forwarding();
+            return cluster == null
+                    ? reply
+                    : LeaderAddresses.in(reply, leader -> cluster.addresses().leader(leader, client));
         }
 
         @Override
@@ -195,7 +207,7 @@ public final class JsonRpc {
             if (id == null) {
                 outgoing.none();
             } else {
-                outgoing.reply(RpcReply.error(id, RpcError.of(failure)), List.of());
+                outgoing.reply(forClient(RpcReply.error(id, RpcError.of(failure))), List.of());
             }
         }
 

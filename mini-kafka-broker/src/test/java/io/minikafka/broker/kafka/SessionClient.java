@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.security.Access;
+import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.wire.message.FetchRequest;
 import io.minikafka.wire.message.FetchResponse;
@@ -55,8 +56,8 @@ final class SessionClient {
         asked.putAll(offsets);
 
         session.update(request, 13, () -> ++lastSessionId);
-        try (FetchedPartitions fetched =
-                FetchedPartitions.of(session, topics.registry, Access.BROKER, maxBytes, KafkaErrors::code)) {
+        try (FetchedPartitions fetched = FetchedPartitions.of(
+                session, topics.registry, Access.BROKER, maxBytes, KafkaErrors::code, BrokerException::currentLeader)) {
             FetchResponse response = fetched.response();
             assertThat(response.sessionId).isEqualTo(lastSessionId);
             sessionId = response.sessionId;

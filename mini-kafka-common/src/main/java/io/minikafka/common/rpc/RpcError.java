@@ -77,8 +77,9 @@ public final class RpcError implements Json.Writer {
         out.writeObjectFieldStart("data");
         out.writeStringField("error", code.name());
         out.writeBooleanField("retriable", code.retriable());
-        if (leader.isPresent()) {
-            writeLeader(out, leader.get());
+        Optional<CurrentLeader> named = leader.flatMap(known -> LeaderAddresses.of(known, out));
+        if (named.isPresent()) {
+            writeLeader(out, named.get());
         }
         out.writeEndObject();
         out.writeEndObject();
