@@ -2,7 +2,6 @@ package io.minikafka.broker;
 
 import io.minikafka.broker.network.AdvertisedAddress;
 import io.minikafka.broker.network.SecurityProtocol;
-import io.minikafka.broker.security.SaslConfig;
 import io.minikafka.broker.security.SecurityConfig;
 import io.minikafka.broker.tls.TlsConfig;
 import io.netty.util.NetUtil;
@@ -28,21 +27,6 @@ public record Listeners(
         boolean prefersClusterList,
         SecurityConfig security,
         List<String> warnings) {
-
-    /** The one listener of {@code host} and {@code port}. */
-    static Listeners of(BrokerConfig config) {
-        SecurityProtocol protocol = SecurityProtocol.of(
-                config.tls().mode() != TlsConfig.Mode.OFF, config.security().hasLogins());
-        List<ListenerConfig> one = List.of(new ListenerConfig(
-                "",
-                config.network().host(),
-                config.network().port(),
-                config.advertised(),
-                protocol,
-                config.tls(),
-                SaslConfig.DEFAULT));
-        return new Listeners(one, one, false, false, config.security(), List.of());
-    }
 
     /** The one that the broker names when it is ready. */
     public ListenerConfig first() {

@@ -51,7 +51,7 @@ final class PortStart {
     /** @param logins at a listener without a name */
     PortStart(StartContext context, LoginPolicy logins) {
         this.context = context;
-        this.listeners = Listeners.of(context.config);
+        this.listeners = context.config.listeners();
         this.logins = logins;
         this.memory = new MemoryBudget(context.config.network().maxQueuedBytes());
         this.connections = new OpenConnections(context.clock, memory, logins);

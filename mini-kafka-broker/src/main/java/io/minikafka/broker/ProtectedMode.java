@@ -21,7 +21,7 @@ final class ProtectedMode {
             return Optional.empty();
         }
         if (!listener.isNamed()) {
-            check(listener.host(), listener.port());
+            throw refusal(listener.host(), listener.port());
         }
         if (listener.protocol().hasTls() && listener.tls().clientAuth() == ClientAuth.REQUIRE) {
             return Optional.empty();
@@ -31,12 +31,8 @@ final class ProtectedMode {
                 + (hasAcls ? "do what ACLs allow User:ANONYMOUS" : "read and delete everything"));
     }
 
-    /** @throws ConfigException with the ways out, if {@code host} is not a loopback address */
-    static void check(String host, int port) {
-        if (isLoopback(host)) {
-            return;
-        }
-        throw new ConfigException("""
+    private static ConfigException refusal(String host, int port) {
+        return new ConfigException("""
                 the broker would listen at %s without logins: whoever reaches %s could read and delete everything
                   --secure                    TLS, logins and ACLs; the certificate and the first user are made for you
                   --host 127.0.0.1            serves only programs on this machine

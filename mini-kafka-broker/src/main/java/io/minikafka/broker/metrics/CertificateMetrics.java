@@ -6,7 +6,7 @@ import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 
-/** How long the certificate is valid that new connections get. */
+/** How long the certificate is valid that new connections get; of several listeners, the one that ends first. */
 public record CertificateMetrics(List<Certificates> certificates, InstantSource clock) implements MetricSet {
     @Override
     public void addTo(Meters meters) {
