@@ -62,8 +62,22 @@ public interface Admin extends AutoCloseable {
     /** All configs of topics, including defaults. Fails with UNKNOWN_TOPIC_OR_PARTITION. */
     AdminResults<String, List<ConfigEntry>> describeConfigs(Collection<String> names);
 
-    /** All settings of the broker. They can only be changed by a restart. */
+    /** All settings of the broker; in a cluster, of any one. Those that are read-only can only be changed by a restart. */
     CompletableFuture<List<ConfigEntry>> describeBrokerConfigs();
+
+    /** The settings or the loggers of a broker. Fails with BROKER_ID_NOT_REGISTERED if it does not run. */
+    default CompletableFuture<List<ConfigEntry>> describeBrokerConfigs(BrokerResource resource) {
+        throw new UnsupportedOperationException("describeBrokerConfigs of " + resource);
+    }
+
+    /**
+     * Changes defaults of topic configs, rates of replication throttles or log levels while the brokers run: all or none. Fails with
+     * INVALID_CONFIG for a wrong value, KAFKA_INVALID_REQUEST for a setting that is read-only, or BROKER_ID_NOT_REGISTERED.
+     */
+    default CompletableFuture<Void> alterBrokerConfigs(
+            BrokerResource resource, ConfigChanges changes, Execution execution) {
+        throw new UnsupportedOperationException("alterBrokerConfigs of " + resource);
+    }
 
     /** As {@link #alterConfigs(Map, Execution)}, for one topic. */
     CompletableFuture<Void> alterConfigs(String topic, ConfigChanges changes);

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Changes of a topic's configs. Configs that are not named keep their value. Immutable. */
+/** Changes of the configs of a topic or of brokers. Configs that are not named keep their value. Immutable. */
 public final class ConfigChanges {
     /** No changes yet; add some with {@link #set} and {@link #unset}. */
     public static final ConfigChanges NONE = new ConfigChanges(Map.of(), Set.of());
@@ -29,7 +29,7 @@ public final class ConfigChanges {
     }
 
     /**
-     * Returns these changes with {@code name} reset to the broker's setting. Replaces an earlier change of the same
+     * Returns these changes with {@code name} reset to its default. Replaces an earlier change of the same
      * name.
      */
     public ConfigChanges unset(String name) {

@@ -17,7 +17,13 @@ public final class ConfigEntry {
         /** The built-in default. */
         DEFAULT("default"),
         /** A source that only a newer broker knows. */
-        UNKNOWN("");
+        UNKNOWN(""),
+        /** In a variable of the broker's environment. */
+        ENVIRONMENT("environment"),
+        /** Set for this broker while it ran. */
+        DYNAMIC_BROKER("dynamic broker"),
+        /** Set for all brokers while they ran. */
+        DYNAMIC_DEFAULT("dynamic default");
 
         private final String wireName;
 
@@ -71,7 +77,7 @@ public final class ConfigEntry {
         return source;
     }
 
-    /** Whether {@link MiniKafkaAdmin#alterConfigs} refuses it. */
+    /** Whether {@link Admin#alterConfigs} or {@link Admin#alterBrokerConfigs} refuses it. */
     public boolean isReadOnly() {
         return readOnly;
     }

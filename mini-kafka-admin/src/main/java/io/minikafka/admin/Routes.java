@@ -6,6 +6,7 @@ import io.minikafka.common.client.Cluster;
 import io.minikafka.common.client.ClusterClient;
 import io.minikafka.common.client.CoordinatorKey;
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Connection;
 import io.minikafka.common.rpc.RpcCall;
 import io.minikafka.common.rpc.RpcError;
@@ -48,6 +49,20 @@ final class Routes {
     <R> CompletableFuture<R> toLeader(TopicPartition partition, RpcCall<R> request) {
         return withLeaders(Set.of(partition.topic()))
                 .thenCompose(view -> leader(view, partition))
+                .thenCompose(broker -> cluster.call(broker, request));
+    }
+
+    /** Fails with BROKER_ID_NOT_REGISTERED if no such broker runs. */
+    <R> CompletableFuture<R> toBroker(int id, RpcCall<R> request) {
+        return cluster.refresh(Set.of(), false)
+                .thenCompose(view -> {
+                    if (!view.brokerIds().contains(id)) {
+                        throw new BrokerException(
+                                ErrorCode.BROKER_ID_NOT_REGISTERED,
+                                "no broker " + id + " runs; allowed: " + view.brokerIds());
+                    }
+                    return unlessSingle(view, () -> cluster.connection(id));
+                })
                 .thenCompose(broker -> cluster.call(broker, request));
     }
 

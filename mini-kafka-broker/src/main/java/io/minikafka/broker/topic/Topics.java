@@ -101,6 +101,7 @@ public final class Topics {
         TopicName.check(spec.name());
         TopicNames.checkNotInternal(spec.name(), "create");
         TopicNames.checkCase(spec.name(), metadata.image(), registry::ignoresCase);
+        TopicNames.checkNoDevice(spec.name());
         settings.nameRule().check(spec.name());
         if (spec.partitions() != -1 && (spec.partitions() < 1 || spec.partitions() > MAX_PARTITIONS)) {
             throw BrokerException.ofElement(

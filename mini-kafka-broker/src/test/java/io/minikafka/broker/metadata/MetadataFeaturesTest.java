@@ -42,6 +42,10 @@ final class MetadataFeaturesTest {
     @CsvSource({
         "cleanup.policy, '', NEWER_TOPIC_CONFIGS",
         "cleanup.policy, ' , ', NEWER_TOPIC_CONFIGS",
+        "max.message.bytes, 127, KAFKA_TOPIC_CONFIGS",
+        "segment.index.bytes, ' 1023', KAFKA_TOPIC_CONFIGS",
+        "retention.bytes, -2, KAFKA_TOPIC_CONFIGS",
+        "remote.storage.enable, false, KAFKA_TOPIC_CONFIGS",
         "flush.ms, 0, IMMEDIATE_FLUSH",
         "flush.ms, ' +00', IMMEDIATE_FLUSH"
     })
@@ -50,6 +54,16 @@ final class MetadataFeaturesTest {
 
         assertThat(MetadataFeatures.of(entry)).containsExactly(feature);
         assertThat(MetadataFeatures.of(entry.applyTo(MetadataImage.EMPTY))).containsExactly(feature);
+    }
+
+    @Test
+    void settingsOfBrokersHaveAFeature() {
+        MetadataEntry entry =
+                new MetadataEntry(0, List.of(new MetadataChange.PutBrokerConfigs(1, Map.of("log.roll.ms", "5"))));
+
+        assertThat(MetadataFeatures.of(entry)).containsExactly(FolderFeature.BROKER_CONFIGS);
+        assertThat(MetadataFeatures.of(entry.applyTo(MetadataImage.EMPTY)))
+                .containsExactly(FolderFeature.BROKER_CONFIGS);
     }
 
     /** Commit 26a612fe gave such a folder format 1 again. */
@@ -61,7 +75,7 @@ final class MetadataFeaturesTest {
     }
 
     @Test
-    void aClusterRefusesFlushMsZeroUntilAllBrokersKnowIt() {
+    void aClusterRefusesNewerConfigsUntilAllBrokersKnowThem() {
         Map<Integer, BrokerImage> older = Map.of(
                 2,
                 new BrokerImage(
@@ -79,6 +93,8 @@ final class MetadataFeaturesTest {
 
         for (MetadataCommand command : List.of(
                 new MetadataCommand.CreateTopic(topic(immediate)),
+                new MetadataCommand.CreateTopic(topic(Map.of("local.retention.ms", "-2"))),
+                new MetadataCommand.AlterBrokerConfigs(BrokerConfigs.ALL, Map.of("log.roll.ms", "5"), Set.of()),
                 new MetadataCommand.AlterConfigs("orders", immediate, Set.of()))) {
             assertThatThrownBy(() -> MetadataFormat.requireAll(older, command))
                     .hasMessageContaining("the brokers [2] have to be upgraded");

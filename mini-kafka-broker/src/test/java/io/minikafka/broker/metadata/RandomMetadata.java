@@ -48,7 +48,12 @@ final class RandomMetadata {
                 some(this::topic).collect(Collectors.toMap(TopicImage::name, Function.identity(), (a, b) -> a)),
                 some(this::broker).collect(Collectors.toMap(BrokerImage::id, Function.identity(), (a, b) -> a)),
                 number(),
-                random.nextBoolean() ? SecurityImage.EMPTY : security());
+                random.nextBoolean() ? SecurityImage.EMPTY : security(),
+                BrokerConfigs.EMPTY.with(BrokerConfigs.ALL, configs()).with(id(), configs()));
+    }
+
+    private Map<String, String> configs() {
+        return some(this::text).collect(Collectors.toMap(Function.identity(), name -> text(), (a, b) -> a));
     }
 
     MetadataEntry entry() {
@@ -56,13 +61,14 @@ final class RandomMetadata {
     }
 
     private MetadataChange change() {
-        return switch (random.nextInt(7)) {
+        return switch (random.nextInt(8)) {
             case 0 -> new PutTopic(topic());
             case 1 -> new RemoveTopic(text());
             case 2 -> new PutPartition(new TopicPartition(text(), id()), partition());
             case 3 -> new PutBroker(broker());
             case 4 -> new RemoveBroker(id());
             case 5 -> new ChangeSecurity(securityChange());
+            case 6 -> new MetadataChange.PutBrokerConfigs(id(), configs());
             default -> new PutNextProducerId(number());
         };
     }

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Changes configs of a topic, and shows their values before and after. */
+/** Changes configs of a topic or of brokers, and shows their values before and after. */
 final class ConfigChange {
     private final Streams streams;
     private final CommonOptions common;
@@ -32,15 +32,13 @@ final class ConfigChange {
         Set<String> names = new TreeSet<>(changes.toSet().keySet());
         names.addAll(changes.toUnset());
         try (Session session = new Session(common, AclOperation.ALTER_CONFIGS)) {
-            List<ConfigEntry> before = target.entries(session);
-            names.forEach(name -> target.requireName(name, before));
+            List<ConfigEntry> before = target.changeable(session);
+            if (!target.isBroker()) { // a broker says better why it cannot change a setting
+                names.forEach(name -> target.requireName(name, before));
+            }
             Map<String, String> old = values(before);
-            session.getOfTopic(
-                    target.topic(),
-                    session.admin()
-                            .alterConfigs(Map.of(target.topic(), changes), dryRun ? Execution.DRY_RUN : Execution.APPLY)
-                            .value(target.topic()));
-            Map<String, String> now = dryRun ? planned(before, changes) : values(target.entries(session));
+            target.alter(session, changes, dryRun ? Execution.DRY_RUN : Execution.APPLY);
+            Map<String, String> now = dryRun ? planned(before, changes) : values(target.changeable(session));
             report(target, names, old, now);
         }
         return ExitCode.OK;
@@ -63,7 +61,9 @@ final class ConfigChange {
         if (common.json()) {
             names.forEach(name -> streams.out().json(out -> {
                 out.writeStartObject();
-                out.writeStringField("topic", target.topic());
+                if (!target.isBroker()) {
+                    out.writeStringField("topic", target.topic());
+                }
                 out.writeStringField("name", name);
                 out.writeStringField("before", old.get(name));
                 out.writeStringField("value", now.get(name));

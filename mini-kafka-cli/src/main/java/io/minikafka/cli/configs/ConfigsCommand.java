@@ -4,7 +4,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** The parent of the {@code configs} commands. */
-@Command(name = "configs", description = "Shows and changes the configs of topics. Shows the settings of the broker.")
+@Command(
+        name = "configs",
+        description = "Shows and changes the configs of topics, and the settings and log levels of brokers.")
 public final class ConfigsCommand {
     @Option(
             names = {"-h", "--help"},

@@ -13,22 +13,25 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code configs set}. */
-@Command(name = "set", description = "Sets configs of a topic. They apply at once, without a restart.")
+@Command(
+        name = "set",
+        description =
+                "Sets configs of a topic, or for brokers the defaults of topics, throttles and log levels. They apply at once, without a restart.")
 public final class ConfigsSet implements Callable<Integer> {
     private final Streams streams;
 
     @Mixin
     private CommonOptions common;
 
-    @Option(names = "--broker", description = "Not possible: tells how to change settings of the broker.")
-    private boolean broker;
+    @Mixin
+    private BrokerOptions brokers;
 
     @Option(names = "--dry-run", description = "Lets the broker check it, and changes nothing.")
     private boolean dryRun;
 
     @Parameters(
             arity = "1..*",
-            paramLabel = "TOPIC KEY=VALUE",
+            paramLabel = "[TOPIC] KEY=VALUE",
             description = "The topic and its new configs, for example orders retention.ms=7d.")
     private List<String> words;
 
@@ -38,10 +41,9 @@ public final class ConfigsSet implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        ConfigTarget target = new ConfigTarget(broker, words);
-        target.requireTopic();
+        ConfigTarget target = new ConfigTarget(brokers, words);
         ConfigChanges changes = ConfigChanges.NONE;
-        for (String word : words.subList(1, words.size())) {
+        for (String word : target.rest()) {
             int equals = word.indexOf('=');
             if (equals <= 0) {
                 throw CliException.usage("'" + word + "' is not KEY=VALUE", "for example retention.ms=7d");

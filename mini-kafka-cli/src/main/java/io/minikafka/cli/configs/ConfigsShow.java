@@ -20,15 +20,16 @@ import picocli.CommandLine.Parameters;
 /** {@code configs show}. */
 @Command(
         name = "show",
-        description = "Shows the configs of a topic or the settings of the broker, and where each value comes from.")
+        description =
+                "Shows the configs of a topic, or the settings or log levels of a broker, and where each value comes from.")
 public final class ConfigsShow implements Callable<Integer> {
     private final Streams streams;
 
     @Mixin
     private CommonOptions common;
 
-    @Option(names = "--broker", description = "Shows the settings of the broker.")
-    private boolean broker;
+    @Mixin
+    private BrokerOptions brokers;
 
     @Option(names = "--changed", description = "Shows only values that are not defaults.")
     private boolean changed;
@@ -45,8 +46,8 @@ public final class ConfigsShow implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        ConfigTarget target = new ConfigTarget(broker, words);
-        List<String> keys = broker ? words : words.subList(1, words.size());
+        ConfigTarget target = new ConfigTarget(brokers, words);
+        List<String> keys = target.rest();
         try (Session session = new Session(common)) {
             List<ConfigEntry> all = target.entries(session);
             keys.forEach(key -> target.requireName(key, all));

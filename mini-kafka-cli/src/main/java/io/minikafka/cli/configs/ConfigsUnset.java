@@ -12,20 +12,20 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code configs unset}. */
-@Command(name = "unset", description = "Removes configs of a topic, so that the defaults of the broker apply again.")
+@Command(name = "unset", description = "Removes configs of a topic or of brokers, so that the defaults apply again.")
 public final class ConfigsUnset implements Callable<Integer> {
     private final Streams streams;
 
     @Mixin
     private CommonOptions common;
 
-    @Option(names = "--broker", description = "Not possible: tells how to change settings of the broker.")
-    private boolean broker;
+    @Mixin
+    private BrokerOptions brokers;
 
     @Option(names = "--dry-run", description = "Lets the broker check it, and changes nothing.")
     private boolean dryRun;
 
-    @Parameters(arity = "1..*", paramLabel = "TOPIC KEY", description = "The topic and the names of its configs.")
+    @Parameters(arity = "1..*", paramLabel = "[TOPIC] KEY", description = "The topic and the names of its configs.")
     private List<String> words;
 
     public ConfigsUnset(Streams streams) {
@@ -34,10 +34,9 @@ public final class ConfigsUnset implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        ConfigTarget target = new ConfigTarget(broker, words);
-        target.requireTopic();
+        ConfigTarget target = new ConfigTarget(brokers, words);
         ConfigChanges changes = ConfigChanges.NONE;
-        for (String key : words.subList(1, words.size())) {
+        for (String key : target.rest()) {
             changes = changes.unset(key);
         }
         if (changes.toUnset().isEmpty()) {

@@ -66,6 +66,41 @@ final class ConfigsCommandsTest extends CliTestBase {
         assertFails(
                 run("configs", "set", "--broker", "num.partitions=3"),
                 1,
-                "configs set: the settings of the broker only change when it is started");
+                "configs set: all brokers: num.partitions cannot be changed while the broker runs");
+    }
+
+    @Test
+    void aDefaultIsSetForAllBrokersAndForOne() {
+        create("inherits", 1);
+
+        assertThat(ok(run("configs", "set", "--broker", "log.roll.ms=2d")).out())
+                .containsPattern("log.roll.ms +604800000 \\(7d\\) +172800000");
+        assertThat(ok(run("configs", "set", "--broker-id", "1", "log.roll.ms=1d"))
+                        .out())
+                .containsPattern("172800000 \\(2d\\) +86400000");
+        assertThat(ok(run("configs", "show", "inherits", "segment.ms")).out())
+                .containsPattern("86400000 \\(1d\\) +dynamic broker");
+        assertThat(ok(run("configs", "unset", "--broker-id", "1", "log.roll.ms", "--dry-run"))
+                        .out())
+                .containsPattern("86400000 \\(1d\\) +172800000");
+        ok(run("configs", "unset", "--broker-id", "1", "log.roll.ms"));
+        assertThat(ok(run("configs", "show", "--broker", "log.roll.ms")).out())
+                .containsPattern("172800000 \\(2d\\) +dynamic default");
+        assertThat(ok(run("configs", "unset", "--broker", "log.roll.ms")).out())
+                .containsPattern("172800000 \\(2d\\) +604800000");
+        assertThat(run("configs", "set", "--broker-id", "7", "log.roll.ms=1d").err())
+                .contains("no broker 7 runs; allowed: [1]");
+    }
+
+    @Test
+    void aLogLevelIsSetShownAndTakenBack() {
+        String logger = "io.minikafka.broker.topic.TopicLog";
+        create("logged", 1);
+
+        assertThat(ok(run("configs", "set", "--loggers", logger + "=trace")).out())
+                .containsPattern(logger + " +[A-Z]+ +TRACE");
+        assertThat(ok(run("configs", "show", "--loggers", "--changed")).out()).containsPattern(logger + " +TRACE");
+        assertThat(ok(run("configs", "unset", "--loggers", logger)).out())
+                .containsPattern(logger + " +TRACE +(?!TRACE)[A-Z]+");
     }
 }

@@ -124,7 +124,7 @@ final class AdminConfigsTest extends AdminTestBase {
         assertThat(admin.describeBrokerConfigs().join())
                 .filteredOn(entry -> Set.of("log.roll.ms", "num.partitions").contains(entry.name()))
                 .extracting(entry -> entry + " " + entry.isReadOnly())
-                .containsExactly("num.partitions=1 (DEFAULT) true", "log.roll.ms=86400000 (BROKER) true");
+                .containsExactly("num.partitions=1 (DEFAULT) true", "log.roll.ms=86400000 (BROKER) false");
         assertFails(admin.describeConfigs("none"), ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         assertFails(
                 admin.alterConfigs("none", ConfigChanges.NONE.set("retention.ms", "1")),

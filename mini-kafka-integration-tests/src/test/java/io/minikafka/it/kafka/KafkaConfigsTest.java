@@ -3,11 +3,15 @@ package io.minikafka.it.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minikafka.broker.config.KafkaSetting;
+import io.minikafka.broker.config.KafkaTable;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Future;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
@@ -17,13 +21,19 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.ListConfigResourcesOptions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Configs in the hands of Kafka's admin client. */
 final class KafkaConfigsTest extends KafkaTestBase {
@@ -172,10 +182,11 @@ final class KafkaConfigsTest extends KafkaTestBase {
                         change(OpType.DELETE, "leader.replication.throttled.rate", ""),
                         change(OpType.DELETE, "follower.replication.throttled.rate", ""))
                 .get();
-        assertFails(
-                alter(BROKER, change(OpType.SET, "leader.replication.throttled.rate", "9")),
-                InvalidRequestException.class,
-                "configs of broker \"1\" cannot be altered");
+        alter(BROKER, change(OpType.DELETE, "replica.alter.log.dirs.io.max.bytes.per.second", ""))
+                .get();
+
+        assertThat(describe(BROKER).entries())
+                .noneMatch(entry -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG);
     }
 
     /** As Kafka Streams, Kafka Connect and common tools set them. */
@@ -202,6 +213,88 @@ final class KafkaConfigsTest extends KafkaTestBase {
         Config described = describe(new ConfigResource(ConfigResource.Type.TOPIC, "store-changelog"));
         configs.forEach((name, value) ->
                 assertThat(described.get(name).value()).as(name).isEqualTo(value));
+    }
+
+    /** As MirrorMaker does with {@code use.defaults.from=source}. */
+    @Test
+    void allConfigsOfKafkaAreAcceptedAtTheirDefaultsAndReadBack() throws Exception {
+        Map<String, String> defaults = KafkaTable.topic().rows().stream()
+                .filter(row -> !row.name().startsWith("internal."))
+                .collect(Collectors.toMap(KafkaSetting::name, KafkaSetting::defaultText));
+
+        admin.createTopics(List.of(new NewTopic("copy", 1, (short) 1).configs(defaults)))
+                .all()
+                .get();
+        alter(
+                        ORDERS,
+                        defaults.entrySet().stream()
+                                .map(config -> change(OpType.SET, config.getKey(), config.getValue()))
+                                .toArray(AlterConfigOp[]::new))
+                .get();
+        restartBroker(() -> {});
+
+        assertThat(defaults)
+                .containsKeys("remote.storage.enable", "local.retention.ms", "leader.replication.throttled.replicas");
+        for (String topic : List.of("copy", "orders")) {
+            assertThat(describe(new ConfigResource(ConfigResource.Type.TOPIC, topic)).entries().stream()
+                            .filter(entry -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG)
+                            .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value)))
+                    .isEqualTo(defaults);
+        }
+    }
+
+    @Test
+    void valuesAtTheEndsOfKafkasRangesWork() throws Exception {
+        alter(
+                        ORDERS,
+                        change(OpType.SET, "segment.index.bytes", "4"),
+                        change(OpType.SET, "index.interval.bytes", "0"),
+                        change(OpType.SET, "retention.bytes", "-2"),
+                        change(OpType.SET, "local.retention.ms", "86400000"))
+                .get();
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", bootstrapServers()), new StringSerializer(), new StringSerializer())) {
+            for (String value : List.of("a", "b", "c")) {
+                producer.send(new ProducerRecord<>("orders", value)).get();
+            }
+            alter(ORDERS, change(OpType.SET, "max.message.bytes", "0")).get();
+
+            assertFails(
+                    producer.send(new ProducerRecord<>("orders", "d")),
+                    RecordTooLargeException.class,
+                    "max.message.bytes");
+        }
+        assertThat(readCommitted("orders")).containsExactly("a", "b", "c");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "remote.storage.enable, true, no tiered storage",
+        "internal.segment.bytes, 100, Use segment.bytes",
+        "retention.ms, -2, from -1",
+        "local.retention.ms, -3, from -2",
+        "leader.replication.throttled.replicas, 0-1, PARTITION:BROKER"
+    })
+    void valuesThatPromiseWhatIsMissingOrThatKafkaRefusesAreRefused(String name, String value, String reason) {
+        assertFails(alter(ORDERS, change(OpType.SET, name, value)), InvalidConfigurationException.class, reason);
+    }
+
+    @Test
+    void toolsLearnWhatTheBrokerIs() throws Exception {
+        Config configs = describe(BROKER);
+
+        assertThat(admin.describeFeatures()
+                        .featureMetadata()
+                        .get()
+                        .finalizedFeatures()
+                        .get("metadata.version")
+                        .maxVersionLevel())
+                .isEqualTo((short) 25);
+        assertThat(configs.get("node.id").value()).isEqualTo("1");
+        assertThat(Path.of(configs.get("log.dirs").value(), "meta.json")).exists();
+        assertThat(configs.get("log.dirs").isReadOnly()).isTrue();
+        assertThat(configs.get("offsets.topic.replication.factor").value()).isEqualTo("1");
+        assertThat(configs.get("listeners").value()).isEqualTo("PLAINTEXT://" + bootstrapServers());
     }
 
     @Test
