@@ -107,7 +107,7 @@ final class BrokerStart {
             LOG.warn("{}", note);
         }
         if (!files.exists(config.dataDir())) { // a start that fails because of the port leaves no new folder behind
-            NetworkServer.requireFreePort(config.network());
+            PortStart.requireFree(config.listeners());
         }
         DataFolder folder = DataFolder.open(config.dataDir(), config.brokerId(), files);
         context.teardown.onClose("data folder", folder);
@@ -146,11 +146,10 @@ final class BrokerStart {
 
         context.teardown.onClose("log line", () -> LOG.info("Stopping broker {}", config.brokerId()));
         LOG.info(
-                "Started broker {} of cluster {} at {}:{}, version {}, partitions: {}, data folder: {}",
+                "Started broker {} of cluster {} at {}, version {}, partitions: {}, data folder: {}",
                 config.brokerId(),
                 identity.clusterId(),
-                config.network().host(),
-                broker.address().getPort(),
+                port.describe(),
                 identity.version(),
                 registry.partitions().size(),
                 folder.path());
@@ -217,7 +216,7 @@ final class BrokerStart {
     }
 
     private BrokerAddresses addresses(MetadataStore metadata) {
-        return new BrokerAddresses(config.brokerId(), config.advertised(), metadata);
+        return new BrokerAddresses(config.brokerId(), metadata);
     }
 
     private ConfigViews configs(MetadataStore metadata) {
@@ -325,6 +324,9 @@ final class BrokerStart {
                         security.logins(),
                         context.clock));
         NetworkServer server = port.server();
+        if (cluster == null) {
+            context.teardown.onClose("network", server); // before the logs, although it was opened before them
+        }
         context.teardown.onClose("requests under way", server::drain);
         context.teardown.onClose("watchdog", watchdog);
         context.onWatch(() -> watchdog.start(BrokerThreads.WATCHDOG_INTERVAL, server::ensureOpen));

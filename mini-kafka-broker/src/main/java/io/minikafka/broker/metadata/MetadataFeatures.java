@@ -1,6 +1,7 @@
 package io.minikafka.broker.metadata;
 
 import io.minikafka.broker.storage.FolderFeature;
+import io.minikafka.common.api.NodeRole;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +22,9 @@ public final class MetadataFeatures {
         if (!image.brokerConfigs().isEmpty()) {
             features.add(FolderFeature.BROKER_CONFIGS);
         }
+        for (BrokerImage broker : image.brokers().values()) {
+            add(broker, features);
+        }
         for (TopicImage topic : image.topics().values()) {
             add(topic, features);
             if (image.brokers().isEmpty() && !topic.replicas().get(0).replicas().isEmpty()) {
@@ -37,6 +41,8 @@ public final class MetadataFeatures {
                 add(put.topic(), features);
             } else if (change instanceof MetadataChange.ChangeSecurity) {
                 features.add(FolderFeature.SECURITY);
+            } else if (change instanceof MetadataChange.PutBroker put) {
+                add(put.broker(), features);
             } else if (change instanceof MetadataChange.PutBrokerConfigs) {
                 features.add(FolderFeature.BROKER_CONFIGS);
             }
@@ -84,6 +90,12 @@ public final class MetadataFeatures {
     private static boolean isBelowFormerMinimum(String name, String value) {
         Long minimum = FORMER_MINIMUMS.get(name);
         return minimum != null && Long.parseLong(value.trim()) < minimum;
+    }
+
+    private static void add(BrokerImage broker, Set<FolderFeature> features) {
+        if (broker.role() != NodeRole.COMBINED) {
+            features.add(FolderFeature.NODE_ROLES);
+        }
     }
 
     /** The topic of the transaction coordinator exists before the first transaction begins. */

@@ -3,6 +3,8 @@ package io.minikafka.broker.metadata;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.minikafka.broker.security.SecurityImage;
 import io.minikafka.broker.security.SecurityJson;
+import io.minikafka.common.api.Endpoint;
+import io.minikafka.common.api.NodeRole;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
@@ -80,7 +82,9 @@ public final class MetadataJson {
                 in.string("rack", ""),
                 in.int32("format", MetadataFormat.FIRST, Integer.MAX_VALUE, MetadataFormat.FIRST),
                 readState(in),
-                in.bool("leaving", false));
+                in.bool("leaving", false),
+                Endpoint.readAll(in),
+                NodeRole.read(in));
     }
 
     private static BrokerImage.State readState(JsonObject in) {
@@ -179,6 +183,8 @@ public final class MetadataJson {
         if (broker.leaving()) {
             out.writeBooleanField("leaving", true);
         }
+        Endpoint.writeAll(out, broker.endpoints());
+        broker.role().writeField(out);
         out.writeEndObject();
     }
 }

@@ -16,7 +16,8 @@ public enum FolderFeature {
     NEWER_TOPIC_CONFIGS(2, "a topic config that older versions do not know"),
     IMMEDIATE_FLUSH(3, "a topic with flush.ms=0"),
     KAFKA_TOPIC_CONFIGS(3, "a topic config, or a value of one, that older versions refuse"),
-    BROKER_CONFIGS(3, "settings that were changed while the broker ran");
+    BROKER_CONFIGS(3, "settings that were changed while the broker ran"),
+    NODE_ROLES(3, "a node that is only a broker, or only a controller");
 
     private final int format;
     private final String description;
