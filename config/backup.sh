@@ -13,6 +13,8 @@ data=$1
 copy=$2
 links=$data/.backup
 [ -f "$data/meta.json" ] || fail "$data is not the data folder of a broker: it has no meta.json"
+! grep -Eq '"inCluster" *: *true|"formatVersion" *: *2[^0-9]' "$data/meta.json" ||
+    fail "$data belongs to a broker of a cluster; \"Back up a cluster\" in docs/operations.md says how to copy it"
 [ ! -e "$copy" ] || fail "$copy exists already"
 
 # Inodes and names of all segments, without those that the broker deletes in this moment.

@@ -28,10 +28,6 @@ final class BrokerReadiness implements Readiness {
     private final int brokerId;
     private final Supplier<MetadataImage> metadata;
 
-    BrokerReadiness(GroupCoordinator groups, TopicRegistry topics, Watchdog watchdog, Supplier<List<String>> cluster) {
-        this(groups, topics, watchdog, cluster, 0, () -> MetadataImage.EMPTY);
-    }
-
     /** @param cluster tells what is wrong with this broker's place in its cluster */
     BrokerReadiness(
             GroupCoordinator groups,

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.minikafka.broker.storage.DataFolder;
+import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.doubles.BrokerProcess;
 import io.minikafka.doubles.RawClient;
 import java.io.IOException;
@@ -65,6 +67,17 @@ final class BackupTest {
         assertThat(run(data, folder.resolve("copy"))).contains(data + " is not the data folder of a broker");
         Files.createFile(data.resolve("meta.json"));
         assertThat(run(data, folder)).contains(folder + " exists already");
+    }
+
+    @Test
+    void aBrokerOfAClusterIsRefusedBeforeAnythingIsCopied() throws Exception {
+        Path data = folder.resolve("data");
+        try (DataFolder member = DataFolder.open(data, 1, FileSystem.local())) {
+            member.join(member.clusterId(), "");
+        }
+
+        assertThat(run(data, folder.resolve("copy"))).contains(data + " belongs to a broker of a cluster");
+        assertThat(folder.resolve("copy")).doesNotExist();
     }
 
     /** Number n goes to each topic, and is committed by a group when it is acknowledged. */
