@@ -4,14 +4,26 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.minikafka.common.rpc.JsonObject;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /** {@code describeCluster}: what a broker knows about its cluster. Brokers ask it of each other to find or form one. */
 public final class DescribeCluster {
     private DescribeCluster() {}
 
     public static final class Request implements ApiRequest<Result> {
+        /** Whether the broker asks the controller for {@link Result#quorum}. */
+        public final boolean quorum;
+
+        public Request() {
+            this(false);
+        }
+
+        public Request(boolean quorum) {
+            this.quorum = quorum;
+        }
+
         static Request read(JsonObject in) {
-            return new Request();
+            return new Request(in.bool("quorum", false));
         }
 
         @Override
@@ -25,7 +37,11 @@ public final class DescribeCluster {
         }
 
         @Override
-        public void writeFields(JsonGenerator out) {}
+        public void writeFields(JsonGenerator out) throws IOException {
+            if (quorum) {
+                out.writeBooleanField("quorum", true);
+            }
+        }
     }
 
     /** A broker of the cluster. */
@@ -44,12 +60,19 @@ public final class DescribeCluster {
         /** Empty if it has none. */
         public final String rack;
 
+        public final NodeRole role;
+
         /** A broker without a rack. */
         public Broker(int id, String host, int port, String state, boolean leaving) {
             this(id, host, port, state, leaving, "");
         }
 
         public Broker(int id, String host, int port, String state, boolean leaving, String rack) {
+            this(id, host, port, state, leaving, rack, NodeRole.COMBINED);
+        }
+
+        public Broker(int id, String host, int port, String state, boolean leaving, String rack, NodeRole role) {
+            this.role = role;
             this.rack = rack;
             this.id = id;
             this.host = host;
@@ -70,7 +93,8 @@ public final class DescribeCluster {
                     in.int32("port"),
                     in.string("state"),
                     in.bool("leaving", false),
-                    in.string("rack", ""));
+                    in.string("rack", ""),
+                    NodeRole.read(in));
         }
 
         @Override
@@ -83,6 +107,7 @@ public final class DescribeCluster {
             if (!rack.isEmpty()) {
                 out.writeStringField("rack", rack);
             }
+            role.writeField(out);
         }
     }
 
@@ -96,7 +121,15 @@ public final class DescribeCluster {
         /** Whether it has topics of clients from the time when it was a single broker. */
         public final boolean hasTopics;
 
+        /** Whether its version keeps the addresses for clients apart from those among brokers. */
+        public final boolean knowsListeners;
+
         public Self(int id, String folderId, String clusterName, boolean hasTopics) {
+            this(id, folderId, clusterName, hasTopics, false);
+        }
+
+        public Self(int id, String folderId, String clusterName, boolean hasTopics, boolean knowsListeners) {
+            this.knowsListeners = knowsListeners;
             this.id = id;
             this.folderId = folderId;
             this.clusterName = clusterName;
@@ -105,7 +138,11 @@ public final class DescribeCluster {
 
         static Self read(JsonObject in) {
             return new Self(
-                    in.int32("id"), in.string("folderId"), in.string("clusterName"), in.bool("hasTopics", false));
+                    in.int32("id"),
+                    in.string("folderId"),
+                    in.string("clusterName"),
+                    in.bool("hasTopics", false),
+                    in.bool("knowsListeners", false));
         }
 
         @Override
@@ -114,6 +151,7 @@ public final class DescribeCluster {
             out.writeStringField("folderId", folderId);
             out.writeStringField("clusterName", clusterName);
             out.writeBooleanField("hasTopics", hasTopics);
+            out.writeBooleanField("knowsListeners", knowsListeners);
         }
     }
 
@@ -134,6 +172,8 @@ public final class DescribeCluster {
         public final long version;
 
         public final List<Broker> brokers;
+        /** Empty unless the request asks for it, and the controller has answered. */
+        public final Optional<QuorumState> quorum;
 
         public Result(
                 Self self,
@@ -150,10 +190,30 @@ public final class DescribeCluster {
             this.missingVoters = missingVoters;
             this.version = version;
             this.brokers = List.copyOf(brokers);
+            this.quorum = Optional.empty();
+        }
+
+        private Result(Result other, List<Broker> brokers, Optional<QuorumState> quorum) {
+            this.self = other.self;
+            this.clusterId = other.clusterId;
+            this.controller = other.controller;
+            this.voters = other.voters;
+            this.missingVoters = other.missingVoters;
+            this.version = other.version;
+            this.brokers = List.copyOf(brokers);
+            this.quorum = quorum;
+        }
+
+        public Result withBrokers(List<Broker> others) {
+            return new Result(this, others, quorum);
+        }
+
+        public Result withQuorum(QuorumState state) {
+            return new Result(this, brokers, Optional.of(state));
         }
 
         static Result read(JsonObject in) {
-            return new Result(
+            Result result = new Result(
                     Self.read(in.object("self")),
                     in.string("clusterId"),
                     in.int32("controller"),
@@ -161,6 +221,7 @@ public final class DescribeCluster {
                     in.int32("missingVoters", 0, Integer.MAX_VALUE, 0),
                     in.int64("version"),
                     in.list("brokers", Broker::read));
+            return in.has("quorum") ? result.withQuorum(QuorumState.read(in.object("quorum"))) : result;
         }
 
         @Override
@@ -173,6 +234,10 @@ public final class DescribeCluster {
             out.writeNumberField("missingVoters", missingVoters);
             out.writeNumberField("version", version);
             Lists.write(out, "brokers", brokers);
+            if (quorum.isPresent()) {
+                out.writeFieldName("quorum");
+                quorum.get().writeTo(out);
+            }
         }
     }
 }
