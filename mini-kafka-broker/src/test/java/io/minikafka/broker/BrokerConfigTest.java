@@ -293,7 +293,7 @@ final class BrokerConfigTest {
         assertThat(config.advertised()).isEqualTo(new AdvertisedAddress("broker.example", 37));
         assertThat(config.http().toString())
                 .isEqualTo("HttpConfig[maxHeaderBytes=300, maxBodyBytes=1025, requestTimeout=PT0.034S, maxStreams=35, "
-                        + "heartbeat=PT0.036S, allowedHosts=[::1, broker.example, a.example, b.example]]");
+                        + "heartbeat=PT0.036S, allowedHosts=[[::1], broker.example, a.example, b.example]]");
         assertThat(config.dataDir()).isEqualTo(Path.of("/x"));
         assertThat(config.autoCreateTopics()).isFalse();
         assertThat(config.defaultPartitions()).isEqualTo(4);
