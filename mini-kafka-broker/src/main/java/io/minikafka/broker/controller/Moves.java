@@ -38,11 +38,10 @@ final class Moves {
             throw new BrokerException(ErrorCode.NO_REASSIGNMENT_IN_PROGRESS, id + " does not move");
         }
         if (new HashSet<>(target).size() < target.size()
-                || !draft.brokers().keySet().containsAll(target)) {
+                || !Placement.brokers(draft).containsAll(target)) {
             throw new BrokerException(
                     ErrorCode.INVALID_REPLICA_ASSIGNMENT,
-                    "replicas " + target + " for " + id + "; allowed: different ones of "
-                            + draft.brokers().keySet());
+                    "replicas " + target + " for " + id + "; allowed: different ones of " + Placement.brokers(draft));
         }
         if (partition.isMoving()) {
             takeBack(id, partition, draft);
@@ -141,7 +140,7 @@ final class Moves {
 
     private static int staying(Draft draft) {
         return (int) draft.brokers().values().stream()
-                .filter(broker -> !broker.leaving())
+                .filter(Placement::takesReplicas)
                 .count();
     }
 

@@ -46,7 +46,7 @@ final class Placement {
         }
         List<Integer> active = leastUsedFirst(draft);
         List<Integer> staying = draft.brokers().values().stream()
-                .filter(broker -> !broker.leaving())
+                .filter(Placement::takesReplicas)
                 .map(BrokerImage::id)
                 .toList();
         int wanted = replicas(topic, active.size());
@@ -80,12 +80,12 @@ final class Placement {
         PartitionImage first = topic.replicas().get(0);
         int count = first.replicas().size() - first.removing().size();
         if (chosen.size() != count
-                || !draft.brokers().keySet().containsAll(chosen)
+                || !brokers(draft).containsAll(chosen)
                 || chosen.stream().noneMatch(draft::isActive)) {
             throw new BrokerException(
                     ErrorCode.INVALID_REPLICA_ASSIGNMENT,
                     "replicas " + chosen + " for topic " + topic.name() + "; allowed: " + count + " of the brokers "
-                            + draft.brokers().keySet() + ", of which " + hosts(draft) + " run, and one must");
+                            + brokers(draft) + ", of which " + hosts(draft) + " run, and one must");
         }
     }
 
@@ -108,10 +108,22 @@ final class Placement {
         return topic.isInternal() ? Math.min(topic.replicationFactor(), brokers) : topic.replicationFactor();
     }
 
+    static boolean takesReplicas(BrokerImage broker) {
+        return !broker.leaving() && broker.role().hasPartitions();
+    }
+
+    /** All nodes but those that are only controllers. */
+    static List<Integer> brokers(Draft draft) {
+        return draft.brokers().values().stream()
+                .filter(broker -> broker.role().hasPartitions())
+                .map(BrokerImage::id)
+                .toList();
+    }
+
     /** Brokers that may get replicas. */
     static List<Integer> hosts(Draft draft) {
         return draft.brokers().values().stream()
-                .filter(broker -> draft.isActive(broker.id()) && !broker.leaving())
+                .filter(broker -> draft.isActive(broker.id()) && takesReplicas(broker))
                 .map(BrokerImage::id)
                 .toList();
     }

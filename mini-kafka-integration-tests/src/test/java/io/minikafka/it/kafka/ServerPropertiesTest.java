@@ -1,0 +1,140 @@
+package io.minikafka.it.kafka;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.minikafka.doubles.BrokerProcess;
+import io.minikafka.doubles.StablePort;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Broker processes start with what people have for Apache Kafka: a file as in its release, and variables as for its image. */
+final class ServerPropertiesTest {
+    private static final String SHARED = """
+            controller.listener.names=CONTROLLER
+            listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,SSL:SSL
+            inter.broker.listener.name=PLAINTEXT
+            num.network.threads=1
+            num.io.threads=8
+            socket.send.buffer.bytes=102400
+            num.partitions=1
+            offsets.topic.num.partitions=1
+            transaction.state.log.min.isr=1
+            share.coordinator.state.topic.replication.factor=1
+            log.retention.hours=2
+            """;
+
+    @TempDir
+    Path folder;
+
+    private final List<Integer> ports = new ArrayList<>();
+
+    private int freePort() {
+        int port = StablePort.bind(0, address -> {
+            try (ServerSocket socket = new ServerSocket(address.getPort(), 1, address.getAddress())) {
+                return ports.contains(socket.getLocalPort()) ? null : socket.getLocalPort();
+            }
+        });
+        ports.add(port);
+        return port;
+    }
+
+    private BrokerProcess launch(String name, String settings, String... variables) throws IOException {
+        Path file = Files.writeString(
+                folder.resolve(name + ".properties"), SHARED + "log.dirs=" + folder.resolve(name) + "\n" + settings);
+        List<String> env = new ArrayList<>(List.of("env"));
+        env.addAll(List.of(variables));
+        return BrokerProcess.launch(env, BrokerProcess.classPathAndMain(), folder, List.of(file.toString()));
+    }
+
+    private static TopicDescription describe(Admin admin, String topic) throws Exception {
+        return admin.describeTopics(List.of(topic)).allTopicNames().get().get(topic);
+    }
+
+    @Test
+    void aFileAndVariablesStartABroker() throws Exception {
+        int port = freePort();
+        String settings = """
+                process.roles=broker,controller
+                node.id=1
+                controller.quorum.bootstrap.servers=localhost:%2$d
+                listeners=PLAINTEXT://${env:BIND}:%1$d,CONTROLLER://127.0.0.1:%2$d
+                advertised.listeners=PLAINTEXT://127.0.0.1:%1$d,CONTROLLER://localhost:%2$d
+                offsets.topic.replication.factor=1
+                """.formatted(port, freePort());
+
+        try (BrokerProcess broker = launch(
+                "server",
+                settings,
+                "BIND=127.0.0.1",
+                "KAFKA_NUM_PARTITIONS=4",
+                "KAFKA_HOME=/opt/kafka",
+                "MINI_KAFKA_PORT=tcp://10.0.0.1:9092")) {
+            broker.awaitReady();
+            try (Admin admin = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + port))) {
+                admin.createTopics(List.of(new NewTopic("orders", Optional.empty(), Optional.empty())))
+                        .all()
+                        .get();
+                ConfigResource orders = new ConfigResource(ConfigResource.Type.TOPIC, "orders");
+
+                assertThat(describe(admin, "orders").partitions()).hasSize(4);
+                assertThat(admin.describeConfigs(List.of(orders))
+                                .all()
+                                .get()
+                                .get(orders)
+                                .get("retention.ms")
+                                .value())
+                        .isEqualTo("7200000");
+            }
+            assertThat(broker.err())
+                    .containsOnlyOnce(
+                            ": num.io.threads, share.coordinator.state.topic.replication.factor, socket.send.buffer.bytes")
+                    .contains("num.partitions=4 from KAFKA_NUM_PARTITIONS overrides num.partitions=1 from " + folder)
+                    .contains("KAFKA_HOME", "MINI_KAFKA_PORT");
+        }
+    }
+
+    @Test
+    void theOffsetsGetTheirOwnNumberOfReplicas() throws Exception {
+        int port = freePort();
+        int controllerPort = freePort();
+        String cluster = """
+                controller.quorum.voters=1@127.0.0.1:%d
+                default.replication.factor=1
+                offsets.topic.replication.factor=2
+                cluster.joinable=true
+                """.formatted(controllerPort);
+        String first = """
+                process.roles=broker,controller
+                listeners=PLAINTEXT://127.0.0.1:%d,CONTROLLER://127.0.0.1:%d
+                """.formatted(port, controllerPort);
+        String second = "process.roles=broker\nlisteners=PLAINTEXT://127.0.0.1:" + freePort();
+
+        try (BrokerProcess one = launch("one", cluster + first, "KAFKA_NODE_ID=1");
+                BrokerProcess two = launch("two", cluster + second, "KAFKA_NODE_ID=2")) {
+            one.awaitReady();
+            two.awaitReady();
+            try (Admin admin = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + port))) {
+                await().atMost(Duration.ofMinutes(2))
+                        .untilAsserted(() -> assertThat(describe(admin, "__consumer_offsets")
+                                        .partitions()
+                                        .get(0)
+                                        .isr())
+                                .hasSize(2));
+            }
+        }
+    }
+}
