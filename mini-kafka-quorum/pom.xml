@@ -154,6 +154,8 @@
                                     <excludes>
                                         <exclude>META-INF/maven/**</exclude>
                                         <exclude>META-INF/native-image/**</exclude>
+                                        <exclude>**/module-info.class</exclude>
+                                        <exclude>android/**</exclude> <!-- two annotations -->
                                         <!-- Native code for TLS and DNS, which are not used, and for macOS, where Java's sockets do. -->
                                         <exclude>META-INF/native/*tcnative*</exclude>
                                         <exclude>META-INF/native/*resolver*</exclude>

@@ -1,0 +1,131 @@
+package io.minikafka.it.install;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.minikafka.common.SoftwareVersion;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The archive of {@code mvn package}, unpacked where there are no sources. */
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
+final class ArchiveTest {
+    private static final Pattern READY = Pattern.compile("ready: broker 1 at (\\S+),");
+    private static final Pattern LINK = Pattern.compile("\\]\\((?!https?:)([^)#]+)(#[^)]*)?\\)");
+    /** The column "Package" of the table in NOTICE. */
+    private static final Pattern PACKAGE = Pattern.compile("(?m)^\\S.{24} ([a-z][\\w.]+)  ");
+
+    @TempDir
+    private static Path folder;
+
+    private static Path home;
+    private static Shell shell;
+
+    @BeforeAll
+    static void unpack() throws Exception {
+        Path archive = Path.of("../mini-kafka-distribution/target/mini-kafka-" + SoftwareVersion.CURRENT + ".tar.gz");
+        assumeTrue(Files.exists(archive), "the archive is not built yet");
+        home = Files.createDirectory(folder.resolve("mini kafka"));
+        shell = new Shell(home, folder);
+        shell.run("tar", "-xzf", archive.toAbsolutePath().toString(), "--strip-components=1");
+        Files.createFile(home.resolve(".build")); // as in a folder of root's: nothing can be prepared in it
+    }
+
+    @Test
+    void itRunsTheDemo() throws Exception {
+        assertThat(shell.run("./mini-kafka", "demo")).containsPattern("lost +nothing");
+    }
+
+    @Test
+    void itRunsABrokerAndTheCommandLine() throws Exception {
+        Path out = folder.resolve("broker.out");
+        Process broker =
+                shell.start(out, "./mini-kafka", "broker", "--config", "config/broker.properties", "--port", "0");
+        try {
+            Matcher ready = READY.matcher("");
+            await().atMost(60, TimeUnit.SECONDS)
+                    .until(() -> ready.reset(Files.readString(out)).find());
+            String address = ready.group(1);
+
+            shell.run("./mini-kafka", "topics", "create", "orders", "--bootstrap-server", address);
+            assertThat(shell.run("./mini-kafka", "topics", "list", "--bootstrap-server", address))
+                    .contains("orders");
+        } finally {
+            broker.destroy();
+            assertThat(broker.waitFor(30, TimeUnit.SECONDS)).isTrue();
+        }
+        assertThat(broker.exitValue()).isEqualTo(143);
+        assertThat(home.resolve("data/broker-1/topics.json")).exists();
+    }
+
+    @Test
+    void itsScriptsSuitTheirSystems() throws IOException {
+        assertThat(home.resolve("config/backup.sh")).isExecutable();
+        assertThat(Files.readString(home.resolve("mini-kafka.cmd")))
+                .startsWith("@echo off\r\n")
+                .doesNotContainPattern("[^\r]\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"broker", "cli", "quorum"})
+    void eachJarNamesItsCommitAndItsLibraries(String module) throws IOException {
+        String notice = Files.readString(home.resolve("NOTICE"));
+        List<String> packages = Stream.concat(
+                        Stream.of("io.minikafka"),
+                        PACKAGE.matcher(notice).results().map(row -> row.group(1)))
+                .toList();
+
+        try (JarFile jar =
+                new JarFile(home.resolve("lib/mini-kafka-" + module + ".jar").toFile())) {
+            assertThat(jar.getManifest().getMainAttributes().getValue("SCM-Revision"))
+                    .matches("[0-9a-f]{12,}(-dirty)?|unknown");
+            assertThat(jar.getInputStream(jar.getEntry("META-INF/NOTICE")))
+                    .asString(StandardCharsets.UTF_8)
+                    .startsWith(notice)
+                    .containsAnyOf("Jackson JSON processor", "Apache Ratis Server");
+            assertThat(jar.stream().map(JarEntry::getName).filter(name -> name.endsWith(".class")))
+                    .map(name ->
+                            name.replaceFirst("^META-INF/versions/\\d+/", "").replace('/', '.'))
+                    .filteredOn(name -> packages.stream().noneMatch(known -> name.startsWith(known + ".")))
+                    .as("classes of libraries that NOTICE does not name")
+                    .isEmpty();
+        }
+        assertThat(home.resolve("licenses/jackson-core/META-INF/NOTICE")).exists();
+    }
+
+    @Test
+    void theLinksOfItsPagesLeadToItsFiles() throws IOException {
+        List<Path> pages;
+        try (Stream<Path> docs = Files.list(home.resolve("docs"))) {
+            pages = Stream.concat(Stream.of(home.resolve("README.md")), docs)
+                    .filter(file -> file.toString().endsWith(".md"))
+                    .toList();
+        }
+
+        for (Path page : pages) {
+            Matcher link = LINK.matcher(Files.readString(page));
+            while (link.find()) {
+                assertThat(page.resolveSibling(link.group(1)))
+                        .as("link %s in %s", link.group(), page.getFileName())
+                        .exists();
+                assertThat(link.group()).as("the archive has another README").doesNotContain("README.md#");
+            }
+        }
+    }
+}
