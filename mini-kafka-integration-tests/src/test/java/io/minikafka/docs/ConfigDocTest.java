@@ -27,7 +27,7 @@ final class ConfigDocTest {
                 mvn -B -pl mini-kafka-integration-tests -am test -Dtest=ConfigDocTest \\
                     -Dsurefire.failIfNoSpecifiedTests=false -Dminikafka.writeDocs=true
 
-            "none" means that there is no default. Where a setting has Kafka's name it has Kafka's meaning. In place of its value, a setting of a broker
+            "none" means that there is no default. Where a setting has Kafka's name it has Kafka's meaning. In place of its value, or of a part of it, a setting of a broker
             or a client can have `${file:PATH}` of a file that contains it, or `${env:NAME}` of an environment variable.
             """;
 
@@ -36,14 +36,14 @@ final class ConfigDocTest {
         String expected = HEAD
                 + chapter(
                         "Broker",
-                        "Given in a file (`--config FILE`), one by one (`--set key=value`, which goes over the file) or by"
-                                + " the flags `--broker-id`, `--port`, `--host` and `--data-dir` (which go over both). What"
-                                + " is unknown or wrong is said all at once, and the broker does not start.",
+                        "Given in a file, by variables, with `--set key=value` or by flags; each goes over those before it."
+                                + " [kafka-settings.md](kafka-settings.md) has the details, and Kafka's other names. What is unknown or"
+                                + " wrong is said all at once, and the broker does not start.",
                         BrokerConfig.KEYS)
                 + chapter(
                         "Topic",
-                        "Given as `configs` of `createTopics`, changed with `alterConfigs`. Without them the broker's settings hold, as they are when the"
-                                + " broker starts.",
+                        "Given as `configs` of `createTopics`, changed with `alterConfigs`. Without them the broker's settings hold."
+                                + " A config for which the broker has no setting has a default of its own.",
                         TopicConfig.KEYS)
                 + chapter(
                         "All clients",

@@ -3,6 +3,8 @@ package io.minikafka.broker.config;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A broker or topic config of Apache Kafka, and what Mini Kafka does with it: one row of a {@link KafkaTable}.
@@ -53,8 +55,9 @@ public record KafkaSetting(
 
     /** With {@link Fate#REFUSED}: the values that are accepted all the same. */
     public String allowed() {
-        String first = defaultText.isEmpty() ? "nothing" : defaultText;
-        return accepted.isEmpty() ? first : first + " or " + String.join(" or ", accepted);
+        return Stream.concat(Stream.of(defaultText), accepted.stream())
+                .map(value -> value.isEmpty() ? "nothing" : value)
+                .collect(Collectors.joining(" or "));
     }
 
     private boolean hasType(String text) {
