@@ -4,7 +4,6 @@ import io.minikafka.broker.network.AdvertisedAddress;
 import io.minikafka.broker.network.SecurityProtocol;
 import io.minikafka.broker.security.SecurityConfig;
 import io.minikafka.broker.tls.TlsConfig;
-import io.netty.util.NetUtil;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -63,10 +62,8 @@ public record Listeners(
         return hosts;
     }
 
-    /** The same as the header {@code Host} has them. */
+    /** The same, which HTTP clients may name in the header {@code Host}. */
     List<String> httpHosts() {
-        return hosts().stream()
-                .map(host -> NetUtil.isValidIpV6Address(host) ? "[" + host + "]" : host)
-                .toList();
+        return List.copyOf(hosts());
     }
 }

@@ -24,7 +24,6 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.IdleStateHandler;
-import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -86,7 +85,8 @@ final class EventSource {
         connected.addListener(done -> {
             if (done.isSuccess()) {
                 var request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, target);
-                request.headers().set(HttpHeaderNames.HOST, NetUtil.toSocketAddressString(broker));
+                request.headers()
+                        .set(HttpHeaderNames.HOST, "localhost"); // the broker may not know the name in --cluster
                 headers.forEach((name, value) -> request.headers().set(name, value));
                 channel.writeAndFlush(request);
             } else {
