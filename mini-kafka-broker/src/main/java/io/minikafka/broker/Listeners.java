@@ -4,6 +4,7 @@ import io.minikafka.broker.network.AdvertisedAddress;
 import io.minikafka.broker.network.SecurityProtocol;
 import io.minikafka.broker.security.SecurityConfig;
 import io.minikafka.broker.tls.TlsConfig;
+import io.netty.util.NetUtil;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -62,8 +63,10 @@ public record Listeners(
         return hosts;
     }
 
-    /** The same, which HTTP clients may name in the header {@code Host}. */
+    /** The same as the header {@code Host} has them. */
     List<String> httpHosts() {
-        return List.copyOf(hosts());
+        return hosts().stream()
+                .map(host -> NetUtil.isValidIpV6Address(host) ? "[" + host + "]" : host)
+                .toList();
     }
 }

@@ -6,6 +6,7 @@ import io.minikafka.broker.controller.ControllerRequest.RegisterBroker;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.BrokerImage.State;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.NodeRole;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.List;
@@ -32,6 +33,13 @@ final class BrokerTable {
             throw new BrokerException(
                     ErrorCode.DUPLICATE_BROKER_REGISTRATION,
                     "broker " + request.id() + " is alive on " + before.host() + ":" + before.port());
+        }
+        if (!request.role().hasPartitions() && Placement.load(draft).containsKey(request.id())) {
+            throw new BrokerException(
+                    ErrorCode.KAFKA_INVALID_REQUEST,
+                    "process.roles is controller, and broker " + request.id()
+                            + " has partitions; allowed: the role broker" + " too, until \"cluster remove "
+                            + request.id() + "\" has moved them away");
         }
         boolean newFolder = before == null || !before.folderId().equals(request.folderId());
         boolean leaving = before != null && before.leaving();
@@ -81,11 +89,20 @@ final class BrokerTable {
         if (broker == null) {
             throw notRegistered(id);
         }
-        if (draft.brokers().values().stream().allMatch(other -> other.id() == id || other.leaving())) {
-            throw new BrokerException(
-                    ErrorCode.KAFKA_INVALID_REQUEST, "broker " + id + " cannot leave: no other broker stays");
-        }
+        requireAnother(broker, NodeRole::hasPartitions, "broker", draft);
+        requireAnother(broker, NodeRole::mayVote, "controller", draft);
         draft.put(broker.leave());
+    }
+
+    private static void requireAnother(BrokerImage leaving, Predicate<NodeRole> role, String name, Draft draft) {
+        if (role.test(leaving.role())
+                && draft.brokers().values().stream()
+                        .noneMatch(
+                                other -> other.id() != leaving.id() && !other.leaving() && role.test(other.role()))) {
+            throw new BrokerException(
+                    ErrorCode.KAFKA_INVALID_REQUEST,
+                    "broker " + leaving.id() + " cannot leave: no other " + name + " stays");
+        }
     }
 
     void fenceSilent(Draft draft) {

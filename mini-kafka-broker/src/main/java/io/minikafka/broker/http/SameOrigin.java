@@ -29,10 +29,8 @@ final class SameOrigin {
 
     /** @param names further names of this broker, besides the address that the client reached and localhost; "*" for any */
     SameOrigin(List<String> names) {
-        this.names = Set.copyOf(names.stream()
-                .map(name -> name.contains(":") && !name.startsWith("[") ? "[" + name + "]" : name) // as in the header
-                .map(name -> name.toLowerCase(Locale.ROOT))
-                .toList());
+        this.names = Set.copyOf(
+                names.stream().map(name -> name.toLowerCase(Locale.ROOT)).toList());
     }
 
     /** @throws HttpRefusal that names the header, its value and what is allowed */

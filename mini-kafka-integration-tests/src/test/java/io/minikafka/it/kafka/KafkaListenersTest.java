@@ -78,17 +78,14 @@ final class KafkaListenersTest {
     void eachListenerDemandsWhatItsProtocolSays() throws Exception {
         List<Integer> ports = FreePorts.choose(2);
         try (Broker broker = TestBroker.start(
-                        data,
-                        "listeners=PLAINTEXT://127.0.0.1:0,SASL_SSL://localhost:%d,SASL_PLAINTEXT://127.0.0.1:%d"
-                                .formatted(ports.get(0), ports.get(1)),
-                        "tls=auto",
-                        "authorization=acl",
-                        "super.users=User:ann",
-                        "listener.name.sasl_ssl.plain.sasl.jaas.config=" + ANN,
-                        "listener.name.sasl_plaintext.sasl.enabled.mechanisms=SCRAM-SHA-512");
-                RawClient withoutTls = new RawClient(at(ports.get(0)));
-                RawClient stranger = new RawClient(at(ports.get(1)));
-                RawHttp http = new RawHttp(at(ports.get(1)))) {
+                data,
+                "listeners=PLAINTEXT://127.0.0.1:0,SASL_SSL://localhost:%d,SASL_PLAINTEXT://127.0.0.1:%d"
+                        .formatted(ports.get(0), ports.get(1)),
+                "tls=auto",
+                "authorization=acl",
+                "super.users=User:ann",
+                "listener.name.sasl_ssl.plain.sasl.jaas.config=" + ANN,
+                "listener.name.sasl_plaintext.sasl.enabled.mechanisms=SCRAM-SHA-512")) {
             ListenerClients open = ListenerClients.at(broker.address().getPort());
             ListenerClients secure = ListenerClients.at(ports.get(0))
                     .with("ssl.truststore.type", "PEM")
@@ -106,9 +103,16 @@ final class KafkaListenersTest {
                     .hasCauseInstanceOf(IllegalSaslStateException.class);
             assertThat(open.brokers()).containsExactly(TestBroker.addressOf(broker));
             assertThatThrownBy(() -> open.write("t", 0, "of nobody")).hasCauseInstanceOf(AuthorizationException.class);
-            assertThat(withoutTls.call("metadata", "{}").message()).contains("requires TLS");
-            assertThat(stranger.call("metadata", "{}").code()).isEqualTo(ErrorCode.ILLEGAL_SASL_STATE.number());
-            assertThat(http.get("/metrics").status()).isEqualTo(401);
+            try (RawClient withoutTls = new RawClient(at(ports.get(0)))) {
+                withoutTls.send("metadata", "{}");
+                assertThat(withoutTls.read().message()).contains("requires TLS");
+            }
+            try (RawClient stranger = new RawClient(at(ports.get(1)))) {
+                assertThat(stranger.call("metadata", "{}").code()).isEqualTo(ErrorCode.ILLEGAL_SASL_STATE.number());
+            }
+            try (RawHttp http = new RawHttp(at(ports.get(1)))) {
+                assertThat(http.get("/metrics").status()).isEqualTo(401);
+            }
         }
     }
 
@@ -142,6 +146,7 @@ final class KafkaListenersTest {
                 URI.create("https://127.0.0.1:" + port + "/metrics").toURL().openConnection();
         try {
             connection.setSSLSocketFactory(tls.getSocketFactory());
+            connection.setRequestProperty("Accept", "text/plain"); // a browser would be sent to the login page
             return connection.getResponseCode();
         } finally {
             connection.disconnect();
