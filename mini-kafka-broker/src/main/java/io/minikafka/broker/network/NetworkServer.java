@@ -120,11 +120,6 @@ public final class NetworkServer implements AutoCloseable {
         };
     }
 
-    /** Fails as {@link #start} would if another program listens at the port. */
-    public static void requireFreePort(NetworkConfig config) throws IOException {
-        Listener.requireFree(config.host(), config.port());
-    }
-
     /** Fails as {@link #listen} would if another program listens at the port. */
     public static void requireFreePort(String host, int port) throws IOException {
         Listener.requireFree(host, port);

@@ -2,7 +2,6 @@ package io.minikafka.broker.request;
 
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataStore;
-import io.minikafka.broker.network.AdvertisedAddress;
 import io.minikafka.common.api.Endpoint;
 import io.minikafka.common.api.Metadata;
 import io.minikafka.common.error.BrokerException;
@@ -26,11 +25,6 @@ public final class BrokerAddresses {
     public BrokerAddresses(int brokerId, MetadataStore metadata) {
         this.brokerId = brokerId;
         this.metadata = metadata;
-    }
-
-    /** The listener of each client has the advertised address. */
-    public BrokerAddresses(int brokerId, AdvertisedAddress unused, MetadataStore metadata) {
-        this(brokerId, metadata);
     }
 
     /** The id of this broker. */

@@ -30,7 +30,7 @@ public final class MemberHandlers implements HandlerSet {
     @Override
     public void addTo(Dispatcher dispatcher) {
         Handler<DescribeCluster.Request, DescribeCluster.Result> describe =
-                (request, exchange) -> exchange.reply(requests.describe());
+                (request, exchange) -> exchange.reply(forClient(requests.describe(), exchange.client(), dispatcher));
         Handler<RegisterBroker.Request, RegisterBroker.Result> register =
                 (request, exchange) -> exchange.replyWith(requests.register(request));
         Handler<BrokerHeartbeat.Request, BrokerHeartbeat.Result> heartbeat = (request, exchange) ->
@@ -56,6 +56,22 @@ public final class MemberHandlers implements HandlerSet {
                 .with(ApiMethod.ELECT_LEADERS, elect)
                 .with(ApiMethod.REASSIGN_PARTITIONS, reassign)
                 .with(ApiMethod.REMOVE_BROKER, remove);
+    }
+
+    /** Brokers get the addresses that they use among themselves. So does everybody while this one starts. */
+    private static DescribeCluster.Result forClient(
+            DescribeCluster.Result result, Client client, Dispatcher dispatcher) {
+        if (client.isBroker() || dispatcher.forwarding() == null) {
+            return result;
+        }
+        BrokerAddresses addresses = dispatcher.forwarding().addresses();
+        return result.withBrokers(result.brokers.stream()
+                .map(broker -> addresses
+                        .known(broker.id, client)
+                        .map(at -> new DescribeCluster.Broker(
+                                broker.id, at.host, at.port, broker.state, broker.leaving, broker.rack, broker.role))
+                        .orElse(broker))
+                .toList());
     }
 
     private static void nameOnly(ApiVersions.Request request, Exchange<ApiVersions.Result> exchange) {
