@@ -703,9 +703,10 @@
                         </goals>
                         <configuration>
                             <exportAntProperties>true</exportAntProperties>
-                            <target>
+                            <target xmlns:if="ant:if">
                                 <!-- Only this repository counts, not one that has these sources in a folder. -->
-                                <exec executable="git" dir="${maven.multiModuleProjectDirectory}" failifexecutionfails="false"
+                                <available file="${maven.multiModuleProjectDirectory}/.git" property="git.found"/>
+                                <exec if:set="git.found" executable="git" dir="${maven.multiModuleProjectDirectory}" failifexecutionfails="false"
                                       outputproperty="git.answer" errorproperty="git.error" resultproperty="git.status">
                                     <arg line="--git-dir=.git describe --always --dirty --abbrev=12 --exclude=*"/>
                                 </exec>
