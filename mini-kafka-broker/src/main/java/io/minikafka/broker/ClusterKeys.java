@@ -90,15 +90,6 @@ final class ClusterKeys {
 
     private ClusterKeys() {}
 
-    static Optional<ClusterConfig> of(Settings s, Map<String, String> topicDefaults) {
-        String dataDir = s.get(BrokerConfig.DATA_DIR);
-        return of(
-                s,
-                topicDefaults,
-                Path.of(dataDir.isEmpty() ? "data/broker-" + s.get(BrokerConfig.BROKER_ID) : dataDir),
-                port -> true);
-    }
-
     /**
      * Empty for a single broker.
      *

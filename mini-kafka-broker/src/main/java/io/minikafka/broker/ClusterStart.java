@@ -15,7 +15,6 @@ import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.metadata.QuorumLog;
 import io.minikafka.broker.metrics.ClusterMetrics;
-import io.minikafka.broker.network.AdvertisedAddress;
 import io.minikafka.broker.network.ProtocolService;
 import io.minikafka.broker.replica.ReplicaContext;
 import io.minikafka.broker.replica.ReplicaManager;
@@ -33,9 +32,11 @@ import io.minikafka.common.client.ClientThread;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -53,7 +54,6 @@ final class ClusterStart {
     private final EventExecutor metadataThread;
     private final ClusterContext context;
     private final ClusterMode mode;
-    private final AdvertisedAddress advertised;
     private InetSocketAddress address; // null before the port is open
     private ReplicaManager replicas; // null before the logs are opened
 
@@ -63,7 +63,6 @@ final class ClusterStart {
         this.config = start.config.cluster().orElseThrow();
         this.folder = folder;
         this.metadataThread = metadataThread;
-        this.advertised = start.config.advertised();
         ClientThread thread = new ClientThread("mini-kafka-cluster");
         start.teardown.onClose("mini-kafka-cluster", thread);
         context = new ClusterContext(
@@ -76,6 +75,7 @@ final class ClusterStart {
         mode = new ClusterMode(
                 context, folder, opener, metadataThread, start.failure::complete, () -> start.removal.complete(null));
         start.teardown.onClose("metadata log", mode);
+        start.gate.explainWith(mode::waitingFor);
     }
 
     /** What the other brokers may ask while this one starts. */
@@ -88,22 +88,42 @@ final class ClusterStart {
         return new RaftRelay(mode::relayTarget);
     }
 
-    /**
-     * Returns when this broker belongs to the cluster.
-     *
-     * @param opened the address of the port
-     */
-    void join(InetSocketAddress opened) throws IOException {
+    /** Returns when this broker belongs to the cluster. */
+    void join(BoundListeners listeners) throws IOException {
         try {
-            address = opened;
-            mode.join(
-                    opened.getAddress().isAnyLocalAddress() && advertised.host().isEmpty()
-                            ? mode.ownAddress()
-                            : advertised.reachedAt(opened));
+            address = listeners.first();
+            InetSocketAddress amongBrokers = amongBrokers(listeners);
+            mode.join(amongBrokers, listeners.endpoints(amongBrokers));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while waiting for the cluster", e);
         }
+    }
+
+    void join(InetSocketAddress opened) throws IOException {
+        join(new BoundListeners(
+                start.config.listeners(),
+                java.util.Map.of(start.config.listeners().first().name(), opened)));
+    }
+
+    private InetSocketAddress amongBrokers(BoundListeners listeners) throws IOException, InterruptedException {
+        Optional<InetSocketAddress> advertised = listeners.interBroker();
+        if (listeners.prefersClusterList()) {
+            return mode.ownAddress(advertised);
+        }
+        if (advertised.isPresent()) {
+            return advertised.get();
+        }
+        String host =
+                config.role().mayVote() // others are not in the list, and take the name of their machine as in Kafka
+                        ? mode.ownAddress(Optional.empty()).getHostString()
+                        : InetAddress.getLocalHost().getCanonicalHostName();
+        return InetSocketAddress.createUnresolved(host, listeners.interBrokerPort());
+    }
+
+    /** False for a node that is only a controller. */
+    boolean hasPartitions() {
+        return config.role().hasPartitions();
     }
 
     /** The address of the port. */
@@ -188,7 +208,7 @@ final class ClusterStart {
                 mode.metadata(),
                 dispatcher,
                 mode.newPeers(thread.loop()),
-                start.config.security().hasLogins());
+                start.config.security().hasLogins() && start.clusterKey().isPresent());
     }
 
     private PartitionLeaders leaders() {

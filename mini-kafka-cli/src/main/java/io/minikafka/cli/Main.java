@@ -4,6 +4,7 @@ import io.minikafka.cli.demo.JavaProgram;
 import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.Terminals;
+import io.minikafka.common.rpc.NameCache;
 import java.nio.file.Path;
 
 /** The program behind {@code ./mini-kafka}: all commands but the broker. */
@@ -14,6 +15,7 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
+        NameCache.shorten();
         ClientLogging.set(args);
         JavaProgram self = new JavaProgram(
                 Path.of(System.getProperty("java.home"), "bin", "java"), System.getProperty("java.class.path"));

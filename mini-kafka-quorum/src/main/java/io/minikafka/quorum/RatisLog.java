@@ -46,15 +46,17 @@ final class RatisLog implements QuorumLog {
     private final RaftServer.Division division;
     private final RaftGroupId group;
     private final RatisStateMachine metadata;
+    private final MovedVoters moved;
     private final ClientId client = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
 
     /** For a server that has started. */
-    RatisLog(RaftServer server, RaftServer.Division division, RatisStateMachine metadata) {
+    RatisLog(RaftServer server, RaftServer.Division division, RatisStateMachine metadata, MovedVoters moved) {
         this.server = server;
         this.division = division;
         this.group = division.getMemberId().getGroupId();
         this.metadata = metadata;
+        this.moved = moved;
     }
 
     /** A request to Ratis: it may fail at once, or answer with a failure. */
@@ -105,6 +107,11 @@ final class RatisLog implements QuorumLog {
     public OptionalInt controller() {
         RaftPeerId leader = division.getInfo().getLeaderId();
         return leader == null ? OptionalInt.empty() : OptionalInt.of(Voters.brokerId(leader));
+    }
+
+    @Override
+    public long term() {
+        return division.getInfo().getCurrentTerm();
     }
 
     @Override
@@ -200,6 +207,7 @@ final class RatisLog implements QuorumLog {
 
     @Override
     public void close() {
+        moved.close();
         metadata.expectClose();
         try {
             server.close();

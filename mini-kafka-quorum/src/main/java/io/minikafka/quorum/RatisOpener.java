@@ -28,12 +28,16 @@ import org.apache.ratis.util.FileUtils;
 /** Starts the server of Ratis. */
 public final class RatisOpener implements QuorumLog.Opener {
     private static final int FOUNDING_SECONDS = 120;
+    private static final int FIRST_JAVA_THAT_WARNS_OF_UNSAFE = 24;
 
     /** gRPC writes to standard error what it finds out about the machine. The field keeps the logger with its level. */
     private static final Logger GRPC = Logger.getLogger("org.apache.ratis.thirdparty.io.grpc");
 
     static {
         GRPC.setLevel(Level.SEVERE);
+        if (Runtime.version().feature() >= FIRST_JAVA_THAT_WARNS_OF_UNSAFE) { // for the Netty 4.1 inside Ratis
+            System.getProperties().putIfAbsent("org.apache.ratis.thirdparty.io.netty.noUnsafe", "true");
+        }
     }
 
     @Override
@@ -86,6 +90,8 @@ public final class RatisOpener implements QuorumLog.Opener {
     /** With a key, both ends of each connection have to show it. Ratis would prefer a native library, which is not there. */
     private static Parameters parameters(QuorumLog.Place place) {
         Parameters parameters = new Parameters();
+        GrpcConfigKeys.Server.setServicesCustomizer(
+                parameters, (server, services) -> server.intercept(new AddresseeCheck(Voters.id(place.brokerId()))));
         place.key()
                 .ifPresent(key -> GrpcConfigKeys.TLS.setConf(
                         parameters,
@@ -115,7 +121,10 @@ public final class RatisOpener implements QuorumLog.Opener {
                     .setOption(RaftStorage.StartupOption.RECOVER)
                     .build();
             server.start();
-            return new RatisLog(server, server.getDivision(group.getGroupId()), metadata);
+            RaftServer.Division division = server.getDivision(group.getGroupId());
+            MovedVoters moved = new MovedVoters(server, division);
+            moved.start();
+            return new RatisLog(server, division, metadata, moved);
         } finally {
             thread.setContextClassLoader(before);
         }

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
@@ -59,6 +60,7 @@ final class RatisStateMachine extends BaseStateMachine {
     private final QuorumLog.Place place;
     private final ListenerCalls calls;
     private final Consumer<MetadataEntry> storing;
+    private final IntFunction<Optional<InetSocketAddress>> newAddresses;
     private final Optional<MetadataImage> first;
     private final CompletableFuture<Void> hasControlled = new CompletableFuture<>();
     private volatile MetadataImage image = MetadataImage.EMPTY; // written by the thread that applies entries
@@ -76,6 +78,7 @@ final class RatisStateMachine extends BaseStateMachine {
         this.place = place;
         this.calls = new ListenerCalls(listener);
         this.storing = listener::storing;
+        this.newAddresses = listener::newAddress;
         this.first = first;
     }
 
@@ -85,6 +88,15 @@ final class RatisStateMachine extends BaseStateMachine {
                 ? Optional.ofNullable(image.brokers().get(Voters.brokerId(target)))
                         .map(BrokerImage::address)
                 : Optional.empty();
+    }
+
+    /** Where a voter of this cluster waits to be registered. */
+    Optional<InetSocketAddress> newAddress(String target) {
+        return Voters.isOf(getGroupId(), target) ? newAddresses.apply(Voters.brokerId(target)) : Optional.empty();
+    }
+
+    long version() {
+        return image.version();
     }
 
     /** Those that were needed after the last change of the voters that is decided. Empty if there was none since the start. */

@@ -1,11 +1,15 @@
 package io.minikafka.quorum;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.UnknownHostException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 import org.apache.ratis.thirdparty.io.grpc.EquivalentAddressGroup;
 import org.apache.ratis.thirdparty.io.grpc.NameResolver;
 import org.apache.ratis.thirdparty.io.grpc.NameResolverProvider;
@@ -29,6 +33,7 @@ final class VoterAddresses extends NameResolverProvider {
     }
 
     private final Set<RatisStateMachine> logs = ConcurrentHashMap.newKeySet(); // one, except in tests
+    private final Set<Resolver> resolvers = ConcurrentHashMap.newKeySet(); // that gRPC uses
 
     /** The log knows the addresses of the voters of its cluster. */
     static void add(RatisStateMachine log) {
@@ -37,6 +42,23 @@ final class VoterAddresses extends NameResolverProvider {
 
     static void remove(RatisStateMachine log) {
         REGISTERED.logs.remove(log);
+    }
+
+    /** Whether the voter is now somewhere else than gRPC has been told. Waits for the lookup of its name. */
+    static boolean hasMoved(String target) {
+        InetSocketAddress found = REGISTERED.find(target);
+        List<InetSocketAddress> now;
+        try {
+            now = Stream.of(InetAddress.getAllByName(found.getHostString()))
+                    .map(host -> new InetSocketAddress(host, found.getPort()))
+                    .toList();
+        } catch (UnknownHostException e) {
+            return false; // there is no better address yet
+        }
+        return REGISTERED.resolvers.stream()
+                .filter(resolver -> resolver.target.equals(target))
+                .map(resolver -> resolver.told)
+                .anyMatch(told -> told != null && !now.contains(told));
     }
 
     @Override
@@ -61,7 +83,8 @@ final class VoterAddresses extends NameResolverProvider {
 
     private InetSocketAddress find(String target) {
         return logs.stream()
-                .flatMap(log -> log.address(target).stream())
+                .sorted(Comparator.comparingLong(RatisStateMachine::version).reversed())
+                .flatMap(log -> log.newAddress(target).or(() -> log.address(target)).stream())
                 .findFirst()
                 .orElseGet(() -> Voters.addedAt(target));
     }
@@ -71,6 +94,7 @@ final class VoterAddresses extends NameResolverProvider {
         private final String target;
         private final Executor executor;
         private Listener2 listener; // only set at the start
+        private volatile InetSocketAddress told; // null before the first lookup; written by the executor
 
         Resolver(String target, Executor executor) {
             this.target = target;
@@ -85,6 +109,7 @@ final class VoterAddresses extends NameResolverProvider {
         @Override
         public void start(Listener2 first) {
             listener = first;
+            resolvers.add(this);
             refresh();
         }
 
@@ -94,6 +119,7 @@ final class VoterAddresses extends NameResolverProvider {
             executor.execute(() -> {
                 InetSocketAddress found = find(target);
                 InetSocketAddress resolved = new InetSocketAddress(found.getHostString(), found.getPort());
+                told = resolved;
                 if (resolved.isUnresolved()) {
                     listener.onError(Status.UNAVAILABLE.withDescription("unknown host " + found.getHostString()));
                 } else {
@@ -105,6 +131,8 @@ final class VoterAddresses extends NameResolverProvider {
         }
 
         @Override
-        public void shutdown() {}
+        public void shutdown() {
+            resolvers.remove(this);
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.minikafka.broker.cluster;
 
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataImage;
+import io.minikafka.common.api.QuorumState;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,7 +25,7 @@ final class AppliedVersions {
 
     private final Supplier<MetadataImage> image;
     private final EventExecutor thread;
-    private final Map<Integer, Long> versions = new HashMap<>();
+    private final Map<Integer, QuorumState.Replica> positions = new HashMap<>();
     private final List<Waiting> waiting = new ArrayList<>();
 
     AppliedVersions(Supplier<MetadataImage> image, EventExecutor thread) {
@@ -32,8 +33,16 @@ final class AppliedVersions {
         this.thread = thread;
     }
 
-    void told(int broker, long version) {
-        versions.put(broker, version);
+    /** What the broker has told with its last heartbeat. */
+    QuorumState.Replica position(int broker) {
+        return positions.getOrDefault(
+                broker, new QuorumState.Replica(broker, QuorumState.UNKNOWN, QuorumState.UNKNOWN, QuorumState.UNKNOWN));
+    }
+
+    /** @param nowMs since 1970 */
+    void told(int broker, long version, long nowMs) {
+        long caughtUpMs = version >= image.get().version() ? nowMs : position(broker).lastCaughtUpMs;
+        positions.put(broker, new QuorumState.Replica(broker, version + 1, nowMs, caughtUpMs));
         List<Waiting> over =
                 waiting.stream().filter(one -> isEverywhere(one.version)).toList();
         waiting.removeAll(over);
@@ -56,6 +65,6 @@ final class AppliedVersions {
     private boolean isEverywhere(long version) {
         return image.get().brokers().values().stream()
                 .filter(broker -> broker.state() == BrokerImage.State.ACTIVE)
-                .allMatch(broker -> versions.getOrDefault(broker.id(), -1L) >= version);
+                .allMatch(broker -> position(broker.id()).logEndOffset > version);
     }
 }

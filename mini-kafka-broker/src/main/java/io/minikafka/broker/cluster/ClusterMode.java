@@ -13,10 +13,10 @@ import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.AlterPartitions;
 import io.minikafka.common.api.BrokerHeartbeat;
 import io.minikafka.common.api.ChangeMetadata;
+import io.minikafka.common.api.Endpoint;
 import io.minikafka.common.api.RegisterBroker;
 import io.minikafka.common.api.Sender;
 import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Json;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.EventExecutor;
@@ -30,7 +30,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -49,7 +48,6 @@ public final class ClusterMode implements AutoCloseable {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
 
     private static final Duration STOP_LIMIT = Duration.ofSeconds(30);
-    private static final long PAUSE_MS = 50;
 
     private final ClusterContext context;
     private final DataFolder folder;
@@ -64,6 +62,7 @@ public final class ClusterMode implements AutoCloseable {
     private final ControllerLink followed; // sends the metadata while this broker is no voter
     private final MetadataFollower follower;
     private final Membership membership;
+    private final WaitReason waiting = new WaitReason();
     private volatile long epoch; // of this start, or 0; written by the thread that starts the broker
     private volatile Supplier<Map<TopicPartition, EpochEnd>> logEnds = Map::of; // written by the same thread
     private volatile Supplier<List<TopicPartition>> offline = List::of; // the same
@@ -91,7 +90,7 @@ public final class ClusterMode implements AutoCloseable {
         peers = new Peers(context.connections(), context.loop(), this::address, watch::closed);
         link = link(peers);
         controller = new ControllerRetrier(link, context);
-        search = new ClusterSearch(context, folder, voter, peers);
+        search = new ClusterSearch(context, folder, voter, peers, waiting);
         requests = new ClusterRequests(context, search::self, search::clusterId, voter, metadata, controller::ask);
         followed = link(newPeers());
         follower = new MetadataFollower(
@@ -172,9 +171,16 @@ public final class ClusterMode implements AutoCloseable {
         return new Sender(folder.clusterId(), context.brokerId(), epoch);
     }
 
-    /** The address in the list of brokers under which this one reaches itself. */
-    public InetSocketAddress ownAddress() {
-        return search.ownAddress();
+    /** The address in the list of brokers under which this one reaches itself; see {@link OwnAddress#find}. */
+    public InetSocketAddress ownAddress(Optional<InetSocketAddress> unlisted) throws InterruptedException {
+        return new OwnAddress(context, folder.folderId(), peers, waiting).find(unlisted);
+    }
+
+    /** What this broker does until it serves clients, in words for an operator. */
+    public String waitingFor() {
+        return epoch == 0
+                ? "it waits for its cluster: " + waiting.get()
+                : "it recovers its logs, and waits until the cluster counts on it";
     }
 
     /** Identifies this start of the broker. */
@@ -211,9 +217,10 @@ public final class ClusterMode implements AutoCloseable {
      * Returns when this broker belongs to a cluster and has its metadata, which may take until the others have started.
      *
      * @param address at which the other brokers reach this one
+     * @param endpoints at which clients reach it; none if that is {@code address}
      * @throws BrokerException if only an administrator can help
      */
-    public void join(InetSocketAddress address) throws IOException, InterruptedException {
+    public void join(InetSocketAddress address, List<Endpoint> endpoints) throws IOException, InterruptedException {
         String clusterId = search.find(address);
         RegisterBroker.Request registration = new RegisterBroker.Request(
                 clusterId,
@@ -223,39 +230,16 @@ public final class ClusterMode implements AutoCloseable {
                 address.getPort(),
                 context.config().rack(),
                 MetadataFormat.NEWEST,
-                folder.lostLastWrites());
-        epoch = register(registration).brokerEpoch;
+                folder.lostLastWrites(),
+                endpoints,
+                context.config().role());
+        epoch = new Registration(context, link, peers, metadata::newest, waiting).register(registration).brokerEpoch;
         folder.lostWritesAreKnown();
         search.joined(clusterId);
         context.loop().execute(follower::follow);
         metadata.load(epoch).join();
         membership.beat();
         LOG.info("Broker {} is registered in cluster {} with epoch {}", context.brokerId(), clusterId, epoch);
-    }
-
-    private RegisterBroker.Result register(RegisterBroker.Request request) throws InterruptedException {
-        String told = "";
-        long startNanos = context.clock().nanos();
-        while (true) {
-            try {
-                return link.ask(request, REQUEST_TIMEOUT).join();
-            } catch (CompletionException e) {
-                BrokerException failure = BrokerException.of(e);
-                // The cluster may not have noticed yet that an earlier start with another disk has ended.
-                boolean maySucceed = failure.retriable()
-                        || (failure.code() == ErrorCode.DUPLICATE_BROKER_REGISTRATION
-                                && context.clock().nanos() - startNanos
-                                        < context.config().sessionTimeout().toNanos());
-                if (!maySucceed) {
-                    throw failure;
-                }
-                if (!failure.getMessage().equals(told)) {
-                    told = failure.getMessage();
-                    LOG.info("Waiting for the controller: {}", told);
-                }
-                TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
-            }
-        }
     }
 
     /** Returns when this broker may lead partitions: it has applied the metadata, and the cluster knows that. */

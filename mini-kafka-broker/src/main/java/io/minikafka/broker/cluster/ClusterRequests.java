@@ -19,6 +19,7 @@ import io.minikafka.common.api.DescribeCluster;
 import io.minikafka.common.api.ElectLeaders;
 import io.minikafka.common.api.FollowMetadata;
 import io.minikafka.common.api.PartitionOutcomes;
+import io.minikafka.common.api.QuorumState;
 import io.minikafka.common.api.ReassignPartitions;
 import io.minikafka.common.api.RegisterBroker;
 import io.minikafka.common.api.RemoveBroker;
@@ -27,6 +28,7 @@ import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.RpcError;
 import io.netty.channel.Channel;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -75,6 +77,32 @@ public final class ClusterRequests {
         this.forwarder = forwarder;
     }
 
+    /** Without a controller the answer has no {@link DescribeCluster.Result#quorum}. */
+    public CompletableFuture<DescribeCluster.Result> describe(DescribeCluster.Request request) {
+        if (!request.quorum) {
+            return CompletableFuture.completedFuture(describe());
+        }
+        return quorum().handle((state, failure) ->
+                failure == null && state.isPresent() ? describe().withQuorum(state.get()) : describe());
+    }
+
+    /** Only a broker that knows another one as the controller asks it, so a request cannot go round for long. */
+    private CompletableFuture<Optional<QuorumState>> quorum() {
+        if (voter.isController()) {
+            return CompletableFuture.completedFuture(voter)
+                    .thenCompose(own -> own.service().quorum())
+                    .thenApply(Optional::of);
+        }
+        return metadata.controller().orElse(context.brokerId()) == context.brokerId()
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : forwarder.ask(new DescribeCluster.Request(true)).thenApply(answer -> answer.quorum);
+    }
+
+    /** All nodes of the cluster, as far as this one knows. */
+    public Map<Integer, BrokerImage> brokers() {
+        return metadata.newest().brokers();
+    }
+
     public DescribeCluster.Result describe() {
         MetadataImage image = metadata.newest();
         Set<Integer> voters = voter.voters();
@@ -96,10 +124,17 @@ public final class ClusterRequests {
         String state = isUnreachable
                 ? DescribeCluster.Broker.UNREACHABLE
                 : broker.state().name().toLowerCase(Locale.ROOT);
-        return new DescribeCluster.Broker(broker.id(), broker.host(), broker.port(), state, broker.leaving());
+        return new DescribeCluster.Broker(
+                broker.id(), broker.host(), broker.port(), state, broker.leaving(), broker.rack(), broker.role());
     }
 
     private void requireCluster(String expected) {
+        if (clusterId
+                .get()
+                .isEmpty()) { // the sender may take it for the controller that it was before it lost its disk
+            throw new BrokerException(
+                    ErrorCode.NOT_CONTROLLER, "broker " + context.brokerId() + " has not joined a cluster yet");
+        }
         if (!clusterId.get().equals(expected)) {
             throw new BrokerException(
                     ErrorCode.INCONSISTENT_CLUSTER_ID,
@@ -110,6 +145,8 @@ public final class ClusterRequests {
 
     public CompletableFuture<RegisterBroker.Result> register(RegisterBroker.Request request) {
         requireCluster(request.clusterId);
+        voter.registers(
+                request.brokerId, request.folderId, InetSocketAddress.createUnresolved(request.host, request.port));
         return voter.service()
                 .ask(new ControllerRequest.RegisterBroker(
                         request.brokerId,
@@ -118,7 +155,9 @@ public final class ClusterRequests {
                         request.port,
                         request.rack,
                         request.format,
-                        request.tailLost))
+                        request.tailLost,
+                        request.endpoints,
+                        request.role))
                 .thenApply(decided -> new RegisterBroker.Result(decided.version()));
     }
 

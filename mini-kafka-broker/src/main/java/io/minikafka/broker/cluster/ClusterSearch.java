@@ -2,6 +2,7 @@ package io.minikafka.broker.cluster;
 
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.LocalMetadata;
+import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.storage.DataFolder;
@@ -11,12 +12,7 @@ import io.minikafka.common.error.ErrorCode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,22 +24,24 @@ import org.slf4j.LoggerFactory;
  */
 final class ClusterSearch {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterSearch.class);
-    private static final Duration TIMEOUT = Duration.ofSeconds(1);
     private static final long PAUSE_MS = 200;
 
     private final ClusterContext context;
     private final DataFolder folder;
     private final MetadataVoter voter;
     private final Peers peers;
+    private final WaitReason waiting;
     private final Path topicsFile;
     private final MetadataImage single;
     private boolean isNew; // the thread's that starts the broker
 
-    ClusterSearch(ClusterContext context, DataFolder folder, MetadataVoter voter, Peers peers) throws IOException {
+    ClusterSearch(ClusterContext context, DataFolder folder, MetadataVoter voter, Peers peers, WaitReason waiting)
+            throws IOException {
         this.context = context;
         this.folder = folder;
         this.voter = voter;
         this.peers = peers;
+        this.waiting = waiting;
         this.topicsFile = folder.path().resolve("topics.json");
         this.single = LocalMetadata.read(folder.files(), topicsFile);
     }
@@ -53,7 +51,8 @@ final class ClusterSearch {
                 context.brokerId(),
                 folder.folderId(),
                 context.config().name(),
-                !single.topics().values().stream().allMatch(TopicImage::isInternal));
+                !single.topics().values().stream().allMatch(TopicImage::isInternal),
+                true);
     }
 
     /** Empty while the broker belongs to no cluster. */
@@ -75,20 +74,24 @@ final class ClusterSearch {
             }
             return folder.clusterId();
         }
+        requireRoleForTopics();
         isNew = true;
         Forming.Step step = next();
-        for (String told = ""; !step.reason().isEmpty(); step = next()) {
-            if (step.kind() == Forming.Kind.FOLLOW) {
+        for (; !step.reason().isEmpty(); step = next()) {
+            if (step.kind() == Forming.Kind.FOLLOW && context.config().role().mayVote()) {
                 voter.prepare();
             }
-            if (!step.reason().equals(told)) {
-                told = step.reason();
-                LOG.info("Waiting for the cluster: {}", told);
-            }
+            waiting.set(step.reason());
             TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
         }
         if (step.kind() == Forming.Kind.JOIN) {
             return step.clusterId();
+        }
+        if (!context.config().role().mayVote()) {
+            throw new BrokerException(
+                    ErrorCode.KAFKA_INVALID_REQUEST,
+                    "process.roles is broker, and this node would found the cluster; allowed in the list of the cluster:"
+                            + " nodes with the role controller");
         }
         found(address);
         return folder.clusterId();
@@ -119,11 +122,26 @@ final class ClusterSearch {
                 0,
                 address.getHostString(),
                 address.getPort(),
+                "",
+                MetadataFormat.NEWEST,
                 BrokerImage.State.FENCED,
-                false);
+                false,
+                List.of(),
+                context.config().role());
         LOG.info("Broker {} founds cluster {}", context.brokerId(), folder.clusterId());
         voter.found(address, FirstImage.of(single, founder));
         joined(folder.clusterId());
+    }
+
+    /** The founder has all partitions at first. */
+    private void requireRoleForTopics() {
+        if (!context.config().role().hasPartitions() && !single.topics().isEmpty()) {
+            throw new BrokerException(
+                    ErrorCode.KAFKA_INVALID_REQUEST,
+                    "process.roles is controller, and data folder " + folder.path()
+                            + " has the topics of a single broker;"
+                            + " allowed: the role broker too, or a new data folder");
+        }
     }
 
     private void requireSameName() {
@@ -135,32 +153,7 @@ final class ClusterSearch {
         }
     }
 
-    InetSocketAddress ownAddress() {
-        return ask().entrySet().stream()
-                .filter(answer -> answer.getValue()
-                        .filter(other -> other.self.folderId.equals(folder.folderId()))
-                        .isPresent())
-                .map(Map.Entry::getKey)
-                .findFirst()
-                .orElseThrow(() -> new BrokerException(
-                        ErrorCode.KAFKA_INVALID_REQUEST,
-                        "the other brokers need an address of this one: set advertised.host, or host to one address"));
-    }
-
     private Forming.Step next() {
-        return Forming.next(self(), ask());
-    }
-
-    private Map<InetSocketAddress, Optional<DescribeCluster.Result>> ask() {
-        Map<InetSocketAddress, CompletableFuture<Optional<DescribeCluster.Result>>> asked = new LinkedHashMap<>();
-        for (InetSocketAddress address : context.config().brokers()) {
-            asked.put(
-                    address,
-                    peers.ask(address, new DescribeCluster.Request(), TIMEOUT)
-                            .handle((answer, failure) -> Optional.ofNullable(answer)));
-        }
-        Map<InetSocketAddress, Optional<DescribeCluster.Result>> answers = new LinkedHashMap<>();
-        asked.forEach((address, answer) -> answers.put(address, answer.join()));
-        return answers;
+        return Forming.next(self(), Survey.of(peers, context.config().brokers()).join());
     }
 }

@@ -90,6 +90,11 @@ final class ControllerLoop {
         });
     }
 
+    /** The time since 1970. */
+    long nowMs() {
+        return clock.millis();
+    }
+
     private static BrokerException noController() {
         return new BrokerException(ErrorCode.NOT_CONTROLLER, "this broker is not the controller any more");
     }
@@ -131,6 +136,7 @@ final class ControllerLoop {
     /** Appends one entry after the other, from {@code next} on. */
     private void append(List<MetadataEntry> entries, int next, List<Waiting> requests, Decision decision) {
         inFlight = true;
+        MetadataImage before = applied.get();
         begin(entries.get(next))
                 .whenCompleteAsync(
                         (isApplied, failure) -> {
@@ -140,6 +146,7 @@ final class ControllerLoop {
                                 wakeUpAfter(RETRY_MS);
                                 return;
                             }
+                            BrokerEvents.between(before, applied.get()).forEach(LOG::info);
                             if (isApplied && next + 1 < entries.size()) {
                                 append(entries, next + 1, requests, decision);
                                 return;

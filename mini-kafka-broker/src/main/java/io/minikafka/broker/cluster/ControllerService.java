@@ -4,6 +4,7 @@ import io.minikafka.broker.controller.ControllerRequest;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.QuorumLog;
+import io.minikafka.common.api.QuorumState;
 import io.minikafka.common.error.BrokerException;
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.EventExecutor;
@@ -102,13 +103,35 @@ final class ControllerService {
                 heartbeat.stopping() ? askAndSpread(heartbeat) : loop.ask(heartbeat);
         return decided.thenApplyAsync(
                 accepted -> {
-                    applied.told(heartbeat.id(), heartbeat.version());
+                    applied.told(heartbeat.id(), heartbeat.version(), loop.nowMs());
                     (canVote ? withLog : withoutLog).add(heartbeat.id());
                     (canVote ? withoutLog : withLog).remove(heartbeat.id());
                     watch(heartbeat.id(), heartbeat.epoch(), connection);
                     expectNext(heartbeat.id(), heartbeat.epoch());
                     changeVoters();
                     return shouldVote(heartbeat.id(), canVote);
+                },
+                thread);
+    }
+
+    CompletableFuture<QuorumState> quorum() {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    MetadataImage now = image.get();
+                    Set<Integer> voters = log.voters().keySet();
+                    long end = now.version() + 1;
+                    QuorumState.Replica own = new QuorumState.Replica(brokerId, end, loop.nowMs(), loop.nowMs());
+                    return new QuorumState(
+                            brokerId,
+                            log.term(),
+                            end,
+                            voters.stream()
+                                    .map(id -> id == brokerId ? own : applied.position(id))
+                                    .toList(),
+                            now.brokers().keySet().stream()
+                                    .filter(id -> !voters.contains(id))
+                                    .map(applied::position)
+                                    .toList());
                 },
                 thread);
     }

@@ -21,7 +21,13 @@ final class FirstImage {
     static MetadataImage of(MetadataImage single, BrokerImage founder) {
         Map<String, TopicImage> topics = new TreeMap<>();
         single.topics().forEach((name, topic) -> topics.put(name, converted(topic, founder.id())));
-        return new MetadataImage(1, topics, Map.of(founder.id(), founder), single.nextProducerId(), single.security());
+        return new MetadataImage(
+                1,
+                topics,
+                Map.of(founder.id(), founder),
+                single.nextProducerId(),
+                single.security(),
+                single.brokerConfigs());
     }
 
     private static TopicImage converted(TopicImage topic, int founder) {

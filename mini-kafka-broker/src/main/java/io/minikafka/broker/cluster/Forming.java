@@ -3,12 +3,8 @@ package io.minikafka.broker.cluster;
 import io.minikafka.common.api.DescribeCluster;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
-import java.net.InetSocketAddress;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -33,18 +29,18 @@ final class Forming {
     private Forming() {}
 
     /**
-     * @param answers of all addresses in the list, of which one may be the broker's own; empty if there was none
+     * @param survey of all addresses in the list, of which one may be the broker's own
      * @throws BrokerException if there is no way on without an administrator
      */
-    static Step next(DescribeCluster.Self self, Map<InetSocketAddress, Optional<DescribeCluster.Result>> answers) {
-        List<DescribeCluster.Result> answered =
-                answers.values().stream().flatMap(Optional::stream).toList();
+    static Step next(DescribeCluster.Self self, Survey survey) {
+        List<DescribeCluster.Result> answered = List.copyOf(survey.answers().values());
         answered.forEach(other -> requireSameName(self, other.self));
         answered.forEach(other -> requireOtherId(self, other.self));
         List<String> clusters = answered.stream()
                 .map(other -> other.clusterId)
                 .filter(id -> !id.isEmpty())
                 .distinct()
+                .sorted()
                 .toList();
         if (clusters.size() > 1) {
             throw new BrokerException(
@@ -55,8 +51,8 @@ final class Forming {
             requireNoTopics(self, clusters.get(0));
             return new Step(Kind.JOIN, clusters.get(0), "");
         }
-        return answered.size() < answers.size()
-                ? new Step(Kind.WAIT, "", "no answer from " + silent(answers))
+        return !survey.failures().isEmpty()
+                ? new Step(Kind.WAIT, "", survey.missing(List.of()))
                 : founded(self, answered.stream().map(other -> other.self).toList());
     }
 
@@ -77,15 +73,6 @@ final class Forming {
         return founder.folderId.equals(self.folderId)
                 ? new Step(Kind.FOUND, "", "")
                 : new Step(Kind.FOLLOW, "", "broker " + founder.id + " founds the cluster");
-    }
-
-    private static String silent(Map<InetSocketAddress, Optional<DescribeCluster.Result>> answers) {
-        return answers.entrySet().stream()
-                .filter(answer -> answer.getValue().isEmpty())
-                .map(answer ->
-                        answer.getKey().getHostString() + ":" + answer.getKey().getPort())
-                .sorted()
-                .collect(Collectors.joining(", "));
     }
 
     private static List<Integer> ids(List<DescribeCluster.Self> brokers) {

@@ -38,6 +38,7 @@ final class MetadataVoter implements QuorumLog.Listener, AutoCloseable {
     private final PortProbe probe;
     private final Consumer<MetadataImage> onDecided;
     private final Consumer<String> onFailure;
+    private final NewAddresses newAddresses = new NewAddresses(() -> this.applied);
     private volatile CompletableFuture<QuorumLog> log = new CompletableFuture<>(); // set by the controller's thread
     private volatile MetadataImage applied = MetadataImage.EMPTY; // written by the log
     private volatile ControllerService service; // null unless this broker is the controller; set by the same thread
@@ -147,6 +148,16 @@ final class MetadataVoter implements QuorumLog.Listener, AutoCloseable {
                     ErrorCode.NOT_CONTROLLER, "broker " + context.brokerId() + " is not the controller");
         }
         return current;
+    }
+
+    /** A broker waits to be registered, maybe at another address than before. */
+    void registers(int id, String folderId, InetSocketAddress address) {
+        newAddresses.add(id, folderId, address);
+    }
+
+    @Override
+    public Optional<InetSocketAddress> newAddress(int brokerId) {
+        return newAddresses.of(brokerId);
     }
 
     @Override

@@ -79,7 +79,11 @@ final class NewCluster {
     }
 
     private boolean hasCopies(TopicImage topic) {
-        int wanted = Math.min(brokers, topic.replicationFactor() < 0 ? COPIES : topic.replicationFactor());
+        int controllers = (int) image.get().brokers().values().stream()
+                .filter(node -> !node.role().hasPartitions())
+                .count();
+        int wanted =
+                Math.min(brokers - controllers, topic.replicationFactor() < 0 ? COPIES : topic.replicationFactor());
         return topic.replicas().stream().allMatch(partition -> partition.isr().size() >= wanted);
     }
 }

@@ -32,16 +32,17 @@ final class Voters {
      * @param known empty if the broker that is asked is no voter
      */
     static int missing(MetadataImage image, Set<Integer> known) {
-        int brokers = (int) image.brokers().values().stream()
-                .filter(broker -> !broker.leaving())
-                .count();
-        return known.isEmpty() && brokers > MOST ? 0 : Math.max(0, count(brokers) - known.size());
+        int brokers = (int)
+                image.brokers().values().stream().filter(Voters::isCandidate).count();
+        boolean hasRoles = image.brokers().values().stream()
+                .anyMatch(broker -> !broker.role().mayVote());
+        return known.isEmpty() && (brokers > MOST || hasRoles) ? 0 : Math.max(0, count(brokers) - known.size());
     }
 
     /** The ids of the brokers that should vote. Those that do so already stay if they can. */
     static List<Integer> wanted(MetadataImage image, Set<Integer> current) {
         List<Integer> staying = image.brokers().values().stream()
-                .filter(broker -> !broker.leaving())
+                .filter(Voters::isCandidate)
                 .map(BrokerImage::id)
                 .toList();
         return Stream.concat(
@@ -79,6 +80,10 @@ final class Voters {
                     }
                 });
         return next;
+    }
+
+    private static boolean isCandidate(BrokerImage broker) {
+        return !broker.leaving() && broker.role().mayVote();
     }
 
     private static boolean stays(BrokerImage broker) {

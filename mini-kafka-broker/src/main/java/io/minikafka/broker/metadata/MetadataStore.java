@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -52,9 +53,14 @@ public interface MetadataStore {
         return image().partitionCount();
     }
 
-    /** The brokers of the cluster by id, which every client may know. */
+    /** The brokers of the cluster by id, which every client may know. Nodes that are only controllers are left out. */
     default Map<Integer, BrokerImage> brokers() {
-        return image().brokers();
+        Map<Integer, BrokerImage> nodes = image().brokers();
+        return nodes.values().stream().allMatch(broker -> broker.role().hasPartitions())
+                ? nodes
+                : nodes.values().stream()
+                        .filter(broker -> broker.role().hasPartitions())
+                        .collect(Collectors.toMap(BrokerImage::id, broker -> broker, (a, b) -> a, TreeMap::new));
     }
 
     /** The ids of the brokers that run, as far as this one knows. */

@@ -32,6 +32,11 @@ public interface QuorumLog extends AutoCloseable {
          */
         default void storing(MetadataEntry entry) {}
 
+        /** Where a voter is now, if the metadata cannot say it yet. This call, too, may come at any time. */
+        default Optional<InetSocketAddress> newAddress(int brokerId) {
+            return Optional.empty();
+        }
+
         /** This broker is the controller now, and has applied all that earlier ones have decided. */
         void controls();
 
@@ -95,6 +100,9 @@ public interface QuorumLog extends AutoCloseable {
 
     /** The broker id of the controller, as far as this voter knows. */
     OptionalInt controller();
+
+    /** Raft's term: it grows with each election. */
+    long term();
 
     /**
      * The broker ids of the voters, with the addresses at which they reach each other. A new one is named when it is decided: from

@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Writes the markers of one transaction. What fails is tried again until every partition has its marker, or until a partition
@@ -116,7 +117,12 @@ final class MarkerRun {
             replaced |= code == ErrorCode.TRANSACTION_COORDINATOR_FENCED;
             failure = Optional.of(partition + ": " + e.getCause().getMessage());
             if (retryNanos == FIRST_RETRY_NANOS) {
-                LOG.warn("{} for {} could not be written and will be tried again: {}", marker, partition, e.getCause());
+                LOG.atLevel(BrokerException.of(e).retriable() ? Level.INFO : Level.WARN) // such as a new leader
+                        .log(
+                                "{} for {} could not be written and will be tried again: {}",
+                                marker,
+                                partition,
+                                e.getCause().getMessage());
             }
             return false;
         }

@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -76,7 +77,7 @@ final class Member {
 
     private void start(InetSocketAddress address) {
         try {
-            mode.join(InetSocketAddress.createUnresolved("127.0.0.1", address.getPort()));
+            mode.join(InetSocketAddress.createUnresolved("127.0.0.1", address.getPort()), List.of());
             mode.metadata().onChange((before, after) -> {});
             mode.awaitActive();
             joined.complete(null);

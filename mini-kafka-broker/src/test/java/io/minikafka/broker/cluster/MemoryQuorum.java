@@ -239,6 +239,11 @@ public final class MemoryQuorum implements QuorumLog.Opener, AutoCloseable {
         }
 
         @Override
+        public long term() {
+            return 1;
+        }
+
+        @Override
         public CompletableFuture<Boolean> append(MetadataEntry entry) {
             return asController(() -> {
                 boolean applies = entry.base() == decided.version();

@@ -1,0 +1,70 @@
+package io.minikafka.quorum;
+
+import java.util.Optional;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+
+/**
+ * Refuses the requests for another voter, which come when this one has the address that the other one had. Ratis would serve them,
+ * and the controller would count this voter twice.
+ *
+ * <p>Threads: those of gRPC, one at a time for each call.
+ */
+record AddresseeCheck(RaftPeerId self) implements ServerInterceptor {
+    @Override
+    public <Q, R> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+        return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
+            private boolean refused;
+
+            @Override
+            public void onMessage(Q request) {
+                if (!refused && isForAnother(request)) {
+                    refused = true;
+                    call.close(Status.UNAVAILABLE.withDescription("voter " + self + " is here"), new Metadata());
+                }
+                if (!refused) {
+                    super.onMessage(request);
+                }
+            }
+
+            @Override
+            public void onHalfClose() {
+                if (!refused) {
+                    super.onHalfClose();
+                }
+            }
+        };
+    }
+
+    private boolean isForAnother(Object request) {
+        return envelope(request)
+                .filter(envelope -> !envelope.getReplyId().equals(self.toByteString()))
+                .isPresent();
+    }
+
+    private static Optional<RaftRpcRequestProto> envelope(Object request) {
+        if (request instanceof AppendEntriesRequestProto append) {
+            return Optional.of(append.getServerRequest());
+        }
+        if (request instanceof RequestVoteRequestProto vote) {
+            return Optional.of(vote.getServerRequest());
+        }
+        if (request instanceof InstallSnapshotRequestProto snapshot) {
+            return Optional.of(snapshot.getServerRequest());
+        }
+        return request instanceof StartLeaderElectionRequestProto election
+                ? Optional.of(election.getServerRequest())
+                : Optional.empty();
+    }
+}
