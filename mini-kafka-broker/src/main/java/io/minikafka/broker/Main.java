@@ -4,6 +4,7 @@ import io.minikafka.broker.cluster.QuorumJar;
 import io.minikafka.broker.dump.DumpLog;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.SettingText;
+import io.minikafka.common.rpc.NameCache;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -43,6 +44,7 @@ public final class Main {
         // Netty notes where one buffer in 128 is made and freed, to find leaks. That took 2 to 3 % of an event loop's
         // time.
         System.getProperties().putIfAbsent("io.netty.leakDetection.samplingInterval", "4096");
+        NameCache.shorten();
         String command = args.length == 0 ? "" : args[0];
         int status = switch (command) {
             case DumpLog.COMMAND -> dumpLog(Arrays.copyOfRange(args, 1, args.length));
