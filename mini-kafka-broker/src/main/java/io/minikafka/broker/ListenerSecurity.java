@@ -30,6 +30,7 @@ final class ListenerSecurity {
     private static final String CLUSTER_KEY = "cluster.keystore.location";
     private static final Set<String> CERTIFICATE =
             Set.of("ssl.certificate.location", "ssl.key.location", "ssl.keystore.location");
+    private static final String JAAS_FILE = "java.security.auth.login.config";
     private static final String PLAIN_JAAS = "plain.sasl.jaas.config";
     private static final List<String> SCRAM_JAAS =
             List.of("scram-sha-256.sasl.jaas.config", "scram-sha-512.sasl.jaas.config");
@@ -72,6 +73,11 @@ final class ListenerSecurity {
         if (given.containsKey(ListenerKeys.MECHANISMS.name())
                 && all.stream().noneMatch(listener -> listener.protocol().hasLogins())) {
             warnings.accept(ListenerKeys.MECHANISMS.name() + " has no effect, because no listener has logins");
+        }
+        if (System.getProperty(JAAS_FILE) != null
+                && all.stream().anyMatch(listener -> listener.protocol().hasLogins())) {
+            warnings.accept(JAAS_FILE + " has no effect: name its users in " + ListenerKeys.OVERRIDE + "NAME."
+                    + PLAIN_JAAS + ", or add them with mini-kafka users add");
         }
         return List.copyOf(all);
     }
