@@ -173,7 +173,8 @@ final class BrokerStart {
             throws IOException {
         cluster = new ClusterStart(context, folder, metadataThread, opener);
         context.dispatcher.with(cluster.handlers());
-        cluster.join(port.open(folder, Optional.of(cluster.relay())));
+        port.open(folder, Optional.of(cluster.relay()));
+        cluster.join(port.listeners());
         routing = cluster.transactions();
         otherLeaders = cluster.lag();
         otherOffsets = cluster.offsets();
@@ -231,7 +232,9 @@ final class BrokerStart {
                 config.topicNames());
         Topics topics = new Topics(metadata, registry, newTopics, RandomIds::next, context.clock);
         try {
-            topics.createInternal(config.offsetsTopic()).join();
+            if (cluster == null || cluster.hasPartitions()) {
+                topics.createInternal(config.offsetsTopic()).join();
+            }
         } catch (CompletionException e) {
             throw BrokerException.of(e);
         }

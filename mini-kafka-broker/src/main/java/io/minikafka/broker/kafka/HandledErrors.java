@@ -254,6 +254,7 @@ final class HandledErrors {
                     ALTER_CLIENT_QUOTAS,
                     DESCRIBE_USER_SCRAM_CREDENTIALS,
                     ALTER_USER_SCRAM_CREDENTIALS,
+                    DESCRIBE_QUORUM,
                     DESCRIBE_CLUSTER,
                     UNREGISTER_BROKER ->
                 new HandledErrors().with(ErrorCode.values()); // the one call fails with any error, by its name

@@ -83,6 +83,7 @@ public final class KafkaService implements ProtocolService {
         new AlterConfigsApi(configs, brokerId).addTo(handlers);
         new ConfigResourcesApi(topics, brokerId).addTo(handlers);
         new ClusterApi(addresses).addTo(handlers);
+        new QuorumApi(addresses).addTo(handlers);
         ClusterChangesApi.addTo(handlers);
         LogDirsApi.addTo(handlers);
         AclApi.addTo(handlers);

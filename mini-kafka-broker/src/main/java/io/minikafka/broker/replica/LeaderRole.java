@@ -123,7 +123,7 @@ public final class LeaderRole implements PartitionRole {
             begin(topic, next);
         } else {
             if (!next.isr().equals(image.isr())) {
-                LOG.info("{}: the replicas {} are in sync now, {} before", partition.id(), next.isr(), image.isr());
+                LOG.debug("{}: the replicas {} are in sync now, {} before", partition.id(), next.isr(), image.isr());
             }
             image = next;
             change(() -> state.apply(next, min(topic, next), now()), Runnable::run);

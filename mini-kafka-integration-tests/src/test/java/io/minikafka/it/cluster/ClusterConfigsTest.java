@@ -22,6 +22,7 @@ import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.admin.ReplicaInfo;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Settings that are changed while a cluster runs. */
+/** Settings that are changed while a cluster runs, and how far its brokers know them. */
 @Timeout(180)
 final class ClusterConfigsTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -125,6 +126,24 @@ final class ClusterConfigsTest {
             await().atMost(LIMIT)
                     .until(() -> !partition(cluster, "sent").isMoving()
                             && !partition(cluster, "fetched").isMoving());
+        }
+    }
+
+    @Test
+    void theQuorumShowsTheLagOfAVoterThatHasStopped() throws Exception {
+        try (TestCluster cluster = TestCluster.start(folder, 3);
+                Admin admin = connect("127.0.0.1:" + cluster.broker(2).address().getPort())) {
+            cluster.stop(3);
+            alter(admin, "", "log.roll.ms", "5000000");
+
+            await().atMost(LIMIT).untilAsserted(() -> {
+                QuorumInfo quorum = admin.describeMetadataQuorum().quorumInfo().get();
+                assertThat(quorum.nodes()).containsOnlyKeys(1, 2, 3);
+                assertThat(quorum.voters())
+                        .filteredOn(voter -> voter.logEndOffset() < quorum.highWatermark())
+                        .extracting(QuorumInfo.ReplicaState::replicaId)
+                        .containsExactly(3);
+            });
         }
     }
 

@@ -21,6 +21,7 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.ListConfigResourcesOptions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
@@ -295,6 +296,16 @@ final class KafkaConfigsTest extends KafkaTestBase {
         assertThat(configs.get("log.dirs").isReadOnly()).isTrue();
         assertThat(configs.get("offsets.topic.replication.factor").value()).isEqualTo("1");
         assertThat(configs.get("listeners").value()).isEqualTo("PLAINTEXT://" + bootstrapServers());
+    }
+
+    @Test
+    void aSingleBrokerIsTheOnlyVoter() throws Exception {
+        QuorumInfo quorum = admin.describeMetadataQuorum().quorumInfo().get();
+
+        assertThat(quorum.leaderId()).isEqualTo(1);
+        assertThat(quorum.voters())
+                .extracting(QuorumInfo.ReplicaState::replicaId)
+                .containsExactly(1);
     }
 
     @Test

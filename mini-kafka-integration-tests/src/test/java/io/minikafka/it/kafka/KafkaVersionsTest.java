@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.ApiMessageType;
@@ -46,6 +47,7 @@ import org.apache.kafka.common.requests.DescribeClientQuotasRequest;
 import org.apache.kafka.common.requests.DescribeClusterRequest;
 import org.apache.kafka.common.requests.DescribeConfigsRequest;
 import org.apache.kafka.common.requests.DescribeLogDirsRequest;
+import org.apache.kafka.common.requests.DescribeQuorumRequest;
 import org.apache.kafka.common.requests.DescribeTopicPartitionsRequest;
 import org.apache.kafka.common.requests.IncrementalAlterConfigsRequest;
 import org.apache.kafka.common.requests.ListConfigResourcesRequest;
@@ -101,6 +103,8 @@ final class KafkaVersionsTest extends KafkaTestBase {
                 new ListPartitionReassignmentsRequest.Builder(new ListPartitionReassignmentsRequestData()),
                 new ListConfigResourcesRequest.Builder(new ListConfigResourcesRequestData()
                         .setResourceTypes(List.of(ConfigResource.Type.CLIENT_METRICS.id()))),
+                new DescribeQuorumRequest.Builder(
+                        DescribeQuorumRequest.singletonRequest(new TopicPartition("__cluster_metadata", 0))),
                 new DescribeClusterRequest.Builder(new DescribeClusterRequestData()),
                 new DescribeTopicPartitionsRequest.Builder(List.of("orders")),
                 new DescribeClientQuotasRequest.Builder(ClientQuotaFilter.all()),
