@@ -29,8 +29,8 @@ public final class MemberHandlers implements HandlerSet {
 
     @Override
     public void addTo(Dispatcher dispatcher) {
-        Handler<DescribeCluster.Request, DescribeCluster.Result> describe =
-                (request, exchange) -> exchange.reply(forClient(requests.describe(), exchange.client(), dispatcher));
+        Handler<DescribeCluster.Request, DescribeCluster.Result> describe = (request, exchange) -> exchange.replyWith(
+                requests.describe(request).thenApply(result -> forClient(result, exchange.client(), dispatcher)));
         Handler<RegisterBroker.Request, RegisterBroker.Result> register =
                 (request, exchange) -> exchange.replyWith(requests.register(request));
         Handler<BrokerHeartbeat.Request, BrokerHeartbeat.Result> heartbeat = (request, exchange) ->
