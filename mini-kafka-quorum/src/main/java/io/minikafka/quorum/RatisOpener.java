@@ -28,16 +28,12 @@ import org.apache.ratis.util.FileUtils;
 /** Starts the server of Ratis. */
 public final class RatisOpener implements QuorumLog.Opener {
     private static final int FOUNDING_SECONDS = 120;
-    private static final int FIRST_JAVA_THAT_WARNS_OF_UNSAFE = 24;
 
     /** gRPC writes to standard error what it finds out about the machine. The field keeps the logger with its level. */
     private static final Logger GRPC = Logger.getLogger("org.apache.ratis.thirdparty.io.grpc");
 
     static {
         GRPC.setLevel(Level.SEVERE);
-        if (Runtime.version().feature() >= FIRST_JAVA_THAT_WARNS_OF_UNSAFE) { // for the Netty 4.1 inside Ratis
-            System.getProperties().putIfAbsent("org.apache.ratis.thirdparty.io.netty.noUnsafe", "true");
-        }
     }
 
     @Override

@@ -18,15 +18,36 @@ import java.util.ServiceLoader;
  */
 public final class QuorumJar {
     private static final String NAME = "mini-kafka-quorum.jar";
+    private static final int FIRST_JAVA_THAT_WARNS_OF_UNSAFE = 24;
+
+    /**
+     * Hides {@code sun.misc.Unsafe} where Java warns of its use. The Netty and the Protocol Buffers inside Ratis work without it,
+     * but only the first has a switch for that.
+     */
+    private static final class Loader extends URLClassLoader {
+        static {
+            registerAsParallelCapable();
+        }
+
+        Loader(URL jar, ClassLoader parent) {
+            super(new URL[] {jar}, parent);
+        }
+
+        @Override
+        protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+            if (name.equals("sun.misc.Unsafe") && Runtime.version().feature() >= FIRST_JAVA_THAT_WARNS_OF_UNSAFE) {
+                throw new ClassNotFoundException(name);
+            }
+            return super.loadClass(name, resolve);
+        }
+    }
 
     private QuorumJar() {}
 
     /** Looks on the class path first, where a program has it that contains a broker. */
     public static QuorumLog.Opener opener() {
         ClassLoader own = QuorumJar.class.getClassLoader();
-        return load(own)
-                .or(() -> load(new URLClassLoader(new URL[] {beside()}, own)))
-                .orElseThrow(() -> missing(NAME));
+        return load(own).or(() -> load(new Loader(beside(), own))).orElseThrow(() -> missing(NAME));
     }
 
     private static Optional<QuorumLog.Opener> load(ClassLoader loader) {
