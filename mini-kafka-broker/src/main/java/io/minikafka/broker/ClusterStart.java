@@ -100,12 +100,6 @@ final class ClusterStart {
         }
     }
 
-    void join(InetSocketAddress opened) throws IOException {
-        join(new BoundListeners(
-                start.config.listeners(),
-                java.util.Map.of(start.config.listeners().first().name(), opened)));
-    }
-
     private InetSocketAddress amongBrokers(BoundListeners listeners) throws IOException, InterruptedException {
         Optional<InetSocketAddress> advertised = listeners.interBroker();
         if (listeners.prefersClusterList()) {

@@ -160,6 +160,22 @@ final class ClusterModeTest {
                 .until(() -> members.get(2).mode.requests().describe().voters.size() == 3);
     }
 
+    @Test
+    void brokersWithNewDisksSayThatTheMajorityIsLost() throws IOException {
+        startThree();
+        for (int id : List.of(3, 2)) {
+            kill(id);
+            deleteAll(folder.resolve("broker-" + id));
+        }
+
+        Member second = begin(2);
+        await().atMost(LIMIT).until(() -> second.mode.waitingFor().contains("127.0.0.1:" + ports.get(2)));
+        Member third = begin(3);
+
+        await().atMost(LIMIT).until(() -> third.mode.waitingFor().contains("the majority is lost"));
+        assertThat(second.joined).isNotDone();
+    }
+
     private static void deleteAll(Path path) throws IOException {
         try (var files = Files.walk(path)) {
             for (Path file : files.sorted((a, b) -> b.compareTo(a)).toList()) {
