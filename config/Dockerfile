@@ -1,11 +1,15 @@
 # Built in the folder of the unpacked archive: docker build -t mini-kafka -f config/Dockerfile .
+# docs/containers.md explains it.
 FROM eclipse-temurin:17-jre
-RUN useradd --uid 10001 --no-create-home mini-kafka && install -d -o mini-kafka -m 700 /data
-COPY lib/mini-kafka-broker.jar lib/mini-kafka-quorum.jar /opt/mini-kafka/
+RUN useradd --uid 10001 --no-create-home mini-kafka && install -d -o mini-kafka -m 700 /data /var/lib/kafka/data
+COPY mini-kafka NOTICE config/container-start.sh config/container-health.sh /opt/mini-kafka/
+COPY lib/mini-kafka-broker.jar lib/mini-kafka-quorum.jar lib/mini-kafka-cli.jar /opt/mini-kafka/lib/
+ENV PATH=/opt/mini-kafka:$PATH
 USER 10001
 VOLUME /data
+# Java unpacks native libraries here, such as snappy and zstd. A volume is writable also where the root is not.
+VOLUME /var/tmp
 EXPOSE 9092
-# With TLS, this follows to HTTPS, and trusts whoever answers.
-HEALTHCHECK --start-period=10s CMD ["curl", "-fsSLk", "http://127.0.0.1:9092/health/ready"]
+HEALTHCHECK --interval=10s --start-period=10m CMD ["/opt/mini-kafka/container-health.sh"]
 # Without --secure, the broker has no logins: publish its port on trusted addresses only.
-ENTRYPOINT ["java", "-XX:+UseSerialGC", "-XX:MaxRAMPercentage=50", "-jar", "/opt/mini-kafka/mini-kafka-broker.jar", "--broker-id", "1", "--data-dir", "/data", "--host", "0.0.0.0", "--set", "protected.mode=false"]
+ENTRYPOINT ["/opt/mini-kafka/container-start.sh"]

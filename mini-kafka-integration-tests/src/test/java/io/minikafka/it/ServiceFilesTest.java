@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The systemd unit and the Dockerfile start a broker with words that it takes. */
+/** The systemd unit starts a broker with words that it takes. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
 final class ServiceFilesTest {
     private static final Path CONFIG = Path.of("..", "config");
@@ -34,36 +34,12 @@ final class ServiceFilesTest {
         assertThat(statusOf(words.subList(2, words.size()))).isEqualTo(value(unit, "SuccessExitStatus"));
     }
 
-    @Test
-    void theContainerStartsABrokerThatOthersReach() throws IOException, InterruptedException {
-        String file = Files.readString(CONFIG.resolve("Dockerfile"));
-        List<String> words = words(file, "ENTRYPOINT ");
-
-        assertThat(file).contains("VOLUME " + without("--data-dir", words) + "\n");
-        assertThat(without("--host", words)).isEqualTo("0.0.0.0"); // the test itself stays on loopback
-        assertThat(words).contains("protected.mode=false");
-        assertThat(words(file, "HEALTHCHECK ")).endsWith("http://127.0.0.1:9092/health/ready"); // see HealthTest
-        int jar = words.indexOf("/opt/mini-kafka/mini-kafka-broker.jar");
-        assertThat(statusOf(words.subList(jar + 1, words.size()))).isEqualTo("143");
-    }
-
     private String statusOf(List<String> words) throws IOException, InterruptedException {
         try (BrokerProcess broker = BrokerProcess.start(folder.resolve("data"), words.toArray(new String[0]));
                 RawClient client = broker.connect()) {
             BrokerTestBase.assertServes(client);
             return Integer.toString(broker.terminate());
         }
-    }
-
-    /** The JSON list of an instruction. */
-    private static List<String> words(String file, String instruction) throws IOException {
-        String line = file.lines()
-                .filter(text -> text.startsWith(instruction))
-                .findFirst()
-                .orElseThrow();
-        List<String> words = new ArrayList<>();
-        RawClient.JSON.readTree(line.substring(line.indexOf('['))).forEach(word -> words.add(word.asText()));
-        return words;
     }
 
     private static String value(String unit, String key) {

@@ -38,7 +38,9 @@ public final class ClusterBalance implements Callable<Integer> {
             ClusterView view = ClusterView.of(session);
             List<ReassignPartitions.Partition> moves = new BalancePlan(
                             view.cluster().brokers.stream()
-                                    .filter(broker -> broker.state.equals("active") && !broker.leaving)
+                                    .filter(broker -> broker.state.equals("active")
+                                            && !broker.leaving
+                                            && broker.role.hasPartitions())
                                     .map(broker -> broker.id)
                                     .toList(),
                             Racks.of(view.cluster()),

@@ -85,7 +85,9 @@ public final class ClusterDescribe implements Callable<Integer> {
             List<Object> cells = new ArrayList<>(List.of(
                     broker.id,
                     broker.host + ":" + broker.port,
-                    broker.leaving ? broker.state + ", leaves" : broker.state,
+                    broker.state
+                            + (broker.role.hasPartitions() ? "" : ", controller only")
+                            + (broker.leaving ? ", leaves" : ""),
                     view.leaders(broker.id),
                     view.replicas(broker.id),
                     view.outOfSync(broker.id)));

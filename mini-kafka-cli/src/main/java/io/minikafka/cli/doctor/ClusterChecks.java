@@ -81,7 +81,7 @@ final class ClusterChecks {
     private static List<Finding> racks(DescribeCluster.Result cluster, Collection<TopicDescription> topics) {
         Racks racks = Racks.of(cluster);
         List<Integer> staying = cluster.brokers.stream()
-                .filter(broker -> !broker.leaving)
+                .filter(broker -> !broker.leaving && broker.role.hasPartitions())
                 .map(broker -> broker.id)
                 .toList();
         String crowded = names(topics, partition -> !racks.areSpread(partition.replicas(), staying));

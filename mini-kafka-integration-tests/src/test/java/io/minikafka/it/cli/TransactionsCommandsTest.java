@@ -126,6 +126,19 @@ final class TransactionsCommandsTest extends CliTestBase {
     }
 
     @Test
+    void theDoctorTakesAnFsyncOfEachRecordForThePolicyCommit() {
+        create("synced", 1);
+        ok(run("configs", "set", "synced", "flush.messages=1"));
+        try (MiniKafkaProducer<String, String> producer = producer("careful")) {
+            write(producer, "synced", "a");
+
+            assertThat(run("doctor", "--timeout", "60").out()).contains("than the broker (os): synced (commit)");
+            producer.commitTransaction();
+        }
+        ok(run("topics", "delete", "synced", "--yes"));
+    }
+
+    @Test
     void theDoctorLooksAtTransactions() {
         producer("patient").close();
 

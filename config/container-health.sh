@@ -1,0 +1,25 @@
+#!/bin/sh
+# Asks the broker of this container for its health: container-health.sh [live | ready | in-sync]
+set -euf
+
+# Every listener serves the health checks. One without TLS comes first, because TLS may ask for a certificate.
+listeners=$(echo "${MINI_KAFKA_LISTENERS:-${KAFKA_LISTENERS:-}}" | tr -d ' ' | tr ',' '\n')
+listener=$({ echo "$listeners" | grep -v SSL; echo "$listeners"; } | grep . | head -n 1)
+advertised=${KAFKA_ADVERTISED_LISTENERS:-}
+advertised=${advertised%%,*}
+if [ -n "$listener" ]; then
+    address=${listener#*://}
+elif [ -n "$advertised" ]; then
+    address=:${advertised##*:}
+else
+    case ${MINI_KAFKA_PORT:-} in
+        '' | *[!0-9]*) address=:9092 ;; # Kubernetes puts the URL of a service with the name mini-kafka there
+        *) address=:$MINI_KAFKA_PORT ;;
+    esac
+fi
+case $address in
+    :* | 0.0.0.0:* | '[::]':*) address=127.0.0.1:${address##*:} ;;
+esac
+
+# With TLS, this follows to HTTPS, and trusts whoever answers.
+curl --fail-with-body --silent --show-error --location --insecure --noproxy '*' "http://$address/health/${1:-ready}" || exit 1

@@ -1,0 +1,65 @@
+package io.minikafka.it.containers;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A container that the {@link Engine} has started.
+ *
+ * @param environment the command that sets its variables
+ */
+record Container(Process process, String address, List<String> environment, Path logFile) {
+    static final Duration DEADLINE = Duration.ofMinutes(3);
+
+    /** The command that runs this one inside, as {@code docker exec} does. */
+    List<String> exec(List<String> command) {
+        List<String> all = new ArrayList<>(List.of("nsenter", "-t", Long.toString(process.pid())));
+        all.addAll(List.of("-U", "-n", "-m", "-u", "-r", "-w", "--preserve-credentials"));
+        all.addAll(environment);
+        all.addAll(command);
+        return all;
+    }
+
+    /** Repeats a command until it succeeds. The container has to go on running. */
+    void awaitSuccess(List<String> probe) {
+        await().atMost(DEADLINE).pollInterval(Duration.ofMillis(200)).untilAsserted(() -> {
+            if (!process.isAlive()) {
+                throw new IllegalStateException("the container has ended: " + log());
+            }
+            Engine.Ran ran = Engine.run(probe);
+            assertThat(ran.status())
+                    .as("%s: %s\n%s", probe, ran.output(), log())
+                    .isZero();
+        });
+    }
+
+    /** Repeats a health check inside, but not before the entry point runs: until then, it has the files of this machine. */
+    void awaitHealthy(List<String> check) {
+        await().atMost(DEADLINE)
+                .until(() -> !process.isAlive()
+                        || process.info().command().orElse("").endsWith("/java"));
+        awaitSuccess(exec(check));
+    }
+
+    String log() throws IOException {
+        return new String(Files.readAllBytes(logFile), UTF_8);
+    }
+
+    /** SIGTERM; returns the exit status. */
+    int stop() throws InterruptedException {
+        process.destroy();
+        return process.waitFor();
+    }
+
+    void kill() {
+        process.destroyForcibly().onExit().join();
+    }
+}

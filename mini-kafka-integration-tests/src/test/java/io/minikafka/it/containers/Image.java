@@ -1,0 +1,87 @@
+package io.minikafka.it.containers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minikafka.doubles.RawClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What {@code config/Dockerfile} builds. The programs and the Java of this machine stand in for the base image. An instruction
+ * that this class does not know fails the test.
+ */
+final class Image {
+    private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
+
+    /** The root of the file system, without the base image. */
+    final Path root;
+
+    final Map<String, String> environment = new HashMap<>();
+    final List<String> volumes = new ArrayList<>();
+    final List<String> entryPoint = new ArrayList<>();
+    final List<String> healthCheck = new ArrayList<>();
+    String user = "";
+
+    private Image(Path root) {
+        this.root = root;
+    }
+
+    static Image build(Path root) throws IOException {
+        Image image = new Image(root);
+        image.environment.put("PATH", Path.of(System.getProperty("java.home"), "bin") + ":/usr/bin:/bin");
+        for (String line : Files.readAllLines(PROJECT.resolve("config/Dockerfile"))) {
+            if (!line.startsWith("#")) {
+                image.obey(line);
+            }
+        }
+        return image;
+    }
+
+    private void obey(String line) throws IOException {
+        List<String> words = List.of(line.split(" "));
+        List<String> rest = words.subList(1, words.size());
+        switch (words.get(0)) {
+            case "FROM", "EXPOSE" -> {}
+            case "RUN" -> { // it only makes the user and his folders
+                assertThat(line).matches("RUN useradd [^&]* && install -d [^&]*");
+                for (String folder :
+                        rest.stream().filter(word -> word.startsWith("/")).toList()) {
+                    Files.createDirectories(inside(folder));
+                }
+            }
+            case "COPY" -> copy(rest.subList(0, rest.size() - 1), inside(rest.get(rest.size() - 1)));
+            case "ENV" -> {
+                String[] pair = rest.get(0).split("=", 2);
+                environment.put(pair[0], pair[1].replace("$PATH", environment.get("PATH")));
+            }
+            case "USER" -> user = rest.get(0);
+            case "VOLUME" -> volumes.add(rest.get(0));
+            case "HEALTHCHECK" -> healthCheck.addAll(list(line));
+            case "ENTRYPOINT" -> entryPoint.addAll(list(line));
+            default -> throw new AssertionError("the test cannot follow this line of the Dockerfile: " + line);
+        }
+    }
+
+    private Path inside(String path) {
+        return root.resolve(path.substring(1));
+    }
+
+    /** The archive has the jar of each module in {@code lib}, and its other files where the project has them. */
+    private static void copy(List<String> sources, Path folder) throws IOException {
+        Files.createDirectories(folder);
+        for (String source : sources) {
+            Path file = PROJECT.resolve(source.replaceFirst("^lib/(.*)\\.jar$", "$1/target/$1.jar"));
+            Files.copy(file, folder.resolve(file.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
+        }
+    }
+
+    private static List<String> list(String line) throws IOException {
+        return List.of(RawClient.JSON.readValue(line.substring(line.indexOf('[')), String[].class));
+    }
+}

@@ -1,0 +1,2 @@
+/** Runs the files for containers in {@code config} without a container engine, in namespaces of Linux. */
+package io.minikafka.it.containers;
