@@ -88,6 +88,10 @@ final class LeaveClusterTest {
                     .create(Access.BROKER, Topics.Spec.withDefaults("orders"))
                     .join();
             write(lost.broker(1), "first");
+            call(
+                    lost.broker(1),
+                    "alterConfigs",
+                    "{\"brokers\":[{\"set\":{\"log.roll.ms\":\"7000001\"}},{\"id\":1,\"set\":{\"log.retention.ms\":\"7000002\"}}]}");
             lost.stop(2); // there is another epoch in the log then
             write(lost.broker(1), "second");
             lost.start(2);
@@ -113,6 +117,8 @@ final class LeaveClusterTest {
                 next.resolve("broker-1").toString()));
         try (Broker alone = Broker.start(single)) {
             assertThat(read(alone)).containsSubsequence("first", "second");
+            assertThat(call(alone, "describeConfigs", "{\"topics\":[\"orders\"]}"))
+                    .contains("7000001", "7000002");
         }
 
         try (TestCluster found = TestCluster.start(next, 3)) {

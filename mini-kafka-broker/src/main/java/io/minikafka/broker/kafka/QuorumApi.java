@@ -19,6 +19,8 @@ final class QuorumApi {
     /** The name that Kafka's tools show beside the address of a voter. */
     private static final String LISTENER = "CONTROLLER";
 
+    private static final int FIRST_WITH_NODES = 2;
+
     private final BrokerAddresses addresses;
 
     QuorumApi(BrokerAddresses addresses) {
@@ -46,11 +48,10 @@ final class QuorumApi {
         }
         int id = addresses.brokerId();
         QuorumState.Replica self = new QuorumState.Replica(id, 0, QuorumState.UNKNOWN, QuorumState.UNKNOWN);
-        DescribeQuorumResponse answer = answer(new QuorumState(id, 0, 0, List.of(self), List.of()));
-        answer.nodes = addresses.all(call.client()).stream()
+        List<DescribeQuorumResponse.Node> nodes = addresses.all(call.client()).stream()
                 .map(broker -> node(id, broker.host, broker.port))
                 .toList();
-        call.reply(answer);
+        call.reply(answer(new QuorumState(id, 0, 0, List.of(self), List.of()), nodes, call));
     }
 
     private static boolean asksForMetadataLog(DescribeQuorumRequest request) {
@@ -66,15 +67,15 @@ final class QuorumApi {
                     call,
                     BrokerException.ofElement(ErrorCode.NOT_LEADER_OR_FOLLOWER, "the cluster has no controller now"));
         }
-        DescribeQuorumResponse answer = answer(cluster.quorum.get());
-        answer.nodes = cluster.brokers.stream()
+        List<DescribeQuorumResponse.Node> nodes = cluster.brokers.stream()
                 .filter(broker -> cluster.voters.contains(broker.id))
                 .map(broker -> node(broker.id, broker.host, broker.port))
                 .toList();
-        return answer;
+        return answer(cluster.quorum.get(), nodes, call);
     }
 
-    private static DescribeQuorumResponse answer(QuorumState quorum) {
+    private static DescribeQuorumResponse answer(
+            QuorumState quorum, List<DescribeQuorumResponse.Node> nodes, KafkaCall<?> call) {
         DescribeQuorumResponse.PartitionData partition = new DescribeQuorumResponse.PartitionData();
         partition.leaderId = quorum.leaderId;
         partition.leaderEpoch = (int) quorum.leaderEpoch;
@@ -86,6 +87,7 @@ final class QuorumApi {
         topic.partitions = List.of(partition);
         DescribeQuorumResponse answer = new DescribeQuorumResponse();
         answer.topics = List.of(topic);
+        answer.nodes = call.version() >= FIRST_WITH_NODES ? nodes : List.of();
         return answer;
     }
 

@@ -168,7 +168,11 @@ final class ChangeAuditTest extends KafkaTestBase {
                 json("deleteTopics", "old", OK, "{topics:['old']}"),
                 json("createPartitions", "orders", OK, "{topics:[{name:'orders',partitions:2}]}"),
                 json("deleteRecords", "orders", OK, "{partitions:[{" + PARTITION + ",offset:0}]}"),
-                json("alterConfigs", "2000", OK, "{topics:[{name:'orders',set:{'max.message.bytes':'2000'}}]}"),
+                json(
+                        "alterConfigs",
+                        "log.roll.ms",
+                        OK,
+                        "{topics:[{name:'orders',set:{'max.message.bytes':'2000'}}],brokers:[{set:{'log.roll.ms':'604800000'}}]}"),
                 json("alterOffsets", "idle", OK, "{groupId:'idle',partitions:[{" + PARTITION + ",to:'latest'}]}"),
                 json("deleteGroups", "idle", OK, "{groups:['idle']}"),
                 json("abortTransaction", "payments", OK, "{transactionalId:'payments'}"),
