@@ -246,8 +246,11 @@ public final class Connection implements AutoCloseable {
     }
 
     private BrokerException lost(String why) {
-        return new BrokerException(
-                ErrorCode.NETWORK_EXCEPTION, "the connection to " + channel.remoteAddress() + " ended: " + why);
+        return new BrokerException(ErrorCode.NETWORK_EXCEPTION, ended(why));
+    }
+
+    private String ended(String why) {
+        return "the connection to " + channel.remoteAddress() + " ended: " + why;
     }
 
     private final class Inbound extends SimpleChannelInboundHandler<Frame> {
@@ -279,7 +282,7 @@ public final class Connection implements AutoCloseable {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-            failAll(lost(String.valueOf(cause.getMessage())));
+            failAll(new BrokerException(ErrorCode.NETWORK_EXCEPTION, ended(String.valueOf(cause.getMessage())), cause));
             ctx.close();
         }
     }
