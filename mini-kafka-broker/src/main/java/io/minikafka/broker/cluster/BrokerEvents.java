@@ -39,7 +39,7 @@ final class BrokerEvents {
                     + ", with one replica fewer in sync: "
                     + left.size());
         }
-        if (!left.isEmpty()) {
+        if (!left.isEmpty() && now.state() == BrokerImage.State.ACTIVE) {
             return Optional.of("Broker " + id + " is no longer in sync for " + left.get(0).topic + "-"
                     + left.get(0).number + (left.size() > 1 ? " and " + (left.size() - 1) + " more" : ""));
         }
