@@ -41,6 +41,7 @@ public final class MiniKafkaAdmin implements Admin {
     private final ClusterCalls cluster;
     private final UserCalls users;
     private final AccessCalls access;
+    private final BrokerConfigCalls brokerConfigs;
     private final Duration apiTimeout;
 
     /**
@@ -74,6 +75,7 @@ public final class MiniKafkaAdmin implements Admin {
         this.cluster = new ClusterCalls(calls);
         this.users = new UserCalls(calls);
         this.access = new AccessCalls(calls);
+        this.brokerConfigs = new BrokerConfigCalls(calls);
         this.apiTimeout = Duration.ofMillis(config.apiTimeoutMs);
     }
 
@@ -135,6 +137,17 @@ public final class MiniKafkaAdmin implements Admin {
     @Override
     public CompletableFuture<List<ConfigEntry>> describeBrokerConfigs() {
         return topics.describeBrokerConfigs();
+    }
+
+    @Override
+    public CompletableFuture<List<ConfigEntry>> describeBrokerConfigs(BrokerResource resource) {
+        return brokerConfigs.describe(resource);
+    }
+
+    @Override
+    public CompletableFuture<Void> alterBrokerConfigs(
+            BrokerResource resource, ConfigChanges changes, Execution execution) {
+        return brokerConfigs.alter(resource, changes, execution);
     }
 
     @Override
