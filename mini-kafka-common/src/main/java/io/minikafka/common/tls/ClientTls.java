@@ -1,5 +1,6 @@
 package io.minikafka.common.tls;
 
+import java.util.Arrays;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Parser;
@@ -30,7 +31,7 @@ public final class ClientTls {
     public static final Key<String> SECURITY_PROTOCOL = new Key<>(
             "security.protocol",
             PLAINTEXT,
-            Parser.oneOf(PLAINTEXT, SSL, SASL + PLAINTEXT, SASL + SSL),
+            inAnyCase(PLAINTEXT, SSL, SASL + PLAINTEXT, SASL + SSL),
             "SSL for connections with TLS, PLAINTEXT for those without. With SASL_ before it, there must be a user, who logs in in any case");
     public static final Key<String> TRUSTSTORE = new Key<>(
             "ssl.truststore.location",
@@ -114,6 +115,14 @@ public final class ClientTls {
         } catch (IOException | GeneralSecurityException e) {
             throw new ConfigException("TLS cannot be used: " + e.getMessage(), e);
         }
+    }
+
+    /** As Kafka's clients take the name of a protocol. */
+    private static Parser<String> inAnyCase(String... names) {
+        return new Parser<>("one of " + String.join(", ", names), text -> Arrays.stream(names)
+                .filter(text::equalsIgnoreCase)
+                .findAny()
+                .orElseThrow(IllegalArgumentException::new));
     }
 
     /** Whether the protocol begins with a login. */
