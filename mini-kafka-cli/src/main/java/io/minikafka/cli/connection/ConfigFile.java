@@ -1,5 +1,6 @@
 package io.minikafka.cli.connection;
 
+import java.util.Locale;
 import io.minikafka.admin.AdminConfig;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.common.config.Key;
@@ -68,12 +69,14 @@ record ConfigFile(Path path, SortedMap<String, String> settings) {
      * security.protocol}, any unknown name may have been meant to turn TLS on.
      */
     private void requireNoMistake(String unknown, Set<String> known) {
-        Optional<String> similar = Nearest.of(unknown, known);
-        if (similar.isPresent() || !settings.containsKey(PROTOCOL)) {
+        if (Nearest.of(unknown, known).isPresent() || !settings.containsKey(PROTOCOL)) {
+            String visible = unknown.replace("\uFEFF", "");
+            Optional<String> meant = Nearest.setting(visible, known)
+                    .or(() -> Optional.of(PROTOCOL).filter(visible::startsWith)); // it lacks its equals sign
+            String otherwise = settings.containsKey(PROTOCOL) ? "remove it" : "remove it, or set " + PROTOCOL + " to say whether to use TLS";
             throw CliException.usage(
                     "--command-config: " + path + " has " + unknown + ", which is not a setting",
-                    similar.map(name -> "did you mean " + name + "?")
-                            .orElse("remove it, or set " + PROTOCOL + " to say whether to use TLS"));
+                    meant.map(name -> "did you mean " + name + "?").orElse(otherwise));
         }
     }
 
@@ -92,7 +95,7 @@ record ConfigFile(Path path, SortedMap<String, String> settings) {
 
     /** Returns the settings of TLS if the file does not turn it on. */
     List<String> withoutTls() {
-        return settings.getOrDefault(PROTOCOL, "PLAINTEXT").strip().endsWith("PLAINTEXT")
+        return settings.getOrDefault(PROTOCOL, "PLAINTEXT").strip().toUpperCase(Locale.ROOT).endsWith("PLAINTEXT")
                 ? ClientTls.KEYS.stream()
                         .map(Key::name)
                         .filter(name -> !name.equals(PROTOCOL) && settings.containsKey(name))

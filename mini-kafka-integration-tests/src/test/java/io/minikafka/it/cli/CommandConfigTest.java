@@ -38,6 +38,7 @@ final class CommandConfigTest extends CliTestBase {
             SECURITY_PROTOCOL=SSL                        | did you mean security.protocol?
             security.protocolSSL                         | did you mean security.protocol?
             acks=1;\uFEFFsecurty.protocol=SSL            | did you mean security.protocol?
+            security.protocol=SSL;ssl.key.location=a     | remove it
             tls=on                                       | remove it, or set security.protocol
             security.protocol=SSL;ssl.trustore.location= | did you mean ssl.truststore.location?
             """)
