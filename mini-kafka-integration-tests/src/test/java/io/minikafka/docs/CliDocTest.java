@@ -50,11 +50,30 @@ final class CliDocTest {
             On a terminal, control characters in records and names are shown as `\\n`, `\\x1b` or `\\u202e`, so they cannot do any
             harm. Keys and values are written unchanged to a pipe or file.
 
-            `produce --json` reads the lines that `consume --json` writes. `key`, `value` and the values of `headers` are text, null,
-            or `{"base64":"…"}` for bytes that are not text.
-
             `topics delete`, `topics trim`, `groups delete`, `groups reset-offsets` and `users remove` ask for confirmation.
             `--yes` does not ask, and `--dry-run` only shows the effect. A script has to use one of them.
+
+            ## Files and standard input
+
+            Records, JSON, settings, certificates, passwords and tokens are read in the same way, by the commands, the clients and the broker. A byte-order mark is skipped,
+            and UTF-16 or UTF-32 that has one is decoded. CRLF and a lone CR end a line. UTF-16 without a mark, gzip and ZIP are refused by name.
+
+            | input | blank lines | a line that is not UTF-8 | limit |
+            |---|---|---|---|
+            | `produce` | empty records | stays as it is, with one warning | 64 MiB a line |
+            | `produce -k` | skipped | stays as it is, with one warning | 64 MiB a line |
+            | `produce --json` | skipped | refused | a record: 64 MiB, 1,000 levels, 2,000,000 names, values and brackets |
+            | settings, PEM | skipped | read as Windows-1252, which has the characters of ISO 8859-1 | 16 MiB |
+            | passwords, tokens, `${file:…}`, `rpc METHOD -` | skipped around the text | refused | 16 MiB |
+
+            `produce --raw` keeps the bytes as they are: only a line feed ends a line, and nothing is decoded. In `-k` and in `consume --separator`, `\\t` is a tab, and `\\\\t` is those two characters.
+
+            `produce --json` reads what `consume --json` writes: objects, each beginning on a line of its own, or an array of them. The fields are `value`, `key`, `headers` and `timestamp`;
+            `topic`, `partition` and `offset` are skipped. A key or value is text, null, `{"base64":"…"}` for bytes, or another object or an array, which is written as JSON without white space.
+            An unknown field is an error if it resembles one that is missing, such as `Key`. Any other gets a warning, and is not written.
+
+            `produce` reads a file twice: it checks the form of each record and its size against `max.request.size`, and writes only if all pass. That holds for `-F FILE`, and except on
+            Windows for `< FILE`. The broker can still refuse a record, for example for `max.message.bytes`. A pipe or a terminal is written as it comes, and an error says how many records were written before it.
 
             ## Exit codes
 
