@@ -1,6 +1,5 @@
 package io.minikafka.cli.connection;
 
-import java.util.Locale;
 import io.minikafka.admin.AdminConfig;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.common.config.Key;
@@ -18,6 +17,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -73,7 +73,9 @@ record ConfigFile(Path path, SortedMap<String, String> settings) {
             String visible = unknown.replace("\uFEFF", "");
             Optional<String> meant = Nearest.setting(visible, known)
                     .or(() -> Optional.of(PROTOCOL).filter(visible::startsWith)); // it lacks its equals sign
-            String otherwise = settings.containsKey(PROTOCOL) ? "remove it" : "remove it, or set " + PROTOCOL + " to say whether to use TLS";
+            String otherwise = settings.containsKey(PROTOCOL)
+                    ? "remove it"
+                    : "remove it, or set " + PROTOCOL + " to say whether to use TLS";
             throw CliException.usage(
                     "--command-config: " + path + " has " + unknown + ", which is not a setting",
                     meant.map(name -> "did you mean " + name + "?").orElse(otherwise));
@@ -95,7 +97,10 @@ record ConfigFile(Path path, SortedMap<String, String> settings) {
 
     /** Returns the settings of TLS if the file does not turn it on. */
     List<String> withoutTls() {
-        return settings.getOrDefault(PROTOCOL, "PLAINTEXT").strip().toUpperCase(Locale.ROOT).endsWith("PLAINTEXT")
+        return settings.getOrDefault(PROTOCOL, "PLAINTEXT")
+                        .strip()
+                        .toUpperCase(Locale.ROOT)
+                        .endsWith("PLAINTEXT")
                 ? ClientTls.KEYS.stream()
                         .map(Key::name)
                         .filter(name -> !name.equals(PROTOCOL) && settings.containsKey(name))

@@ -1,6 +1,5 @@
 package io.minikafka.common.tls;
 
-import java.util.Arrays;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Parser;
@@ -16,6 +15,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.KeyManagerFactory;
@@ -119,10 +119,12 @@ public final class ClientTls {
 
     /** As Kafka's clients take the name of a protocol. */
     private static Parser<String> inAnyCase(String... names) {
-        return new Parser<>("one of " + String.join(", ", names), text -> Arrays.stream(names)
-                .filter(text::equalsIgnoreCase)
-                .findAny()
-                .orElseThrow(IllegalArgumentException::new));
+        return new Parser<>(
+                "one of " + String.join(", ", names),
+                text -> Arrays.stream(names)
+                        .filter(text::equalsIgnoreCase)
+                        .findAny()
+                        .orElseThrow(IllegalArgumentException::new));
     }
 
     /** Whether the protocol begins with a login. */

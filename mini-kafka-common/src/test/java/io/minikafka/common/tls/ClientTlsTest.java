@@ -141,13 +141,13 @@ final class ClientTlsTest {
         assertThat(open()).isPresent();
     }
 
-
     @ParameterizedTest
     @CsvSource({"plaintext, false, false", "ssl, true, false", "Sasl_Plaintext, false, true", "sasl_ssl, true, true"})
     void theProtocolCountsInAnyCase(String protocol, boolean encrypted, boolean login) {
         settings.put("security.protocol", protocol);
 
         assertThat(open().isPresent()).isEqualTo(encrypted);
-        assertThat(ClientTls.needsLogin(Settings.parse(ClientTls.KEYS, settings))).isEqualTo(login);
+        assertThat(ClientTls.needsLogin(Settings.parse(ClientTls.KEYS, settings)))
+                .isEqualTo(login);
     }
 }
