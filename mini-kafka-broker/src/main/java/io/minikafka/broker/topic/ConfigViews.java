@@ -23,6 +23,8 @@ import java.util.stream.Stream;
 
 /** Describes the configs of topics and the settings of the broker, each with its source. Threads: any. */
 public final class ConfigViews {
+    private static final String DEFAULT_REPLICAS = "default.replication.factor";
+
     private final MetadataStore metadata;
     private final BrokerSettings broker;
     private final TopicDefaults defaults;
@@ -101,13 +103,21 @@ public final class ConfigViews {
         return synonyms;
     }
 
+    private String defaultReplicas() {
+        return broker.keys().stream()
+                .filter(key -> key.name().equals(DEFAULT_REPLICAS))
+                .map(broker::valueOf)
+                .findAny()
+                .orElse("-1");
+    }
+
     /** What -1 means for a new topic now. Kafka's tools do not know that these settings may be -1. */
     private String effective(String name, String value) {
         int replicas = Math.max(1, Math.min(3, metadata.brokers().size()));
         return switch (value.equals("-1") ? name : "") {
-            case "default.replication.factor",
-                    "offsets.topic.replication.factor",
-                    "transaction.state.log.replication.factor" -> Integer.toString(replicas);
+            case DEFAULT_REPLICAS -> Integer.toString(replicas);
+            case "offsets.topic.replication.factor", "transaction.state.log.replication.factor" ->
+                effective(DEFAULT_REPLICAS, defaultReplicas());
             case MIN_INSYNC_REPLICAS, "transaction.state.log.min.isr" -> Integer.toString((replicas + 1) / 2);
             default -> value;
         };
