@@ -34,6 +34,9 @@ final class KafkaSamples {
     /** In filters of ACLs. */
     private static final byte ANY = 1;
 
+    /** Among the resources of configs. */
+    private static final byte BROKER = 4;
+
     private final String name; // of every topic, group and whatever else has a name
     private final Uuid topicId;
     private final byte resourceType;
@@ -100,7 +103,12 @@ final class KafkaSamples {
             case "INT64" -> field.equals("duration_filter") ? -1L : 0L;
             case "FLOAT64" -> 0.0;
             case "UUID" -> topicId;
-            case "STRING" -> field.equals("entity_type") ? "user" : name;
+            case "STRING" ->
+                switch (field) {
+                    case "entity_type" -> "user";
+                    case "resource_name" -> resourceType == BROKER ? "" : name; // all brokers
+                    default -> name;
+                };
             case "BYTES" -> ByteBuffer.allocate(1);
             case "RECORDS" -> null;
             default -> throw new IllegalArgumentException(type.toString());
