@@ -142,6 +142,7 @@
                                 <include>io/minikafka/broker/disk/**</include>
                                 <include>io/minikafka/broker/log/Batches*.class</include>
                                 <include>io/minikafka/broker/log/CapturedLog.class</include>
+                                <include>io/minikafka/broker/network/TestListener.class</include>
                             </includes>
                             <excludes>
                                 <exclude>**/*Test.class</exclude>

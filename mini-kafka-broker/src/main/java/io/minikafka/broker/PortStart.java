@@ -54,7 +54,7 @@ final class PortStart {
         this.listeners = context.config.listeners();
         this.logins = logins;
         this.memory = new MemoryBudget(context.config.network().maxQueuedBytes());
-        this.connections = new OpenConnections(context.clock, memory, logins);
+        this.connections = new OpenConnections(context.clock, memory);
     }
 
     /** Fails as {@link #open} would if another program listens at one of the ports. */

@@ -10,7 +10,7 @@ import io.minikafka.broker.network.NetworkServer;
 import io.minikafka.broker.network.OpenConnections;
 import io.minikafka.broker.network.ProtocolService;
 import io.minikafka.broker.network.Protocols;
-import io.minikafka.broker.security.LoginPolicy;
+import io.minikafka.broker.network.TestListener;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.turns.FirstTurn;
 import java.io.IOException;
@@ -66,11 +66,14 @@ final class RelayedMachines implements QuorumLogContract.Machines {
                 FileSystem.local().openFiles(),
                 NetworkServer.newLoops(config),
                 FirstTurn::new,
-                new Protocols(none, none, none, Optional.of(relay)),
-                Optional.empty(),
-                new OpenConnections(InstantSource.system(), new MemoryBudget(1 << 20), LoginPolicy.OPEN));
+                new OpenConnections(InstantSource.system(), new MemoryBudget(1 << 20)));
         try {
-            machine.port = machine.server.start().getPort();
+            machine.port = machine.server
+                    .listen(
+                            config.host(),
+                            config.port(),
+                            TestListener.of(new Protocols(none, none, none, Optional.of(relay))))
+                    .getPort();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

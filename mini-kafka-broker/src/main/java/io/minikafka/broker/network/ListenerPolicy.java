@@ -8,9 +8,4 @@ import io.minikafka.broker.security.LoginPolicy;
  * @param name by which the brokers of a cluster match their listeners; empty for the only one of a broker that does not name it
  * @param advertised the address that its clients get for this broker
  */
-public record ListenerPolicy(String name, AdvertisedAddress advertised, LoginPolicy logins) {
-    /** Of a broker with one listener, whose clients get the address at which they reached it. */
-    public static ListenerPolicy unnamed(LoginPolicy logins) {
-        return new ListenerPolicy("", AdvertisedAddress.AS_REACHED, logins);
-    }
-}
+public record ListenerPolicy(String name, AdvertisedAddress advertised, LoginPolicy logins) {}

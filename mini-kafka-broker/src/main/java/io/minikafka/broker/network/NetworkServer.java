@@ -69,7 +69,6 @@ public final class NetworkServer implements AutoCloseable {
     private final OpenConnections open;
     private final OncePerMinute strangers = new OncePerMinute();
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
-    private ListenerService only; // null unless the constructor has got it
 
     /**
      * @param files says how many connections the operating system allows
@@ -95,19 +94,6 @@ public final class NetworkServer implements AutoCloseable {
         this.places = new ConnectionPlaces(config, files, open, connections);
     }
 
-    /** A server with one listener, which {@link #start} opens at the host and port of {@code config}. */
-    public NetworkServer(
-            NetworkConfig config,
-            OpenFiles files,
-            EventLoopGroup loops,
-            Function<ConnectionMemory, ChannelHandler> firstTurns,
-            Protocols protocols,
-            Optional<Encryption> encryption,
-            OpenConnections open) {
-        this(config, files, loops, firstTurns, open);
-        this.only = new ListenerService(open.onlyListener(), protocols, encryption);
-    }
-
     /** Creates the event loops of a server. Their threads start with their first tasks. */
     public static EventLoopGroup newLoops(NetworkConfig config) {
         return new MultiThreadIoEventLoopGroup(
@@ -128,11 +114,6 @@ public final class NetworkServer implements AutoCloseable {
     /** The thread that accepts connections. */
     public EventExecutor acceptor() {
         return acceptor.next();
-    }
-
-    /** Opens the one listener that the constructor has got. */
-    public InetSocketAddress start() throws IOException {
-        return listen(config.host(), config.port(), only);
     }
 
     /** Binds a port and returns its address. If that fails, the exception names the address. */

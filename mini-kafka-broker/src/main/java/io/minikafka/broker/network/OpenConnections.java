@@ -1,6 +1,5 @@
 package io.minikafka.broker.network;
 
-import io.minikafka.broker.security.LoginPolicy;
 import io.minikafka.broker.stats.ConnectionStats;
 import io.minikafka.common.api.DescribeBroker;
 import java.net.SocketAddress;
@@ -24,13 +23,11 @@ public final class OpenConnections {
     private final LongAdder refused = new LongAdder();
     private final InstantSource clock;
     private final MemoryBudget memory;
-    private final LoginPolicy logins;
     private final ClosingLog closings = new ClosingLog(System::nanoTime);
 
-    public OpenConnections(InstantSource clock, MemoryBudget memory, LoginPolicy logins) {
+    public OpenConnections(InstantSource clock, MemoryBudget memory) {
         this.clock = clock;
         this.memory = memory;
-        this.logins = logins;
     }
 
     /** Adds an accepted connection. The caller removes it when it has ended. */
@@ -38,11 +35,6 @@ public final class OpenConnections {
         Peer peer = new Peer(accepted.incrementAndGet(), address, clock.millis(), traffic, listener, closings);
         open.add(peer);
         return peer;
-    }
-
-    /** Of a server with one listener. */
-    ListenerPolicy onlyListener() {
-        return ListenerPolicy.unnamed(logins);
     }
 
     void remove(Peer peer) {

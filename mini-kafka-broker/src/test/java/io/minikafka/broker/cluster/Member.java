@@ -8,13 +8,13 @@ import io.minikafka.broker.network.NetworkConfig;
 import io.minikafka.broker.network.NetworkServer;
 import io.minikafka.broker.network.OpenConnections;
 import io.minikafka.broker.network.Protocols;
+import io.minikafka.broker.network.TestListener;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.MemberHandlers;
 import io.minikafka.broker.request.SlowWork;
 import io.minikafka.broker.request.WaitingRequests;
 import io.minikafka.broker.rpc.JsonRpc;
 import io.minikafka.broker.rpc.RpcService;
-import io.minikafka.broker.security.LoginPolicy;
 import io.minikafka.broker.stats.RequestStats;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FileSystem;
@@ -66,10 +66,9 @@ final class Member {
                 FileSystem.local().openFiles(),
                 NetworkServer.newLoops(network),
                 FirstTurn::new,
-                new Protocols(rpc, rpc, rpc, Optional.empty()),
-                Optional.empty(),
-                new OpenConnections(BrokerClock.system(), new MemoryBudget(1 << 30), LoginPolicy.OPEN));
-        InetSocketAddress address = server.start();
+                new OpenConnections(BrokerClock.system(), new MemoryBudget(1 << 30)));
+        InetSocketAddress address = server.listen(
+                network.host(), network.port(), TestListener.of(new Protocols(rpc, rpc, rpc, Optional.empty())));
         new DefaultThreadFactory("start-" + id, true)
                 .newThread(() -> start(address))
                 .start();

@@ -9,7 +9,7 @@ import io.minikafka.broker.network.NetworkServer;
 import io.minikafka.broker.network.OpenConnections;
 import io.minikafka.broker.network.ProtocolService;
 import io.minikafka.broker.network.Protocols;
-import io.minikafka.broker.security.LoginPolicy;
+import io.minikafka.broker.network.TestListener;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.turns.FirstTurn;
 import java.io.IOException;
@@ -52,10 +52,12 @@ final class RaftRelayTest {
                 FileSystem.local().openFiles(),
                 NetworkServer.newLoops(config),
                 FirstTurn::new,
-                new Protocols(none, none, none, Optional.of(new RaftRelay(() -> Optional.ofNullable(target.get())))),
-                Optional.empty(),
-                new OpenConnections(InstantSource.system(), new MemoryBudget(1 << 20), LoginPolicy.OPEN));
-        address = server.start();
+                new OpenConnections(InstantSource.system(), new MemoryBudget(1 << 20)));
+        address = server.listen(
+                config.host(),
+                config.port(),
+                TestListener.of(new Protocols(
+                        none, none, none, Optional.of(new RaftRelay(() -> Optional.ofNullable(target.get()))))));
     }
 
     @AfterEach

@@ -2,7 +2,6 @@ package io.minikafka.broker.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minikafka.broker.security.LoginPolicy;
 import io.minikafka.broker.storage.FileSystem;
 import io.netty.channel.Channel;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -22,7 +21,7 @@ final class ConnectionPlacesTest {
             new NetworkConfig("127.0.0.1", 0, 1, 1 << 20, 1 << 20, 3, 100, Duration.ofMinutes(1));
 
     private final MemoryBudget memory = new MemoryBudget(1 << 20);
-    private final OpenConnections open = new OpenConnections(InstantSource.system(), memory, LoginPolicy.OPEN);
+    private final OpenConnections open = new OpenConnections(InstantSource.system(), memory);
     private final Map<Channel, ProtocolDetector> connections = new LinkedHashMap<>();
     private final ConnectionPlaces places =
             new ConnectionPlaces(CONFIG, FileSystem.local().openFiles(), open, connections);

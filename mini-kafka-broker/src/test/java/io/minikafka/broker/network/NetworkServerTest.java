@@ -2,7 +2,6 @@ package io.minikafka.broker.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minikafka.broker.security.LoginPolicy;
 import io.minikafka.broker.storage.FileSystem;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.io.IOException;
@@ -29,11 +28,15 @@ final class NetworkServerTest {
                 FileSystem.local().openFiles(),
                 NetworkServer.newLoops(config),
                 memory -> new ChannelInboundHandlerAdapter(),
-                new Protocols(closing, closing, closing, Optional.empty()),
-                Optional.empty(),
-                new OpenConnections(InstantSource.system(), new MemoryBudget(1 << 20), LoginPolicy.OPEN))) {
-            server.start();
-            InetSocketAddress again = server.start();
+                new OpenConnections(InstantSource.system(), new MemoryBudget(1 << 20)))) {
+            server.listen(
+                    config.host(),
+                    config.port(),
+                    TestListener.of(new Protocols(closing, closing, closing, Optional.empty())));
+            InetSocketAddress again = server.listen(
+                    config.host(),
+                    config.port(),
+                    TestListener.of(new Protocols(closing, closing, closing, Optional.empty())));
 
             try (Socket client = new Socket(again.getAddress(), again.getPort())) {
                 client.getOutputStream().write(new byte[8]);

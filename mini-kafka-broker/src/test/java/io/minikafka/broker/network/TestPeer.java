@@ -26,7 +26,7 @@ public final class TestPeer {
                 channel.remoteAddress(),
                 0,
                 new ConnectionStats(),
-                ListenerPolicy.unnamed(logins),
+                new ListenerPolicy("", AdvertisedAddress.AS_REACHED, logins),
                 new ClosingLog(System::nanoTime));
     }
 }

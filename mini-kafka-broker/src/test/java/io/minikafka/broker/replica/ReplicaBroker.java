@@ -12,6 +12,7 @@ import io.minikafka.broker.network.NetworkConfig;
 import io.minikafka.broker.network.NetworkServer;
 import io.minikafka.broker.network.OpenConnections;
 import io.minikafka.broker.network.Protocols;
+import io.minikafka.broker.network.TestListener;
 import io.minikafka.broker.request.BatchWriter;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.FollowerFetches;
@@ -20,7 +21,6 @@ import io.minikafka.broker.request.SlowWork;
 import io.minikafka.broker.request.WaitingRequests;
 import io.minikafka.broker.rpc.JsonRpc;
 import io.minikafka.broker.rpc.RpcService;
-import io.minikafka.broker.security.LoginPolicy;
 import io.minikafka.broker.stats.RequestStats;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FileSystem;
@@ -109,10 +109,10 @@ final class ReplicaBroker {
                 FileSystem.local().openFiles(),
                 loops,
                 FirstTurn::new,
-                new Protocols(rpc, rpc, rpc, Optional.empty()),
-                Optional.empty(),
-                new OpenConnections(BrokerClock.system(), new MemoryBudget(1 << 30), LoginPolicy.OPEN));
-        port = server.start().getPort();
+                new OpenConnections(BrokerClock.system(), new MemoryBudget(1 << 30)));
+        port = server.listen(
+                        network.host(), network.port(), TestListener.of(new Protocols(rpc, rpc, rpc, Optional.empty())))
+                .getPort();
     }
 
     void apply(MetadataImage next) {
