@@ -43,6 +43,7 @@ record CommandLineOptions(
         Optional<String> answer) {
     private static final String OVERRIDE = "--override";
     private static final String IGNORE_ENVIRONMENT = "--ignore-environment";
+    private static final String DAEMON = "-daemon"; // of Kafka's start script
     private static final String CONFIG = "--config";
     private static final String SET = "--set";
     private static final String HELP = "--help";
@@ -124,7 +125,7 @@ record CommandLineOptions(
                 problems.add(word + " is not an option"
                         + hint(word, parsed.commandSpec().optionsMap().keySet()));
             }
-            valueFollows = isOption && !word.contains("=");
+            valueFollows = isOption && !word.contains("=") && !word.equals(DAEMON);
         }
         return files;
     }
@@ -204,6 +205,9 @@ record CommandLineOptions(
 
     /** Only some settings are options, but each can be given with {@code --set}. */
     private static String hint(String word, Set<String> options) {
+        if (word.equals(DAEMON)) {
+            return "; the broker stays in the foreground, and docs/operations.md says how to run it as a service";
+        }
         String setting = word.replaceFirst("^-+", "").replaceFirst("=.*", "").replace('-', '.');
         if (BrokerConfig.KEYS.stream().anyMatch(key -> key.name().equals(setting))
                 || KafkaTable.broker().find(setting).isPresent()) {

@@ -101,4 +101,19 @@ final class CommandLineOptionsTest {
         assertThat(CommandLineOptions.parse(new String[] {"--help"}).answer().orElseThrow())
                 .contains("--broker-id", "--port", "--host", "--data-dir", "--config", "--set", "--version");
     }
+
+    @Test
+    void whatOtherWaysToRunKafkaHaveGetsARemedy(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("server.properties"), "node.id=1\nzookeeper.connect=zk:2181\n");
+
+        assertThatThrownBy(() -> CommandLineOptions.parse(new String[] {"-daemon", file.toString()}, Map.of()))
+                .hasMessageContaining("-daemon is not an option; the broker stays in the foreground")
+                .hasMessageContaining("zookeeper.connect is not a setting; as in Kafka 4, there is no ZooKeeper")
+                .hasMessageNotContaining("broker.id");
+        assertThat(CommandLineOptions.parse(new String[0], Map.of("KAFKA_CFG_NODE_ID", "1"))
+                        .notes())
+                .singleElement()
+                .asString()
+                .contains("KAFKA_CFG_NODE_ID (KAFKA_NODE_ID is one)");
+    }
 }

@@ -96,6 +96,9 @@ public final class Translation {
     }
 
     private String hint(String name) {
+        if (name.startsWith("zookeeper.")) {
+            return "; as in Kafka 4, there is no ZooKeeper: remove it, and see docs/cluster.md for several brokers";
+        }
         Set<String> names = new HashSet<>(keys.keySet());
         KafkaTable.broker().rows().forEach(row -> names.add(row.name()));
         return Nearest.setting(name, names)

@@ -21,6 +21,9 @@ public final class Variables {
     private static final String KAFKA = "KAFKA_";
     private static final String OWN = "MINI_KAFKA_";
 
+    /** Bitnami's image of Kafka has KAFKA_CFG_ for a prefix. */
+    private static final String BITNAMI = "cfg.";
+
     /** Kafka's image formats its folder with it. A broker of ours makes the id of its cluster. */
     private static final String CLUSTER_ID = "CLUSTER_ID";
 
@@ -100,6 +103,9 @@ public final class Variables {
     private void addOfKafka(Variable given) {
         if (isOfKafka(given.name())) {
             kafka.add(given);
+        } else if (given.name().startsWith(BITNAMI) && isOfKafka(given.name().substring(BITNAMI.length()))) {
+            ignored.add(
+                    given.variable() + " (" + variableOf(given.name().substring(BITNAMI.length()), KAFKA) + " is one)");
         } else if (keys.contains(given.name())) {
             ignored.add(given.variable() + " (" + variableOf(given.name(), OWN) + " is one)");
         } else {
