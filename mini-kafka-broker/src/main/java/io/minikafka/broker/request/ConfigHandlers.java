@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** {@code describeConfigs} and {@code alterConfigs}: each topic and broker succeeds or fails by itself. */
 public final class ConfigHandlers implements HandlerSet {
@@ -84,7 +85,11 @@ public final class ConfigHandlers implements HandlerSet {
 
     private List<DescribeConfigs.Entry> describeBroker(Access access, DescribeConfigs.View view) {
         return switch (view) {
-            case SETTINGS -> ConfigView.entries(configs.broker(access, AclOperation.DESCRIBE_CONFIGS));
+            case SETTINGS ->
+                ConfigView.entries(Stream.concat(
+                                configs.broker(access, AclOperation.DESCRIBE_CONFIGS).stream(),
+                                configs.givenKafkaNames(access).stream())
+                        .toList());
             case ALL_BROKERS -> ConfigView.entries(configs.allBrokers(access, AclOperation.DESCRIBE_CONFIGS));
             case LOGGERS -> levels.describe(access);
         };

@@ -66,6 +66,15 @@ public final class ConfigViews {
         return KafkaNames.of(broker, defaults.brokerId(), dataDir);
     }
 
+    /** Those of {@link #kafkaNames} that the broker was started with. */
+    public List<ConfigView> givenKafkaNames(Access access) {
+        return kafkaNames(access).stream()
+                .filter(view -> broker.given().containsKey(view.entry().name))
+                .filter(view ->
+                        broker.keys().stream().noneMatch(key -> key.name().equals(view.entry().name)))
+                .toList();
+    }
+
     private List<ConfigView> views(Stream<Key<?>> keys, int brokerId) {
         BrokerConfigs dynamic = metadata.image().brokerConfigs();
         return keys.map(key -> view(key, synonyms(key, dynamic, brokerId))).toList();
@@ -103,12 +112,12 @@ public final class ConfigViews {
         return synonyms;
     }
 
-    private String defaultReplicas() {
+    private int defaultReplicas() {
         return broker.keys().stream()
                 .filter(key -> key.name().equals(DEFAULT_REPLICAS))
-                .map(broker::valueOf)
+                .map(key -> Integer.parseInt(broker.valueOf(key).strip()))
                 .findAny()
-                .orElse("-1");
+                .orElse(-1);
     }
 
     /** What -1 means for a new topic now. Kafka's tools do not know that these settings may be -1. */
@@ -117,7 +126,7 @@ public final class ConfigViews {
         return switch (value.equals("-1") ? name : "") {
             case DEFAULT_REPLICAS -> Integer.toString(replicas);
             case "offsets.topic.replication.factor", "transaction.state.log.replication.factor" ->
-                effective(DEFAULT_REPLICAS, defaultReplicas());
+                Integer.toString(defaultReplicas() > 3 ? defaultReplicas() : replicas);
             case MIN_INSYNC_REPLICAS, "transaction.state.log.min.isr" -> Integer.toString((replicas + 1) / 2);
             default -> value;
         };

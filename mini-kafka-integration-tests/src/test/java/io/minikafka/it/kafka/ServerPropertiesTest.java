@@ -3,6 +3,7 @@ package io.minikafka.it.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.minikafka.admin.MiniKafkaAdmin;
 import io.minikafka.doubles.BrokerProcess;
 import io.minikafka.doubles.StablePort;
 import java.io.IOException;
@@ -98,6 +99,11 @@ final class ServerPropertiesTest {
                                 .get("retention.ms")
                                 .value())
                         .isEqualTo("7200000");
+            }
+            try (MiniKafkaAdmin own = new MiniKafkaAdmin(Map.of("bootstrap.servers", "127.0.0.1:" + port))) {
+                assertThat(own.describeBrokerConfigs().join())
+                        .extracting(entry -> entry.name() + "=" + entry.value())
+                        .containsOnlyOnce("log.retention.hours=2", "node.id=1", "process.roles=broker,controller");
             }
             assertThat(broker.err())
                     .containsOnlyOnce(
