@@ -195,7 +195,7 @@ public record BrokerConfig(
             "offsets.topic.replication.factor",
             "-1",
             Parser.int32Or(-1, 1, Short.MAX_VALUE),
-            "In a cluster: replicas of __consumer_offsets, as far as there are brokers; -1 follows default.replication.factor. Only used at the first start");
+            "In a cluster: replicas of __consumer_offsets, as far as there are brokers; -1 for 3, or for default.replication.factor if that is more. Only used at the first start; a single broker that grows into a cluster gets 3");
 
     /** All settings, in the order of {@code docs/config.md}. */
     public static final List<Key<?>> KEYS = Stream.<List<Key<?>>>of(

@@ -45,7 +45,7 @@ record TransactionSettings(
             "transaction.state.log.replication.factor",
             "-1",
             Parser.int32Or(-1, 1, Short.MAX_VALUE),
-            "In a cluster: replicas of __transaction_state, as far as there are brokers; -1 follows default.replication.factor. Only used when the topic is"
+            "In a cluster: replicas of __transaction_state, as far as there are brokers; -1 for 3, or for default.replication.factor if that is more. Only used when the topic is"
                     + " created");
     static final Key<Integer> STATE_MIN_INSYNC = new Key<>(
             "transaction.state.log.min.isr",

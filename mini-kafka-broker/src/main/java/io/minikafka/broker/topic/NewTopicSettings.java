@@ -7,4 +7,9 @@ package io.minikafka.broker.topic;
  * @param partitions for topics that do not set their number
  * @param replicationFactor the same; -1 follows the number of brokers in the cluster
  */
-public record NewTopicSettings(TopicDefaults configs, int partitions, int replicationFactor, TopicNameRule nameRule) {}
+public record NewTopicSettings(TopicDefaults configs, int partitions, int replicationFactor, TopicNameRule nameRule) {
+    /** Of internal topics that set none: a low default for other topics does not put the offsets of groups at risk. */
+    int internalReplicationFactor() {
+        return replicationFactor > 3 ? replicationFactor : -1;
+    }
+}

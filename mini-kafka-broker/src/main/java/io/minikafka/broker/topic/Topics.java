@@ -178,14 +178,14 @@ public final class Topics {
 
     /**
      * Creates an internal topic, unless it exists. Clients can read it when the future completes. In a cluster, -1 replicas follow the
-     * number of brokers, whatever the default of other topics is.
+     * number of brokers up to three, or the default of other topics if that is more.
      */
     public CompletableFuture<Void> createInternal(Spec spec) {
         if (metadata.image().topic(spec.name()).isPresent()) {
             return CompletableFuture.completedFuture(null);
         }
-        TopicImage topic = image(spec, spec.partitions())
-                .withReplicationFactor(metadata.isCluster() ? spec.replicationFactor() : 1);
+        int replicas = spec.replicationFactor() == -1 ? settings.internalReplicationFactor() : spec.replicationFactor();
+        TopicImage topic = image(spec, spec.partitions()).withReplicationFactor(metadata.isCluster() ? replicas : 1);
         return unlessItExists(
                 metadata.submit(new MetadataCommand.CreateTopic(topic)).thenCompose(image -> checkServed(topic)));
     }
