@@ -6,7 +6,8 @@ import { call } from './api.js';
  *
  * @typedef {{broker: number, dir: string, totalBytes: number, usableBytes: number}} Disk
  * @typedef {{id: number, host: string, port: number, state: string, leaving: boolean, isController: boolean, leads: number,
- *   replicas: number, disk: Disk | undefined}} Broker `state` is `active`, `stopping`, `fenced` or `unreachable`
+ *   replicas: number, disk: Disk | undefined, role?: string}} Broker `state` is `active`, `stopping`, `fenced` or `unreachable`;
+ *   `role` is `broker` or `controller` for a node that is only that
  * @typedef {{topic: string, partition: number, leader: number, replicas: number[], isr: number[]}} Replicas `leader` is -1
  *   if there is none
  * @typedef {{brokers: Broker[], controller: number, partitions: Replicas[]}} Cluster

@@ -2,6 +2,7 @@ package io.minikafka.admin;
 
 import io.minikafka.admin.Batch.Outcome;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.ApiVersions;
 import io.minikafka.common.client.Cluster;
 import io.minikafka.common.client.ClusterClient;
 import io.minikafka.common.client.CoordinatorKey;
@@ -55,15 +56,22 @@ final class Routes {
     /** Fails with BROKER_ID_NOT_REGISTERED if no such broker runs. */
     <R> CompletableFuture<R> toBroker(int id, RpcCall<R> request) {
         return cluster.refresh(Set.of(), false)
-                .thenCompose(view -> {
-                    if (!view.brokerIds().contains(id)) {
-                        throw new BrokerException(
-                                ErrorCode.BROKER_ID_NOT_REGISTERED,
-                                "no broker " + id + " runs; allowed: " + view.brokerIds());
-                    }
-                    return unlessSingle(view, () -> cluster.connection(id));
-                })
+                .thenCompose(view -> view.brokerIds().contains(id)
+                        ? unlessSingle(view, () -> cluster.connection(id))
+                        : unlisted(id, view))
                 .thenCompose(broker -> cluster.call(broker, request));
+    }
+
+    /** Clients are not told of a node that is only a controller, so it is found only as the bootstrap server. */
+    private CompletableFuture<Connection> unlisted(int id, Cluster view) {
+        return cluster.bootstrap()
+                .thenCompose(node -> cluster.call(node, new ApiVersions.Request(Optional.empty(), Optional.empty()))
+                        .thenApply(told -> Optional.of(node).filter(found -> told.brokerId == id)))
+                .exceptionally(unreachable -> Optional.empty())
+                .thenApply(found -> found.orElseThrow(() -> new BrokerException(
+                        ErrorCode.BROKER_ID_NOT_REGISTERED,
+                        "no broker " + id + " runs; allowed: " + view.brokerIds()
+                                + ", or a controller whose address is the bootstrap server")));
     }
 
     /** Asks all brokers at the same time. Fails if one of them fails. */

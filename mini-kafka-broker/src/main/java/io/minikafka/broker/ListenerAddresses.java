@@ -207,6 +207,12 @@ final class ListenerAddresses {
                 + ", such as " + name + ":PLAINTEXT");
     }
 
+    List<ListenerConfig> forControllers(List<ListenerConfig> all) {
+        return all.stream()
+                .filter(listener -> controllers.contains(listener.name()))
+                .toList();
+    }
+
     /** The inter-broker listener, then the controller listeners. */
     List<ListenerConfig> amongBrokers(List<ListenerConfig> all) {
         if (given.containsKey(INTER_BROKER_PROTOCOL.name())

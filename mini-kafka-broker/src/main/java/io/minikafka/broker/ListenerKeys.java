@@ -99,6 +99,7 @@ final class ListenerKeys {
         return new Listeners(
                 all,
                 addresses.amongBrokers(all),
+                addresses.forControllers(all),
                 !isListed && !given.containsKey(BrokerConfig.HOST.name()),
                 !isListed && isAdvertised,
                 security.of(all),

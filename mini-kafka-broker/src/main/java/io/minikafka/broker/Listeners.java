@@ -15,6 +15,7 @@ import java.util.TreeSet;
  *
  * @param all those for clients, then those of {@code controller.listener.names}
  * @param amongBrokers the inter-broker listener, then those of {@code controller.listener.names}
+ * @param forControllers those of {@code controller.listener.names}
  * @param isDefaultHost whether no setting says where the broker listens
  * @param prefersClusterList whether the advertised address is for clients only: brokers use that of {@code cluster.brokers}
  * @param security has logins if any listener has them
@@ -23,6 +24,7 @@ import java.util.TreeSet;
 public record Listeners(
         List<ListenerConfig> all,
         List<ListenerConfig> amongBrokers,
+        List<ListenerConfig> forControllers,
         boolean isDefaultHost,
         boolean prefersClusterList,
         SecurityConfig security,

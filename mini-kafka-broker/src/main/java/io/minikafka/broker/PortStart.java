@@ -126,7 +126,11 @@ final class PortStart {
                 listener.isNamed() ? listener.protocol().hasLogins() : logins.isRequired(),
                 logins.inCluster() && isForBrokers(listener),
                 listener.sasl());
-        return new ListenerPolicy(listener.name(), listener.advertised(), own);
+        return new ListenerPolicy(
+                listener.name(),
+                listener.advertised(),
+                own,
+                listeners.forControllers().contains(listener));
     }
 
     private InetSocketAddress listen(ListenerConfig listener, ListenerService service) throws IOException {

@@ -20,9 +20,9 @@ export function brokersPanel() {
     const brokers = table({
         caption: 'Brokers of this cluster',
         columns: [
-            { title: 'Broker', create: (b) => h('a', { href: link(['broker'], { id: String(b.id) }) }, `Broker ${b.id}`) },
+            { title: 'Broker', create: (b) => h('a', { href: link(['broker'], { id: String(b.id) }) }, `${b.role === 'controller' ? 'Controller' : 'Broker'} ${b.id}`) },
             { title: 'State', create: () => h('span', { class: 'badge' }), update: (cell, b) => stateBadge(cell.firstElementChild, b) },
-            { title: 'Role', text: (b) => b.isController ? 'controller' : '' },
+            { title: 'Role', text: roleOf },
             { title: 'Address', wide: true, text: (b) => `${b.host}:${b.port}` },
             { title: 'Leads', numeric: true, text: (b) => count(b.leads) },
             { title: 'Replicas', numeric: true, text: (b) => count(b.replicas) },
@@ -42,6 +42,13 @@ export function brokersPanel() {
             if (cluster) brokers.update(cluster.brokers);
         },
     };
+}
+
+/** @param {import('../cluster.js').Broker} broker */
+function roleOf({ role, isController }) {
+    if (isController) return 'controller';
+    if (role === 'controller') return 'standby controller';
+    return role ?? '';
 }
 
 /**

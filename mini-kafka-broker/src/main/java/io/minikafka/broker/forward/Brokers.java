@@ -22,7 +22,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
@@ -46,15 +48,18 @@ record Brokers(
         return askAll(client, method, params, id -> isRunning(id, metadata.image()));
     }
 
-    /** The same without those that do not answer while there is no controller. */
+    /** The same without those that do not answer while there is no controller. This node is asked in any role and state. */
     CompletableFuture<Map<Integer, JsonObject>> askReachable(Client client, ApiMethod method, JsonObject params) {
-        return askAll(client, method, params, id -> metadata.running().contains(id));
+        return askAll(
+                client, method, params, id -> id == self || metadata.running().contains(id));
     }
 
     private CompletableFuture<Map<Integer, JsonObject>> askAll(
             Client client, ApiMethod method, JsonObject params, IntPredicate isRunning) {
         Map<Integer, CompletableFuture<Optional<JsonObject>>> answers = new TreeMap<>();
-        for (int id : metadata.image().brokers().keySet()) {
+        Set<Integer> nodes = new TreeSet<>(metadata.image().brokers().keySet());
+        nodes.add(self);
+        for (int id : nodes) {
             if (isRunning.test(id)) {
                 answers.put(
                         id,

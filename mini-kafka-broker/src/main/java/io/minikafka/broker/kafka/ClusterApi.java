@@ -3,6 +3,7 @@ package io.minikafka.broker.kafka;
 import io.minikafka.broker.request.BrokerAddresses;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.DescribeCluster;
 import io.minikafka.common.api.Metadata;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
 /** DescribeCluster, and ListPartitionReassignments: which partitions move to other brokers. */
 final class ClusterApi {
     private static final int BROKERS = 1;
+    private static final int CONTROLLERS = 2;
 
     private final BrokerAddresses addresses;
 
@@ -58,21 +60,32 @@ final class ClusterApi {
     }
 
     private void describeCluster(DescribeClusterRequest request, KafkaCall<DescribeClusterResponse> call) {
-        if (request.endpointType != BROKERS) {
+        boolean wantsControllers =
+                request.endpointType == CONTROLLERS && call.client().listener().isForControllers();
+        if (request.endpointType != BROKERS && !wantsControllers) {
             throw new BrokerException(
                     ErrorCode.MISMATCHED_ENDPOINT_TYPE,
-                    "endpoint type " + request.endpointType + "; allowed: " + BROKERS
-                            + ", because this is a broker. Use bootstrap.servers, not bootstrap.controllers");
+                    "endpoint type " + request.endpointType + "; allowed: " + BROKERS + ", or " + CONTROLLERS
+                            + " at a listener of controller.listener.names. Use bootstrap.servers here, not bootstrap.controllers");
         }
+        List<Metadata.Broker> controllers = wantsControllers ? addresses.controllers(call.client()) : List.of();
         call.ask(ApiMethod.METADATA, new Metadata.Request(Optional.of(List.of()), false), cluster -> {
             DescribeClusterResponse answer = new DescribeClusterResponse();
             answer.clusterId = cluster.clusterId;
-            answer.controllerId = cluster.controllerId;
-            List<Metadata.Broker> fenced = request.includeFencedBrokers ? addresses.fenced(call.client()) : List.of();
-            answer.brokers = Stream.concat(
-                            cluster.brokers.stream().map(broker -> broker(broker, false)),
-                            fenced.stream().map(broker -> broker(broker, true)))
-                    .toList();
+            answer.endpointType = request.endpointType;
+            if (wantsControllers) {
+                answer.controllerId = addresses.controller().orElse(DescribeCluster.Result.NO_CONTROLLER);
+                answer.brokers =
+                        controllers.stream().map(node -> broker(node, false)).toList();
+            } else {
+                answer.controllerId = cluster.controllerId;
+                List<Metadata.Broker> fenced =
+                        request.includeFencedBrokers ? addresses.fenced(call.client()) : List.of();
+                answer.brokers = Stream.concat(
+                                cluster.brokers.stream().map(broker -> broker(broker, false)),
+                                fenced.stream().map(broker -> broker(broker, true)))
+                        .toList();
+            }
             if (request.includeClusterAuthorizedOperations) {
                 answer.clusterAuthorizedOperations =
                         AuthorizedOperations.ofCluster(call.client().access());

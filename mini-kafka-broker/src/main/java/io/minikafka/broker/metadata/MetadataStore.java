@@ -63,6 +63,14 @@ public interface MetadataStore {
                         .collect(Collectors.toMap(BrokerImage::id, broker -> broker, (a, b) -> a, TreeMap::new));
     }
 
+    /** The nodes of the cluster that may become its controller. The client needs DESCRIBE on the cluster. */
+    default List<BrokerImage> controllers(Access access) {
+        access.requireCluster(AclOperation.DESCRIBE);
+        return image().brokers().values().stream()
+                .filter(node -> node.role().mayVote())
+                .toList();
+    }
+
     /** The ids of the brokers that run, as far as this one knows. */
     default Set<Integer> running() {
         return brokers().values().stream()

@@ -7,5 +7,11 @@ import io.minikafka.broker.security.LoginPolicy;
  *
  * @param name by which the brokers of a cluster match their listeners; empty for the only one of a broker that does not name it
  * @param advertised the address that its clients get for this broker
+ * @param isForControllers whether it is in {@code controller.listener.names}
  */
-public record ListenerPolicy(String name, AdvertisedAddress advertised, LoginPolicy logins) {}
+public record ListenerPolicy(String name, AdvertisedAddress advertised, LoginPolicy logins, boolean isForControllers) {
+    /** A listener for clients. */
+    public ListenerPolicy(String name, AdvertisedAddress advertised, LoginPolicy logins) {
+        this(name, advertised, logins, false);
+    }
+}

@@ -10,10 +10,12 @@ import io.minikafka.common.error.ErrorCode;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Predicate;
 
 /**
- * The addresses at which a client can reach the brokers: those of the listener at which it has connected.
+ * The addresses at which a client can reach the brokers: those of the listener at which it has connected. From a controller
+ * listener that a broker lacks, the client is led to the address at which the other nodes reach that broker.
  *
  * <p>Threads: any.
  */
@@ -44,6 +46,20 @@ public final class BrokerAddresses {
     /** The brokers of the cluster that are not there now. */
     public List<Metadata.Broker> fenced(Client client) {
         return select(BrokerAddresses::isFenced, client);
+    }
+
+    /** The nodes that may become the controller; without a cluster, this one. */
+    public List<Metadata.Broker> controllers(Client client) {
+        return metadata.isCluster()
+                ? metadata.controllers(client.access()).stream()
+                        .flatMap(node -> address(node, client).stream())
+                        .toList()
+                : List.of(own(client));
+    }
+
+    /** The id of the controller; empty if there is none now. */
+    public OptionalInt controller() {
+        return metadata.isCluster() ? metadata.controller() : OptionalInt.of(brokerId);
     }
 
     private List<Metadata.Broker> select(Predicate<BrokerImage> selected, Client client) {
@@ -89,9 +105,7 @@ public final class BrokerAddresses {
     /** Whether the broker is known, and has no listener with the name of the client's. */
     boolean isOutOfReach(int id, Client client) {
         BrokerImage broker = metadata.brokers().get(id);
-        return broker != null
-                && id != brokerId
-                && broker.endpoint(client.listener().name()).isEmpty();
+        return broker != null && id != brokerId && endpoint(broker, client).isEmpty();
     }
 
     /** A leader as an error names it, with the address for this client. */
@@ -103,9 +117,16 @@ public final class BrokerAddresses {
     private Optional<Metadata.Broker> address(BrokerImage broker, Client client) {
         return broker.id() == brokerId
                 ? Optional.of(own(client))
-                : broker.endpoint(client.listener().name())
+                : endpoint(broker, client)
                         .map(endpoint ->
                                 new Metadata.Broker(broker.id(), host(endpoint, client), endpoint.port, broker.rack()));
+    }
+
+    private static Optional<Endpoint> endpoint(BrokerImage broker, Client client) {
+        Optional<Endpoint> same = broker.endpoint(client.listener().name());
+        return same.isEmpty() && client.listener().isForControllers()
+                ? Optional.of(new Endpoint("", broker.host(), broker.port()))
+                : same;
     }
 
     /**

@@ -3,8 +3,12 @@ package io.minikafka.broker.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.metadata.BrokerImage;
+import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
+import io.minikafka.broker.metadata.PartitionImage;
+import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.security.SecurityImage;
+import io.minikafka.common.api.NodeRole;
 import io.minikafka.common.error.ErrorCode;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +30,50 @@ final class BrokerTableTest {
                 .refusal()
                 .orElseThrow()
                 .code();
+    }
+
+    private static BrokerImage node(int id, NodeRole role) {
+        return new BrokerImage(
+                id,
+                "folder",
+                5,
+                "host",
+                9092,
+                "",
+                MetadataFormat.NEWEST,
+                BrokerImage.State.ACTIVE,
+                false,
+                List.of(),
+                role);
+    }
+
+    /** Node 1 is only a controller; node 2 is only a broker, and has a partition. */
+    private static String refusalWithRoles(ControllerRequest request) {
+        TopicImage orders = new TopicImage("orders", "id", List.of(PartitionImage.create(List.of(2))), 1, Map.of(), 0);
+        Map<Integer, BrokerImage> nodes = Map.of(1, node(1, NodeRole.CONTROLLER), 2, node(2, NodeRole.BROKER));
+        return new Controller(1000, ElectionConfig.DEFAULT)
+                .decide(
+                        new MetadataImage(9, Map.of("orders", orders), nodes, 0, SecurityImage.EMPTY),
+                        List.of(request),
+                        0)
+                .answers()
+                .get(0)
+                .refusal()
+                .orElseThrow()
+                .getMessage();
+    }
+
+    @Test
+    void theLastNodeOfARoleStays() {
+        assertThat(refusalWithRoles(new ControllerRequest.RemoveBroker(1))).contains("no other controller stays");
+        assertThat(refusalWithRoles(new ControllerRequest.RemoveBroker(2))).contains("no other broker stays");
+    }
+
+    @Test
+    void aBrokerWithPartitionsDoesNotBecomeOnlyAController() {
+        assertThat(refusalWithRoles(new ControllerRequest.RegisterBroker(
+                        2, "folder", "host", 9092, "", MetadataFormat.NEWEST, false, List.of(), NodeRole.CONTROLLER)))
+                .contains("process.roles is controller, and broker 2 has partitions");
     }
 
     /** Such a broker ends its process. */

@@ -7,6 +7,7 @@ import io.minikafka.cli.cluster.Racks;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.common.api.DescribeCluster;
+import io.minikafka.common.api.NodeRole;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -16,7 +17,7 @@ import java.util.stream.Collectors;
 /** Looks for what keeps a cluster from surviving the loss of a broker. Finds nothing where there is no cluster. */
 final class ClusterChecks {
     private static final String CHECK = "cluster";
-    private static final int FEWEST_BROKERS = 3; // of which one may fail
+    private static final int FEWEST_VOTERS = 3; // of which one may fail
 
     private final Session session;
 
@@ -30,37 +31,46 @@ final class ClusterChecks {
 
     static List<Finding> of(DescribeCluster.Result cluster, Collection<TopicDescription> topics) {
         List<Finding> findings = new ArrayList<>();
+        List<Integer> mayVote = ids(cluster, NodeRole::mayVote);
+        int brokers = ids(cluster, NodeRole::hasPartitions).size();
+        boolean hasRoles = !ids(cluster, role -> role != NodeRole.COMBINED).isEmpty();
+        String voter = hasRoles ? "controller" : "broker";
         if (cluster.controller == DescribeCluster.Result.NO_CONTROLLER) {
             findings.add(Finding.fail(
                     CHECK,
                     "there is no controller, so topics and leaders cannot change",
-                    "start brokers until more than half of the voters run: " + cluster.voters));
+                    "start " + voter + "s until more than half of the voters run: "
+                            + (cluster.voters.isEmpty() ? "they are among " + mayVote : cluster.voters)));
         }
         String dead = cluster.brokers.stream()
                 .filter(broker -> !broker.isRunning())
-                .map(broker -> broker.id + " (" + broker.host + ":" + broker.port + ")")
+                .map(broker -> (broker.role.hasPartitions() ? "broker " : "controller ") + broker.id + " ("
+                        + broker.host + ":" + broker.port + ")")
                 .collect(Collectors.joining(", "));
         if (!dead.isEmpty()) {
             findings.add(Finding.fail(
                     CHECK,
-                    "not reachable: broker " + dead,
+                    "not reachable: " + dead,
                     "start it again; if it is lost for good: mini-kafka cluster remove ID"));
         }
         if (cluster.missingVoters > 0) {
             findings.add(Finding.warn(
                     CHECK,
                     "only " + cluster.voters + " elect the controller so far, and "
-                            + Amount.count(cluster.missingVoters, "more broker")
+                            + Amount.count(cluster.missingVoters, "more " + voter)
                             + " will; until then, the cluster may have to wait for a broker that fails",
                     "wait some seconds if the cluster is new; else look at the log of the controller, broker "
                             + cluster.controller));
         }
-        if (cluster.brokers.size() < FEWEST_BROKERS) {
+        if (mayVote.size() < FEWEST_VOTERS) {
             findings.add(Finding.warn(
                     CHECK,
-                    Amount.count(cluster.brokers.size(), "broker")
-                            + ": if the wrong one fails, nobody can elect new leaders",
-                    "add brokers until there are three: docs/cluster.md"));
+                    Amount.count(mayVote.size(), voter) + ": if the wrong one fails, nobody can elect new leaders",
+                    "add " + voter + "s until there are three: docs/cluster.md"));
+        }
+        if (hasRoles && brokers == 1) {
+            findings.add(Finding.warn(
+                    CHECK, "1 broker: if it fails, no partition has a leader", "add brokers: docs/cluster.md"));
         }
         findings.addAll(racks(cluster, topics));
         String behind = names(
@@ -73,9 +83,16 @@ final class ClusterChecks {
                     "wait if a broker has just started; else look at the log of the brokers that topics describe"
                             + " does not list as in sync"));
         }
-        return findings.isEmpty()
-                ? List.of(Finding.ok(CHECK, cluster.brokers.size() + " brokers, all partitions are in sync"))
-                : findings;
+        String nodes =
+                Amount.count(brokers, "broker") + (hasRoles ? " and " + Amount.count(mayVote.size(), voter) : "");
+        return findings.isEmpty() ? List.of(Finding.ok(CHECK, nodes + ", all partitions are in sync")) : findings;
+    }
+
+    private static List<Integer> ids(DescribeCluster.Result cluster, Predicate<NodeRole> role) {
+        return cluster.brokers.stream()
+                .filter(node -> role.test(node.role))
+                .map(node -> node.id)
+                .toList();
     }
 
     private static List<Finding> racks(DescribeCluster.Result cluster, Collection<TopicDescription> topics) {

@@ -8,6 +8,7 @@ import io.minikafka.common.api.DescribeCluster;
 import io.minikafka.common.api.DescribeProducers;
 import io.minikafka.common.api.DescribeTransactions;
 import io.minikafka.common.api.ListTransactions;
+import io.minikafka.common.api.NodeRole;
 import io.minikafka.common.api.TransactionalProducer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -163,6 +164,33 @@ final class FindingsTest {
                         new DescribeCluster.Result(self, "id", 1, List.of(1, 2, 3), 0, 7, brokers), List.of()))
                 .extracting(Finding::level)
                 .containsExactly(Level.OK);
+    }
+
+    /** As a node that is only a broker tells it, which does not know the voters. */
+    private static List<Finding> ofRoles(int controllers, int brokers, int controller) {
+        List<DescribeCluster.Broker> nodes = IntStream.rangeClosed(1, controllers + brokers)
+                .mapToObj(id -> new DescribeCluster.Broker(
+                        id,
+                        "host",
+                        9092,
+                        "active",
+                        false,
+                        "",
+                        id <= controllers ? NodeRole.CONTROLLER : NodeRole.BROKER))
+                .toList();
+        DescribeCluster.Self self = new DescribeCluster.Self(nodes.size(), "folder", "", false);
+        return ClusterChecks.of(new DescribeCluster.Result(self, "id", controller, List.of(), 0, 7, nodes), List.of());
+    }
+
+    @Test
+    void controllersAreNotCountedAsBrokers() {
+        assertThat(ofRoles(3, 3, 1))
+                .extracting(Finding::found)
+                .containsExactly("3 brokers and 3 controllers, all partitions are in sync");
+        assertThat(ofRoles(1, 1, 1).toString())
+                .contains("1 controller:", "add controllers until there are three", "1 broker:");
+        assertThat(ofRoles(3, 3, DescribeCluster.Result.NO_CONTROLLER).toString())
+                .contains("start controllers until more than half of the voters run: they are among [1, 2, 3]");
     }
 
     @Test

@@ -118,6 +118,11 @@ public final class ClusterClient implements AutoCloseable {
         return onLoop(() -> firstOf(candidates()));
     }
 
+    /** A connection to the first of the configured addresses that can be reached. */
+    public CompletableFuture<Connection> bootstrap() {
+        return onLoop(() -> firstOf(config.bootstrapServers));
+    }
+
     /**
      * Asks any broker, and after a failure or a silence the next one. Only for requests that may be repeated, without an
      * attachment.
