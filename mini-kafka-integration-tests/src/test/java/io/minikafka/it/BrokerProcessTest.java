@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.minikafka.common.text.UserText;
 import io.minikafka.common.tls.TrustStore;
 import io.minikafka.doubles.BrokerProcess;
 import io.minikafka.doubles.RawClient;
@@ -164,7 +165,8 @@ final class BrokerProcessTest {
 
     @Test
     void aStartWithoutEnoughMemorySaysSo() throws IOException, InterruptedException {
-        Path large = Files.writeString(folder.resolve("large.properties"), "host=" + "x".repeat(64 << 20));
+        Path large =
+                Files.writeString(folder.resolve("large.properties"), "host=" + "x".repeat(UserText.MAX_BYTES - 100));
 
         assertRefused(1, List.of("--config", large.toString()), "not enough memory", "-Xmx");
     }
