@@ -7,6 +7,7 @@ import io.minikafka.broker.group.LeaderLag;
 import io.minikafka.broker.group.LeaderOffsets;
 import io.minikafka.broker.health.Watchdog;
 import io.minikafka.broker.http.HttpServer;
+import io.minikafka.broker.http.StreamRoute;
 import io.minikafka.broker.kafka.KafkaService;
 import io.minikafka.broker.metadata.BrokerIdentity;
 import io.minikafka.broker.metadata.MetadataStore;
@@ -322,7 +323,7 @@ final class BrokerStart {
                 .createWith(() -> new HttpServer(
                         config.http(),
                         new JsonRpc(context.dispatcher),
-                        registry,
+                        new StreamRoute(context.dispatcher, registry, config.http(), System::nanoTime),
                         new HttpServer.Monitoring(readiness, context.metrics),
                         security.logins(),
                         context.clock));

@@ -4,6 +4,7 @@ import io.minikafka.broker.network.Encryption;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.security.Login;
 import io.minikafka.broker.security.Logins;
+import io.minikafka.broker.security.Networks;
 import io.minikafka.common.config.Secret;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -120,7 +121,7 @@ final class HttpLogins {
     }
 
     private static String host(HttpCall call) {
-        return Access.hostOf(call.channel().remoteAddress());
+        return Networks.hostOf(call.channel().remoteAddress());
     }
 
     /** Whether a browser wants to show the answer. */

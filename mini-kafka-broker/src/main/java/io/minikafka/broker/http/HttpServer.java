@@ -6,7 +6,6 @@ import io.minikafka.broker.network.ProtocolService;
 import io.minikafka.broker.network.ServedConnection;
 import io.minikafka.broker.rpc.JsonRpc;
 import io.minikafka.broker.security.Logins;
-import io.minikafka.broker.topic.TopicRegistry;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpServerCodec;
@@ -38,19 +37,21 @@ public final class HttpServer implements ProtocolService {
     /** What monitoring reads. */
     public record Monitoring(Readiness readiness, MetricsSource metrics) {}
 
-    /** @param logins empty if the broker has none */
+    /**
+     * @param streams serves the streams of records
+     * @param logins empty if the broker has none
+     */
     public HttpServer(
             HttpConfig config,
             JsonRpc rpc,
-            TopicRegistry topics,
+            RouteHandler streams,
             Monitoring monitoring,
             Optional<Logins> logins,
             InstantSource clock) {
         Optional<HttpLogins> httpLogins = logins.map(HttpLogins::new);
         this.config = config;
         SameOrigin senderCheck = new SameOrigin(config.allowedHosts());
-        this.router =
-                new Router(routes(config, rpc, topics, monitoring, senderCheck, httpLogins), senderCheck, httpLogins);
+        this.router = new Router(routes(rpc, streams, monitoring, senderCheck, httpLogins), senderCheck, httpLogins);
         this.clock = clock;
     }
 
@@ -100,9 +101,8 @@ public final class HttpServer implements ProtocolService {
     }
 
     private static List<Route> routes(
-            HttpConfig config,
             JsonRpc rpc,
-            TopicRegistry topics,
+            RouteHandler streams,
             Monitoring monitoring,
             SameOrigin senderCheck,
             Optional<HttpLogins> logins) {
@@ -117,10 +117,7 @@ public final class HttpServer implements ProtocolService {
                 Route.get("/health/ready", anyone, health::ready).withoutLogin(),
                 Route.get("/health/in-sync", anyone, health::inSync).withoutLogin(),
                 Route.get("/metrics", Route.Senders.MONITORING, new MetricsRoute(monitoring.metrics())),
-                Route.get(
-                        "/topics/{topic}/stream",
-                        sameOrigin,
-                        new StreamRoute(rpc.dispatcher(), topics, config, System::nanoTime)),
+                Route.get("/topics/{topic}/stream", sameOrigin, streams),
                 Route.get(HttpLogins.PAGE, sameOrigin, login::page).withoutLogin(),
                 Route.post(HttpLogins.PAGE, sameOrigin, login).withoutLogin(),
                 Route.post("/logout", sameOrigin, login::logOut).withoutLogin(),

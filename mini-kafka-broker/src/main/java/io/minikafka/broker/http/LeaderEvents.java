@@ -1,6 +1,6 @@
 package io.minikafka.broker.http;
 
-import io.minikafka.broker.security.Access;
+import io.minikafka.broker.security.Networks;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.tls.ClientTls;
 import io.netty.buffer.ByteBuf;
@@ -43,7 +43,7 @@ final class LeaderEvents implements EventSource.Listener {
     /** @param silence after which the broker is taken for dead */
     void open(HttpCall call, Optional<ClientTls> tls, Duration silence) {
         Map<CharSequence, String> headers = new HashMap<>();
-        headers.put(StreamRequest.FORWARDED, Access.hostOf(call.channel().remoteAddress()));
+        headers.put(StreamRequest.FORWARDED, Networks.hostOf(call.channel().remoteAddress()));
         call.header(StreamRequest.LAST_EVENT_ID).ifPresent(id -> headers.put(StreamRequest.LAST_EVENT_ID, id));
         call.header(HttpHeaderNames.USER_AGENT).ifPresent(agent -> headers.put(HttpHeaderNames.USER_AGENT, agent));
         if (tls.isPresent()) {

@@ -1,7 +1,7 @@
 package io.minikafka.broker.http;
 
 /** Processes the requests of one route. */
-interface RouteHandler {
+public interface RouteHandler {
     /**
      * Checks the headers before the body is read.
      *

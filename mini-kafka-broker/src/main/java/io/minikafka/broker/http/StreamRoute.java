@@ -27,7 +27,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /** {@code GET /topics/{t}/stream}. Limits the number of streams of all connections together. */
-final class StreamRoute implements RouteHandler {
+public final class StreamRoute implements RouteHandler {
     /** Assumed length of an offset in an id, so that the id still fits when the offsets grow. */
     private static final int OFFSET_DIGITS = 13;
 
@@ -42,7 +42,7 @@ final class StreamRoute implements RouteHandler {
     private final StreamHeap heap = new StreamHeap(Runtime.getRuntime().maxMemory() / 4);
 
     /** Every request for a stream passes {@code dispatcher}, as all other requests for records do. */
-    StreamRoute(Dispatcher dispatcher, TopicRegistry topics, HttpConfig config, LongSupplier nanoTime) {
+    public StreamRoute(Dispatcher dispatcher, TopicRegistry topics, HttpConfig config, LongSupplier nanoTime) {
         this.dispatcher = dispatcher;
         this.topics = topics;
         this.config = config;

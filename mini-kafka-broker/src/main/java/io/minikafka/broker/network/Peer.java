@@ -2,6 +2,7 @@ package io.minikafka.broker.network;
 
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.security.LoginPolicy;
+import io.minikafka.broker.security.Networks;
 import io.minikafka.broker.stats.ConnectionStats;
 import io.minikafka.common.api.DescribeBroker;
 import io.netty.util.NetUtil;
@@ -55,14 +56,14 @@ public final class Peer {
         this.listener = listener;
         this.logins = listener.logins();
         this.closings = closings;
-        this.initial = logins.anonymous(Access.hostOf(address));
+        this.initial = logins.anonymous(Networks.hostOf(address));
         this.mustLogIn = logins.isRequired();
         this.principal = initial.principal();
     }
 
     /** The client has shown the certificate of a user, and so need not log in. */
     void certified(String user) {
-        certified(logins.certified(user, Access.hostOf(address)));
+        certified(logins.certified(user, Networks.hostOf(address)));
     }
 
     /** The other end has shown that it is a broker of this cluster. */

@@ -5,6 +5,7 @@ import io.minikafka.broker.network.ClientName;
 import io.minikafka.broker.network.ListenerPolicy;
 import io.minikafka.broker.network.Peer;
 import io.minikafka.broker.security.Access;
+import io.minikafka.broker.security.Networks;
 import io.minikafka.broker.security.Quotas;
 import io.minikafka.broker.turns.ClientTurns;
 import io.netty.channel.Channel;
@@ -442,7 +443,7 @@ public final class Client implements MemberConnection {
 
     @Override
     public String host() {
-        return Access.hostOf(channel.remoteAddress());
+        return Networks.hostOf(channel.remoteAddress());
     }
 
     @Override

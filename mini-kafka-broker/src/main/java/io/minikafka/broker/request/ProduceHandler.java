@@ -7,6 +7,7 @@ import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.PartitionRole;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.topic.Topics;
+import io.minikafka.broker.transaction.ProducerIdAndEpoch;
 import io.minikafka.broker.transaction.TransactionEntry;
 import io.minikafka.broker.transaction.TransactionVersion;
 import io.minikafka.common.TopicName;
@@ -151,7 +152,7 @@ final class ProduceHandler implements Handler<Produce.Request, Produce.Result> {
                 Optional<Partition> partition =
                         registry.find(access, AclOperation.WRITE, element.topic, element.partition);
                 if (partition.isPresent() && element.records.isPresent()) {
-                    transaction.add(partition.get(), TransactionHandlers.producer(request.transaction.get()));
+                    transaction.add(partition.get(), ProducerIdAndEpoch.of(request.transaction.get()));
                 } else if (partition.isPresent()) {
                     transaction.add(partition.get(), attachment.slice(begin, element.size));
                 }

@@ -75,11 +75,7 @@ public final class TransactionHandlers implements HandlerSet {
 
     /** A producer of JSON-RPC has another epoch for each transaction. */
     static TransactionSender sender(TransactionalProducer producer) {
-        return new TransactionSender(producer.transactionalId, producer(producer), TransactionVersion.V2);
-    }
-
-    static ProducerIdAndEpoch producer(TransactionalProducer producer) {
-        return new ProducerIdAndEpoch(producer.producerId, (short) producer.producerEpoch);
+        return new TransactionSender(producer.transactionalId, ProducerIdAndEpoch.of(producer), TransactionVersion.V2);
     }
 
     private CompletableFuture<InitProducerId.Result> initProducerId(Access access, InitProducerId.Request request) {

@@ -5,9 +5,6 @@ import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -63,18 +60,6 @@ public final class Access {
     /** Says whose access this is, for {@link Logins#forwarded} of another broker. */
     public byte[] toBytes() {
         return (host + " " + principal).getBytes(StandardCharsets.UTF_8);
-    }
-
-    /** The IP address of a peer as ACLs name it; empty if it has none, as in tests. */
-    public static String hostOf(SocketAddress peer) {
-        return peer instanceof InetSocketAddress inet ? hostOf(inet.getAddress()) : "";
-    }
-
-    /** An IP address as ACLs name it: without the number of a network interface, which those of IPv6 may have. */
-    static String hostOf(InetAddress address) {
-        String host = address.getHostAddress();
-        int end = host.indexOf('%');
-        return end < 0 ? host : host.substring(0, end);
     }
 
     public String principal() {

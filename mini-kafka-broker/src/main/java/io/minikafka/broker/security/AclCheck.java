@@ -50,7 +50,7 @@ public final class AclCheck {
         if (address == null) {
             throw wrong("the host", host, "an IP address, or " + Acl.ANY);
         }
-        return Access.hostOf(address);
+        return Networks.hostOf(address);
     }
 
     private static BrokerException wrong(String what, String is, String allowed) {

@@ -1,5 +1,7 @@
 package io.minikafka.broker.transaction;
 
+import io.minikafka.common.api.TransactionalProducer;
+
 /** A producer id with one of its epochs. */
 public record ProducerIdAndEpoch(long producerId, short producerEpoch) {
     /** Stands for no producer id, as in Kafka's protocol. */
@@ -17,5 +19,9 @@ public record ProducerIdAndEpoch(long producerId, short producerEpoch) {
     @Override
     public String toString() {
         return "producer " + producerId + " with epoch " + producerEpoch;
+    }
+
+    public static ProducerIdAndEpoch of(TransactionalProducer producer) {
+        return new ProducerIdAndEpoch(producer.producerId, (short) producer.producerEpoch);
     }
 }
