@@ -1,6 +1,6 @@
 package io.minikafka.broker;
 
-import io.minikafka.broker.network.AdvertisedAddress;
+import io.minikafka.broker.connection.AdvertisedAddress;
 import io.minikafka.common.api.Endpoint;
 import java.net.InetSocketAddress;
 import java.util.List;

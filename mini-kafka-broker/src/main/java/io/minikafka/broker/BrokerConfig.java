@@ -2,11 +2,11 @@ package io.minikafka.broker;
 
 import io.minikafka.broker.cluster.ClusterConfig;
 import io.minikafka.broker.config.Translation;
+import io.minikafka.broker.connection.AdvertisedAddress;
 import io.minikafka.broker.group.GroupConfig;
 import io.minikafka.broker.http.HttpConfig;
 import io.minikafka.broker.log.CleanerConfig;
 import io.minikafka.broker.metadata.TopicNames;
-import io.minikafka.broker.network.AdvertisedAddress;
 import io.minikafka.broker.network.NetworkConfig;
 import io.minikafka.broker.security.JwtConfig;
 import io.minikafka.broker.security.SecurityConfig;

@@ -10,7 +10,7 @@ import static io.minikafka.broker.ListenerKeys.INTER_BROKER_PROTOCOL;
 import static io.minikafka.broker.ListenerKeys.LISTENERS;
 import static io.minikafka.broker.ListenerKeys.PROTOCOL_MAP;
 
-import io.minikafka.broker.network.AdvertisedAddress;
+import io.minikafka.broker.connection.AdvertisedAddress;
 import io.minikafka.broker.network.SecurityProtocol;
 import io.minikafka.common.api.Endpoint;
 import io.minikafka.common.config.ConfigException;

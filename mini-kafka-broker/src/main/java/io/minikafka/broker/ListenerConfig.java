@@ -1,6 +1,6 @@
 package io.minikafka.broker;
 
-import io.minikafka.broker.network.AdvertisedAddress;
+import io.minikafka.broker.connection.AdvertisedAddress;
 import io.minikafka.broker.network.SecurityProtocol;
 import io.minikafka.broker.security.SaslConfig;
 import io.minikafka.broker.tls.TlsConfig;

@@ -1,5 +1,6 @@
 package io.minikafka.broker;
 
+import io.minikafka.broker.handler.LogHandlers;
 import io.minikafka.broker.log.LogCleaner;
 import io.minikafka.broker.log.LogContext;
 import io.minikafka.broker.log.LogManager;
@@ -7,7 +8,6 @@ import io.minikafka.broker.metadata.LocalMetadata;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metrics.CleanerMetrics;
 import io.minikafka.broker.metrics.DiskMetrics;
-import io.minikafka.broker.request.LogHandlers;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.topic.LogDirs;
 import io.minikafka.broker.topic.Partition;

@@ -1,13 +1,14 @@
 package io.minikafka.broker;
 
+import io.minikafka.broker.connection.FirstTurn;
+import io.minikafka.broker.connection.ListenerPolicy;
+import io.minikafka.broker.connection.MemoryBudget;
+import io.minikafka.broker.connection.OpenConnections;
+import io.minikafka.broker.connection.ProtocolService;
 import io.minikafka.broker.metrics.NetworkMetrics;
 import io.minikafka.broker.network.Encryption;
-import io.minikafka.broker.network.ListenerPolicy;
 import io.minikafka.broker.network.ListenerService;
-import io.minikafka.broker.network.MemoryBudget;
 import io.minikafka.broker.network.NetworkServer;
-import io.minikafka.broker.network.OpenConnections;
-import io.minikafka.broker.network.ProtocolService;
 import io.minikafka.broker.network.Protocols;
 import io.minikafka.broker.network.SecurityProtocol;
 import io.minikafka.broker.rpc.JsonRpc;
@@ -15,7 +16,6 @@ import io.minikafka.broker.rpc.RpcService;
 import io.minikafka.broker.security.LoginPolicy;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.tls.TlsConfig;
-import io.minikafka.broker.turns.FirstTurn;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.net.Inet6Address;

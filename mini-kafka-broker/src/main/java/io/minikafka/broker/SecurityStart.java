@@ -1,16 +1,16 @@
 package io.minikafka.broker;
 
+import io.minikafka.broker.handler.AclHandlers;
+import io.minikafka.broker.handler.LoginHandler;
+import io.minikafka.broker.handler.QuotaHandlers;
+import io.minikafka.broker.handler.UserHandlers;
+import io.minikafka.broker.handler.WithoutAcls;
+import io.minikafka.broker.handler.WithoutUsers;
 import io.minikafka.broker.metadata.MetadataCommand;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metrics.QuotaMetrics;
-import io.minikafka.broker.request.AclHandlers;
 import io.minikafka.broker.request.ChangeAudit;
 import io.minikafka.broker.request.HandlerSet;
-import io.minikafka.broker.request.LoginHandler;
-import io.minikafka.broker.request.QuotaHandlers;
-import io.minikafka.broker.request.UserHandlers;
-import io.minikafka.broker.request.WithoutAcls;
-import io.minikafka.broker.request.WithoutUsers;
 import io.minikafka.broker.security.AclAuthorizer;
 import io.minikafka.broker.security.Authorizer;
 import io.minikafka.broker.security.FirstUser;

@@ -1,12 +1,12 @@
 package io.minikafka.broker;
 
+import io.minikafka.broker.connection.ConnectionMemory;
+import io.minikafka.broker.connection.Peer;
+import io.minikafka.broker.connection.ProtocolService;
+import io.minikafka.broker.connection.ServedConnection;
 import io.minikafka.broker.http.HttpServer;
-import io.minikafka.broker.network.ConnectionMemory;
 import io.minikafka.broker.network.EarlyConnection;
-import io.minikafka.broker.network.Peer;
-import io.minikafka.broker.network.ProtocolService;
 import io.minikafka.broker.network.Protocols;
-import io.minikafka.broker.network.ServedConnection;
 import io.netty.channel.Channel;
 import java.time.InstantSource;
 import java.util.Set;

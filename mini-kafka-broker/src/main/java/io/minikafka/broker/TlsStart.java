@@ -1,10 +1,12 @@
 package io.minikafka.broker;
 
+import io.minikafka.broker.connection.EncryptedInbox;
+import io.minikafka.broker.connection.EncryptedOutbox;
+import io.minikafka.broker.connection.ProtocolService;
 import io.minikafka.broker.http.HttpWithoutTls;
 import io.minikafka.broker.kafka.KafkaWithoutTls;
 import io.minikafka.broker.metrics.CertificateMetrics;
 import io.minikafka.broker.network.Encryption;
-import io.minikafka.broker.network.ProtocolService;
 import io.minikafka.broker.network.Protocols;
 import io.minikafka.broker.network.SecurityProtocol;
 import io.minikafka.broker.rpc.RpcWithoutTls;
@@ -14,8 +16,6 @@ import io.minikafka.broker.tls.Handshakes;
 import io.minikafka.broker.tls.KeyFiles;
 import io.minikafka.broker.tls.MadeCertificate;
 import io.minikafka.broker.tls.TlsConfig;
-import io.minikafka.broker.turns.EncryptedInbox;
-import io.minikafka.broker.turns.EncryptedOutbox;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,8 +3,8 @@ package io.minikafka.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minikafka.broker.connection.AdvertisedAddress;
 import io.minikafka.broker.log.RetentionConfig;
-import io.minikafka.broker.network.AdvertisedAddress;
 import io.minikafka.broker.security.SecurityConfig;
 import io.minikafka.broker.topic.InternalConfigs;
 import io.minikafka.broker.topic.TopicConfig;

@@ -3,7 +3,7 @@ package io.minikafka.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.minikafka.broker.network.AdvertisedAddress;
+import io.minikafka.broker.connection.AdvertisedAddress;
 import io.minikafka.broker.network.SecurityProtocol;
 import io.minikafka.broker.tls.TlsConfig;
 import io.minikafka.broker.topic.ConfigSource;

@@ -1,6 +1,6 @@
 package io.minikafka.test;
 
-import io.minikafka.broker.request.BatchWriter;
+import io.minikafka.broker.records.BatchWriter;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.acl.AclOperation;

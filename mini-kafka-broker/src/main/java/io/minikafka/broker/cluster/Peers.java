@@ -1,8 +1,8 @@
 package io.minikafka.broker.cluster;
 
+import io.minikafka.broker.overload.Networks;
 import io.minikafka.broker.replica.BrokerConnections;
 import io.minikafka.broker.security.Access;
-import io.minikafka.broker.security.Networks;
 import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.ApiRequest;
 import io.minikafka.common.error.BrokerException;

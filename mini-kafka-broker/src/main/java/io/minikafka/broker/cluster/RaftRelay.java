@@ -1,10 +1,10 @@
 package io.minikafka.broker.cluster;
 
+import io.minikafka.broker.connection.ConnectionMemory;
+import io.minikafka.broker.connection.Peer;
+import io.minikafka.broker.connection.ProtocolService;
+import io.minikafka.broker.connection.ServedConnection;
 import io.minikafka.broker.metadata.QuorumLog;
-import io.minikafka.broker.network.ConnectionMemory;
-import io.minikafka.broker.network.Peer;
-import io.minikafka.broker.network.ProtocolService;
-import io.minikafka.broker.network.ServedConnection;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.netty.bootstrap.Bootstrap;

@@ -1,7 +1,7 @@
 package io.minikafka.broker.cluster;
 
-import io.minikafka.broker.network.ConnectionMemory;
-import io.minikafka.broker.network.Peer;
+import io.minikafka.broker.connection.ConnectionMemory;
+import io.minikafka.broker.connection.Peer;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;

@@ -1,7 +1,7 @@
 package io.minikafka.broker.cluster;
 
-import io.minikafka.broker.network.Peer;
-import io.minikafka.broker.network.ServedConnection;
+import io.minikafka.broker.connection.Peer;
+import io.minikafka.broker.connection.ServedConnection;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;

@@ -1,8 +1,8 @@
 package io.minikafka.broker.coordinator;
 
 import io.minikafka.broker.coordinator.CoordinatorThread.Answer;
+import io.minikafka.broker.overload.Networks;
 import io.minikafka.broker.security.Access;
-import io.minikafka.broker.security.Networks;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.netty.util.concurrent.EventExecutor;

@@ -1,6 +1,6 @@
 package io.minikafka.broker.coordinator;
 
-import io.minikafka.broker.sharing.SharedThread;
+import io.minikafka.broker.overload.SharedThread;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;

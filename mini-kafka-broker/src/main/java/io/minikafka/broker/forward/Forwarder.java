@@ -1,12 +1,12 @@
 package io.minikafka.broker.forward;
 
 import io.minikafka.broker.cluster.Peers;
+import io.minikafka.broker.handler.CoordinatorFinder;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.request.BrokerAddresses;
-import io.minikafka.broker.request.CoordinatorFinder;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Forwarding;
 import io.minikafka.common.TopicPartition;

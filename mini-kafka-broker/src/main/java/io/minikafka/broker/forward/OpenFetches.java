@@ -1,6 +1,6 @@
 package io.minikafka.broker.forward;
 
-import io.minikafka.broker.security.Networks;
+import io.minikafka.broker.overload.Networks;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.Map;

@@ -13,18 +13,18 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** A complete response: status, specific headers and body. Whoever holds it owns the body. */
-record HttpAnswer(HttpResponseStatus status, Map<CharSequence, String> headers, ByteBuf body) {
-    static final String JSON = "application/json";
+public record HttpAnswer(HttpResponseStatus status, Map<CharSequence, String> headers, ByteBuf body) {
+    public static final String JSON = "application/json";
 
     /** Takes ownership of {@code body}. */
-    static HttpAnswer of(HttpResponseStatus status, String contentType, ByteBuf body) {
+    public static HttpAnswer of(HttpResponseStatus status, String contentType, ByteBuf body) {
         Map<CharSequence, String> headers = new LinkedHashMap<>();
         headers.put(HttpHeaderNames.CONTENT_TYPE, contentType);
         headers.put(HttpHeaderNames.CACHE_CONTROL, "no-store");
         return new HttpAnswer(status, headers, body);
     }
 
-    static HttpAnswer text(HttpResponseStatus status, String contentType, String body) {
+    public static HttpAnswer text(HttpResponseStatus status, String contentType, String body) {
         return of(status, contentType, Unpooled.copiedBuffer(body, StandardCharsets.UTF_8));
     }
 
@@ -32,7 +32,7 @@ record HttpAnswer(HttpResponseStatus status, Map<CharSequence, String> headers, 
         return of(status, JSON, bytes(value, Integer.MAX_VALUE));
     }
 
-    static HttpAnswer empty(HttpResponseStatus status) {
+    public static HttpAnswer empty(HttpResponseStatus status) {
         return new HttpAnswer(status, new LinkedHashMap<>(), Unpooled.EMPTY_BUFFER);
     }
 

@@ -1,6 +1,6 @@
 package io.minikafka.broker.http;
 
-import io.minikafka.broker.network.ClientName;
+import io.minikafka.broker.connection.ClientName;
 import io.minikafka.broker.request.Client;
 import io.minikafka.common.rpc.GrowingBuffer;
 import io.minikafka.common.rpc.ReceiveMemory;
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Threads: the connection's event loop. {@link #answer} and {@link #onLoop} may be called from any thread.
  */
-final class HttpCall {
+public final class HttpCall {
     private static final Logger LOG = LoggerFactory.getLogger(HttpCall.class);
 
     /** Thousands of connections may have a small request. */
@@ -55,7 +55,7 @@ final class HttpCall {
         return new HttpCall(connection, new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/"));
     }
 
-    HttpRequest head() {
+    public HttpRequest head() {
         return head;
     }
 
@@ -64,7 +64,7 @@ final class HttpCall {
      *
      * @throws HttpRefusal if the header occurs more than once
      */
-    Optional<String> header(CharSequence name) {
+    public Optional<String> header(CharSequence name) {
         List<String> values = head.headers().getAll(name);
         if (values.size() > 1) {
             throw HttpRefusal.badRequest("there are " + values.size() + " headers " + name + "; allowed: one");
@@ -82,12 +82,12 @@ final class HttpCall {
     }
 
     /** The path before decoding, so that an encoded slash is no separator. */
-    String rawPath() {
+    public String rawPath() {
         return target.rawPath();
     }
 
     /** The decoded query parameters. */
-    Map<String, List<String>> query() {
+    public Map<String, List<String>> query() {
         try {
             return target.parameters();
         } catch (IllegalArgumentException e) {
@@ -104,7 +104,7 @@ final class HttpCall {
     }
 
     /** The value of the variable part of the path. */
-    String variable() {
+    public String variable() {
         return route.variable();
     }
 
@@ -148,7 +148,7 @@ final class HttpCall {
     }
 
     /** Notifies {@code what} of changes of the connection until the call is answered. */
-    void attach(Ongoing what) {
+    public void attach(Ongoing what) {
         ongoing = what;
     }
 
@@ -156,7 +156,7 @@ final class HttpCall {
         return Optional.ofNullable(ongoing);
     }
 
-    Channel channel() {
+    public Channel channel() {
         return connection.channel();
     }
 
@@ -166,7 +166,7 @@ final class HttpCall {
     }
 
     /** Represents the client of this request. */
-    Client newClient() {
+    public Client newClient() {
         Client client = connection.newClient();
         header(HttpHeaderNames.USER_AGENT)
                 .ifPresent(agent -> client.named(ClientName.of(Optional.of(agent), Optional.empty())));
@@ -185,8 +185,8 @@ final class HttpCall {
         logsIn = true;
     }
 
-    /** @param proved by the headers of the request */
-    void endLogin(Sender proved) {
+    /** Ends the login with the sender that the headers of the request have proved. */
+    public void endLogin(Sender proved) {
         logsIn = false;
         sender = proved;
     }
@@ -197,20 +197,20 @@ final class HttpCall {
     }
 
     /** Whether the answer may go on, after some time. */
-    boolean isLoginValid() {
+    public boolean isLoginValid() {
         return sender == null || sender.isValid().getAsBoolean();
     }
 
-    boolean isDraining() {
+    public boolean isDraining() {
         return connection.isDraining();
     }
 
-    void onLoop(Runnable task) {
+    public void onLoop(Runnable task) {
         connection.onLoop(task);
     }
 
     /** Sends the response. Later responses are ignored. Takes ownership of the body. */
-    void answer(HttpAnswer answer) {
+    public void answer(HttpAnswer answer) {
         connection.onLoop(answer.body().readableBytes(), () -> connection.answer(this, answer));
     }
 
@@ -218,7 +218,7 @@ final class HttpCall {
      * Sends the response that {@code building} returns, or 500 if it throws. Callbacks use this method, because nobody catches
      * their exceptions. If even the 500 cannot be built, the connection is closed.
      */
-    void answerWith(Supplier<HttpAnswer> building) {
+    public void answerWith(Supplier<HttpAnswer> building) {
         try {
             answer(built(building));
         } catch (Throwable t) { // such as an OutOfMemoryError; the client must not wait for ever
@@ -237,21 +237,21 @@ final class HttpCall {
     }
 
     /** Sends the head of a response of unknown length. {@link #writeBody} and {@link #end} continue it. */
-    void begin(HttpAnswer head) {
+    public void begin(HttpAnswer head) {
         connection.begin(this, head);
     }
 
     /** Takes ownership of {@code part}. {@link #flush} sends it. */
-    void writeBody(ByteBuf part) {
+    public void writeBody(ByteBuf part) {
         connection.writeBody(part);
     }
 
-    void flush() {
+    public void flush() {
         connection.channel().flush();
     }
 
     /** Ends the response after {@link #begin}. Also called when the client has disconnected. */
-    void end() {
+    public void end() {
         connection.end(this);
     }
 

@@ -1,13 +1,13 @@
 package io.minikafka.broker.http;
 
-import io.minikafka.broker.network.ClientName;
-import io.minikafka.broker.network.ConnectionMemory;
-import io.minikafka.broker.network.Linger;
-import io.minikafka.broker.network.Peer;
-import io.minikafka.broker.network.ServedConnection;
+import io.minikafka.broker.connection.ClientName;
+import io.minikafka.broker.connection.ClientTurns;
+import io.minikafka.broker.connection.ConnectionMemory;
+import io.minikafka.broker.connection.Linger;
+import io.minikafka.broker.connection.Peer;
+import io.minikafka.broker.connection.ServedConnection;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.ClientLogin;
-import io.minikafka.broker.turns.ClientTurns;
 import io.minikafka.common.error.BrokerException;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Threads: the channel's event loop owns everything. {@link #onLoop} and {@link #ended} may be called from any thread.
  */
-final class HttpConnection extends ChannelInboundHandlerAdapter implements ServedConnection {
+public final class HttpConnection extends ChannelInboundHandlerAdapter implements ServedConnection {
     private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);
 
     private final Channel channel;
@@ -57,7 +57,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Serve
     private boolean draining;
     private boolean closing;
 
-    HttpConnection(
+    public HttpConnection(
             Channel channel,
             Peer peer,
             ConnectionMemory memory,
@@ -93,7 +93,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Serve
         return Client.ofRequest(channel, peer, turns);
     }
 
-    RequestDeadline deadline() {
+    public RequestDeadline deadline() {
         return deadline;
     }
 

@@ -1,7 +1,7 @@
 package io.minikafka.broker.http;
 
-import io.minikafka.broker.network.ConnectionMemory;
-import io.minikafka.broker.turns.ClientTurns;
+import io.minikafka.broker.connection.ClientTurns;
+import io.minikafka.broker.connection.ConnectionMemory;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.util.ReferenceCountUtil;
 import java.util.ArrayDeque;

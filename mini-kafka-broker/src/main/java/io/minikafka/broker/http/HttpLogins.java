@@ -1,10 +1,10 @@
 package io.minikafka.broker.http;
 
 import io.minikafka.broker.network.Encryption;
+import io.minikafka.broker.overload.Networks;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.security.Login;
 import io.minikafka.broker.security.Logins;
-import io.minikafka.broker.security.Networks;
 import io.minikafka.common.config.Secret;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -25,12 +25,12 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>Threads: any.
  */
-final class HttpLogins {
+public final class HttpLogins {
     /** Where browsers log in. */
     static final String PAGE = "/login";
 
     /** For whom a broker asks another one. From anybody else, it has no meaning. */
-    static final String FORWARDED_USER = "Mini-Kafka-User";
+    public static final String FORWARDED_USER = "Mini-Kafka-User";
 
     private static final String HOW =
             "log in with the header Authorization: Basic with user and password (curl -u USER), or Bearer with a token";
@@ -66,7 +66,7 @@ final class HttpLogins {
     }
 
     /** The value of {@link #FORWARDED_USER}. */
-    static String forwarded(Access user) {
+    public static String forwarded(Access user) {
         return Base64.getEncoder().encodeToString(user.toBytes());
     }
 
@@ -138,7 +138,7 @@ final class HttpLogins {
     }
 
     /** The answer to a call that had to wait, and whose sender could not log in any more. */
-    static HttpRefusal ended(HttpCall call) {
+    public static HttpRefusal ended(HttpCall call) {
         return unauthorized(call, "the login has ended: the user has another password, or is not there any more");
     }
 

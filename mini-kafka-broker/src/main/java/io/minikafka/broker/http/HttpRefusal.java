@@ -5,13 +5,13 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.Map;
 
 /** Refuses a request, with a status and a message that says what was sent and what is allowed. */
-final class HttpRefusal extends RuntimeException {
+public final class HttpRefusal extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final transient HttpResponseStatus status;
     private final transient Map<CharSequence, String> headers;
 
-    HttpRefusal(HttpResponseStatus status, String message) {
+    public HttpRefusal(HttpResponseStatus status, String message) {
         this(status, message, Map.of());
     }
 
@@ -21,7 +21,7 @@ final class HttpRefusal extends RuntimeException {
         this.headers = headers;
     }
 
-    HttpAnswer answer() {
+    public HttpAnswer answer() {
         HttpAnswer answer = HttpAnswer.json(status, out -> {
             out.writeStartObject();
             out.writeObjectFieldStart("error");
@@ -34,7 +34,7 @@ final class HttpRefusal extends RuntimeException {
         return answer;
     }
 
-    static HttpRefusal badRequest(String message) {
+    public static HttpRefusal badRequest(String message) {
         return new HttpRefusal(HttpResponseStatus.BAD_REQUEST, message);
     }
 
@@ -48,12 +48,12 @@ final class HttpRefusal extends RuntimeException {
     }
 
     /** A limit is reached for now. The client may try again. */
-    static HttpRefusal busy(String message) {
+    public static HttpRefusal busy(String message) {
         return new HttpRefusal(
                 HttpResponseStatus.SERVICE_UNAVAILABLE, message, Map.of(HttpHeaderNames.RETRY_AFTER, "5"));
     }
 
-    static String shortened(String text) {
+    public static String shortened(String text) {
         return text.length() <= 80 ? text : text.substring(0, 80) + "…";
     }
 }

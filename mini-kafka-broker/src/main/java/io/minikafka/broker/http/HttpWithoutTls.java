@@ -1,11 +1,11 @@
 package io.minikafka.broker.http;
 
-import io.minikafka.broker.network.BriefConnection;
-import io.minikafka.broker.network.ConnectionMemory;
-import io.minikafka.broker.network.Linger;
-import io.minikafka.broker.network.Peer;
-import io.minikafka.broker.network.ProtocolService;
-import io.minikafka.broker.network.ServedConnection;
+import io.minikafka.broker.connection.BriefConnection;
+import io.minikafka.broker.connection.ConnectionMemory;
+import io.minikafka.broker.connection.Linger;
+import io.minikafka.broker.connection.Peer;
+import io.minikafka.broker.connection.ProtocolService;
+import io.minikafka.broker.connection.ServedConnection;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;

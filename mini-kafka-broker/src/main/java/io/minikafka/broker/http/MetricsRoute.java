@@ -1,6 +1,6 @@
 package io.minikafka.broker.http;
 
-import io.minikafka.broker.health.SharedAnswer;
+import io.minikafka.broker.overload.SharedAnswer;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.acl.AclOperation;
 import io.netty.buffer.Unpooled;
@@ -10,13 +10,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** {@code GET /metrics}. */
-final class MetricsRoute implements RouteHandler {
+public final class MetricsRoute implements RouteHandler {
     private static final Logger LOG = LoggerFactory.getLogger(MetricsRoute.class);
 
     private final MetricsSource metrics;
     private final SharedAnswer<byte[]> text; // thousands of clients may ask together
 
-    MetricsRoute(MetricsSource metrics) {
+    public MetricsRoute(MetricsSource metrics) {
         this.metrics = metrics;
         this.text = new SharedAnswer<>(() -> metrics.scrape().thenApply(all -> all.getBytes(StandardCharsets.UTF_8)));
     }

@@ -1,7 +1,7 @@
 package io.minikafka.broker.http;
 
 /** A request that is not answered at once. All methods run on the connection's event loop. */
-interface Ongoing {
+public interface Ongoing {
     /** The client has disconnected. The call must still be ended, now or later. */
     void gone();
 

@@ -12,12 +12,12 @@ import java.util.Optional;
  *     the rest of the path
  * @param needsLogin whether the sender has to log in, if the broker has logins
  */
-record Route(
+public record Route(
         HttpMethod method, String prefix, String suffix, Senders senders, RouteHandler handler, boolean needsLogin) {
     private static final String REST = "*";
 
     /** Who may send the request. {@link SameOrigin} has the rules. */
-    enum Senders {
+    public enum Senders {
         /** Pages of this broker, and programs that call it by one of its names. */
         SAME_ORIGIN,
         /** The same, and programs that call it by any address or by any name without a dot. */
@@ -26,8 +26,8 @@ record Route(
         ANYONE
     }
 
-    /** @param pattern a path with at most one variable part: {@code {name}}, or {@code *} at the end */
-    static Route get(String pattern, Senders senders, RouteHandler handler) {
+    /** The pattern is a path with at most one variable part: {@code {name}}, or {@code *} at the end. */
+    public static Route get(String pattern, Senders senders, RouteHandler handler) {
         return of(HttpMethod.GET, pattern, senders, handler);
     }
 

@@ -19,13 +19,13 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /** One JSON-RPC request that came over HTTP. On the connection's event loop. */
-final class RpcOverHttp implements JsonRpc.Incoming, JsonRpc.Outgoing, Ongoing {
+public final class RpcOverHttp implements JsonRpc.Incoming, JsonRpc.Outgoing, Ongoing {
     private final HttpCall call;
     private final Client client;
     private final LongAnswers answers;
     private boolean isFetch;
 
-    RpcOverHttp(HttpCall call, LongAnswers answers) {
+    public RpcOverHttp(HttpCall call, LongAnswers answers) {
         this.call = call;
         this.answers = answers;
         this.client = call.newClient();

@@ -1,6 +1,6 @@
 package io.minikafka.broker.http;
 
-import io.minikafka.broker.network.Peer;
+import io.minikafka.broker.connection.Peer;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;

@@ -1,6 +1,6 @@
 package io.minikafka.broker.kafka;
 
-import io.minikafka.broker.network.ClientName;
+import io.minikafka.broker.connection.ClientName;
 import io.minikafka.broker.transaction.TransactionVersion;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.wire.message.ApiVersionsRequest;

@@ -1,6 +1,6 @@
 package io.minikafka.broker.kafka;
 
-import io.minikafka.broker.request.CoordinatorFinder;
+import io.minikafka.broker.handler.CoordinatorFinder;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.FindCoordinator;
 import io.minikafka.common.api.InitProducerId;

@@ -1,9 +1,9 @@
 package io.minikafka.broker.kafka;
 
+import io.minikafka.broker.handler.LogLevels;
 import io.minikafka.broker.network.Encryption;
 import io.minikafka.broker.request.BrokerAddresses;
 import io.minikafka.broker.request.Client;
-import io.minikafka.broker.request.LogLevels;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.security.Logins;
 import io.minikafka.broker.topic.ConfigSource;

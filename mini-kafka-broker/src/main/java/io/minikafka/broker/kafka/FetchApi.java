@@ -1,7 +1,7 @@
 package io.minikafka.broker.kafka;
 
+import io.minikafka.broker.records.PartitionReader;
 import io.minikafka.broker.request.Exchange;
-import io.minikafka.broker.request.PartitionReader;
 import io.minikafka.broker.request.WaitingFetch;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.common.error.BrokerException;

@@ -1,8 +1,8 @@
 package io.minikafka.broker.kafka;
 
 import io.minikafka.broker.log.LogRegion;
-import io.minikafka.broker.request.PartitionReader;
-import io.minikafka.broker.request.ReaderEpochs;
+import io.minikafka.broker.records.PartitionReader;
+import io.minikafka.broker.records.ReaderEpochs;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;

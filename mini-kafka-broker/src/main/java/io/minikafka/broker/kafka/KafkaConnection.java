@@ -1,8 +1,9 @@
 package io.minikafka.broker.kafka;
 
+import io.minikafka.broker.connection.ClientName;
+import io.minikafka.broker.connection.ClientTurns;
 import io.minikafka.broker.health.OncePerMinute;
 import io.minikafka.broker.log.LogRegion;
-import io.minikafka.broker.network.ClientName;
 import io.minikafka.broker.request.AnswerWriter;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.ClientLogin;
@@ -10,7 +11,6 @@ import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.FrameService;
 import io.minikafka.broker.request.RequestFlow;
 import io.minikafka.broker.request.RequestKind;
-import io.minikafka.broker.turns.ClientTurns;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.wire.WireWriter;

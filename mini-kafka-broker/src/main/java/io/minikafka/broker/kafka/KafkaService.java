@@ -1,17 +1,17 @@
 package io.minikafka.broker.kafka;
 
+import io.minikafka.broker.connection.ConnectionMemory;
+import io.minikafka.broker.connection.Peer;
+import io.minikafka.broker.connection.ProtocolService;
+import io.minikafka.broker.connection.ServedConnection;
 import io.minikafka.broker.group.GroupCoordinator;
-import io.minikafka.broker.network.ConnectionMemory;
-import io.minikafka.broker.network.Peer;
-import io.minikafka.broker.network.ProtocolService;
-import io.minikafka.broker.network.ServedConnection;
-import io.minikafka.broker.request.BatchWriter;
+import io.minikafka.broker.handler.CoordinatorFinder;
+import io.minikafka.broker.records.BatchWriter;
+import io.minikafka.broker.records.OffsetLookup;
 import io.minikafka.broker.request.BrokerAddresses;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.ClientLogin;
-import io.minikafka.broker.request.CoordinatorFinder;
 import io.minikafka.broker.request.Dispatcher;
-import io.minikafka.broker.request.OffsetLookup;
 import io.minikafka.broker.request.RequestFlow;
 import io.minikafka.broker.security.Logins;
 import io.minikafka.broker.topic.ConfigViews;

@@ -1,12 +1,12 @@
 package io.minikafka.broker.kafka;
 
+import io.minikafka.broker.connection.BriefConnection;
+import io.minikafka.broker.connection.ClientName;
+import io.minikafka.broker.connection.ConnectionMemory;
+import io.minikafka.broker.connection.Peer;
+import io.minikafka.broker.connection.ProtocolService;
+import io.minikafka.broker.connection.ServedConnection;
 import io.minikafka.broker.health.OncePerMinute;
-import io.minikafka.broker.network.BriefConnection;
-import io.minikafka.broker.network.ClientName;
-import io.minikafka.broker.network.ConnectionMemory;
-import io.minikafka.broker.network.Peer;
-import io.minikafka.broker.network.ProtocolService;
-import io.minikafka.broker.network.ServedConnection;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;

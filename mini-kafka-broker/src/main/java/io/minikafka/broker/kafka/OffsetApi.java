@@ -2,9 +2,9 @@ package io.minikafka.broker.kafka;
 
 import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.log.TimestampOffset;
-import io.minikafka.broker.request.OffsetLookup;
-import io.minikafka.broker.request.OffsetSearch;
-import io.minikafka.broker.request.ReaderEpochs;
+import io.minikafka.broker.records.OffsetLookup;
+import io.minikafka.broker.records.OffsetSearch;
+import io.minikafka.broker.records.ReaderEpochs;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.TopicPartition;

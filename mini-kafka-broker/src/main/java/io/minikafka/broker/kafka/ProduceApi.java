@@ -2,12 +2,12 @@ package io.minikafka.broker.kafka;
 
 import io.minikafka.broker.log.AppendResult;
 import io.minikafka.broker.metadata.TopicNames;
-import io.minikafka.broker.request.BatchWriter;
-import io.minikafka.broker.request.PendingWrites;
+import io.minikafka.broker.records.BatchWriter;
+import io.minikafka.broker.records.PendingWrites;
+import io.minikafka.broker.records.TransactionalWrites;
+import io.minikafka.broker.records.WriteOrder;
+import io.minikafka.broker.records.WriteTurn;
 import io.minikafka.broker.request.SlowWriteException;
-import io.minikafka.broker.request.TransactionalWrites;
-import io.minikafka.broker.request.WriteOrder;
-import io.minikafka.broker.request.WriteTurn;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.PartitionRole;

@@ -1,7 +1,7 @@
 package io.minikafka.broker.kafka;
 
+import io.minikafka.broker.connection.ClientName;
 import io.minikafka.broker.health.OncePerMinute;
-import io.minikafka.broker.network.ClientName;
 import io.minikafka.broker.network.Encryption;
 import io.minikafka.broker.network.SecurityProtocol;
 import io.minikafka.broker.request.ClientLogin;

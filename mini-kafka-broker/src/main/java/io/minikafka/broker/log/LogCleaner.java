@@ -2,6 +2,7 @@ package io.minikafka.broker.log;
 
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.health.PeriodicTasks;
+import io.minikafka.broker.overload.IoThrottle;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.netty.util.concurrent.EventExecutor;

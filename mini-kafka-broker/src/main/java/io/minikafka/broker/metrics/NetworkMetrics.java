@@ -1,7 +1,7 @@
 package io.minikafka.broker.metrics;
 
-import io.minikafka.broker.network.MemoryBudget;
-import io.minikafka.broker.network.OpenConnections;
+import io.minikafka.broker.connection.MemoryBudget;
+import io.minikafka.broker.connection.OpenConnections;
 import io.netty.util.concurrent.EventExecutor;
 
 /**

@@ -1,7 +1,8 @@
 package io.minikafka.broker.network;
 
+import io.minikafka.broker.connection.OpenConnections;
 import io.minikafka.broker.health.OncePerMinute;
-import io.minikafka.broker.security.Networks;
+import io.minikafka.broker.overload.Networks;
 import io.minikafka.broker.storage.OpenFiles;
 import io.netty.channel.Channel;
 import java.util.Collections;

@@ -1,5 +1,7 @@
 package io.minikafka.broker.network;
 
+import io.minikafka.broker.connection.ConnectionMemory;
+import io.minikafka.broker.connection.ProtocolService;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.handler.ssl.SslHandler;

@@ -1,5 +1,6 @@
 package io.minikafka.broker.network;
 
+import io.minikafka.broker.connection.ListenerPolicy;
 import java.util.Optional;
 
 /**

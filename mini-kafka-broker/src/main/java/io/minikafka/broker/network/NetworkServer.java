@@ -1,5 +1,11 @@
 package io.minikafka.broker.network;
 
+import io.minikafka.broker.connection.ConnectionMemory;
+import io.minikafka.broker.connection.OpenConnections;
+import io.minikafka.broker.connection.Peer;
+import io.minikafka.broker.connection.SendBuffers;
+import io.minikafka.broker.connection.ServedConnection;
+import io.minikafka.broker.connection.SocketState;
 import io.minikafka.broker.health.OncePerMinute;
 import io.minikafka.broker.storage.OpenFiles;
 import io.netty.bootstrap.ServerBootstrap;

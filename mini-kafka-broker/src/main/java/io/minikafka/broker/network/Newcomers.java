@@ -1,7 +1,7 @@
 package io.minikafka.broker.network;
 
-import io.minikafka.broker.security.Networks;
-import io.minikafka.broker.sharing.TurnLine;
+import io.minikafka.broker.overload.Networks;
+import io.minikafka.broker.overload.TurnLine;
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.function.Consumer;

@@ -1,5 +1,10 @@
 package io.minikafka.broker.network;
 
+import io.minikafka.broker.connection.ConnectionMemory;
+import io.minikafka.broker.connection.Linger;
+import io.minikafka.broker.connection.Peer;
+import io.minikafka.broker.connection.ProtocolService;
+import io.minikafka.broker.connection.ServedConnection;
 import io.minikafka.common.error.BrokerException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;

@@ -1,5 +1,6 @@
 package io.minikafka.broker.network;
 
+import io.minikafka.broker.connection.ProtocolService;
 import java.util.Optional;
 
 /**

@@ -1,5 +1,5 @@
 /**
- * Connections and their bytes: the listening socket, the first bytes that decide which protocol a connection speaks, and
- * what each connection has carried. Knows no protocol. Everything of a connection runs on its event loop.
+ * The listening sockets, the admission of new connections, and the first bytes that decide which protocol a connection speaks.
+ * Knows no protocol. Everything of a connection runs on its event loop.
  */
 package io.minikafka.broker.network;

@@ -1,6 +1,6 @@
 package io.minikafka.broker.replica;
 
-import io.minikafka.broker.network.ClientName;
+import io.minikafka.broker.connection.ClientName;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.security.Logins;
 import io.minikafka.common.SoftwareVersion;

@@ -1,6 +1,6 @@
 package io.minikafka.broker.replica;
 
-import io.minikafka.broker.log.IoThrottle;
+import io.minikafka.broker.overload.IoThrottle;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;

@@ -1,8 +1,8 @@
 package io.minikafka.broker.replica;
 
-import io.minikafka.broker.log.IoThrottle;
 import io.minikafka.broker.metadata.BrokerConfigs;
 import io.minikafka.broker.metadata.TopicImage;
+import io.minikafka.broker.overload.IoThrottle;
 import io.minikafka.broker.topic.ThrottledReplicas;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.config.Key;

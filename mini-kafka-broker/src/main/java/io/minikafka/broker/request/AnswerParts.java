@@ -1,8 +1,8 @@
 package io.minikafka.broker.request;
 
+import io.minikafka.broker.connection.EncryptedOutbox;
+import io.minikafka.broker.connection.SendBuffers;
 import io.minikafka.broker.log.LogRegion;
-import io.minikafka.broker.network.SendBuffers;
-import io.minikafka.broker.turns.EncryptedOutbox;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import java.util.ArrayList;

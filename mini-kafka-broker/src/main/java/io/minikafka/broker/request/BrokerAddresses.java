@@ -74,7 +74,7 @@ public final class BrokerAddresses {
     }
 
     /** Empty if the broker is not there now, or lacks the listener of the client. */
-    Optional<Metadata.Broker> of(int id, Client client) {
+    public Optional<Metadata.Broker> of(int id, Client client) {
         return id == brokerId
                 ? Optional.of(own(client))
                 : Optional.ofNullable(metadata.brokers().get(id))
@@ -103,7 +103,7 @@ public final class BrokerAddresses {
     }
 
     /** Whether the broker is known, and has no listener with the name of the client's. */
-    boolean isOutOfReach(int id, Client client) {
+    public boolean isOutOfReach(int id, Client client) {
         BrokerImage broker = metadata.brokers().get(id);
         return broker != null && id != brokerId && endpoint(broker, client).isEmpty();
     }

@@ -1,13 +1,13 @@
 package io.minikafka.broker.request;
 
+import io.minikafka.broker.connection.ClientName;
+import io.minikafka.broker.connection.ClientTurns;
+import io.minikafka.broker.connection.ListenerPolicy;
+import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.group.MemberConnection;
-import io.minikafka.broker.network.ClientName;
-import io.minikafka.broker.network.ListenerPolicy;
-import io.minikafka.broker.network.Peer;
+import io.minikafka.broker.overload.Networks;
 import io.minikafka.broker.security.Access;
-import io.minikafka.broker.security.Networks;
 import io.minikafka.broker.security.Quotas;
-import io.minikafka.broker.turns.ClientTurns;
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
@@ -112,12 +112,12 @@ public final class Client implements MemberConnection {
         assert channel.eventLoop().inEventLoop() : "on " + Thread.currentThread() + ", not on the client's event loop";
     }
 
-    EventExecutor loop() {
+    public EventExecutor loop() {
         return channel.eventLoop();
     }
 
     /** Its time on the event loop. */
-    ClientTurns turns() {
+    public ClientTurns turns() {
         return turns;
     }
 
@@ -207,7 +207,7 @@ public final class Client implements MemberConnection {
      * Whether it is another broker of the cluster, for itself or for its own clients, whose quotas count there. In a cluster that is
      * open for everybody, nobody has to prove it.
      */
-    boolean isBroker() {
+    public boolean isBroker() {
         return provedBroker || (trustsNames && id().equals(ClientName.BROKER));
     }
 
@@ -260,7 +260,7 @@ public final class Client implements MemberConnection {
      * Runs {@code task} after all requests that were read together are served, and only once if it is given several
      * times. Runs it at once if nothing is being read.
      */
-    void afterRead(Runnable task) {
+    public void afterRead(Runnable task) {
         assertOnLoop();
         if (inRead) {
             afterRead.add(task);
@@ -293,7 +293,7 @@ public final class Client implements MemberConnection {
     }
 
     /** The same after some time. */
-    Future<?> later(Runnable task, long delayNanos) {
+    public Future<?> later(Runnable task, long delayNanos) {
         return schedule(() -> turns.run(task), delayNanos);
     }
 
@@ -382,7 +382,7 @@ public final class Client implements MemberConnection {
     }
 
     /** Keeps the writes of this client in the order in which they were sent. */
-    OrderedTasks writes() {
+    public OrderedTasks writes() {
         return writes;
     }
 

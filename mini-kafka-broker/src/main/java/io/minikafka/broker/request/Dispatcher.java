@@ -138,7 +138,7 @@ public final class Dispatcher {
         return handlers;
     }
 
-    <Q extends ApiRequest<R>, R extends ApiMessage> Dispatcher with(ApiMethod method, Handler<Q, R> handler) {
+    public <Q extends ApiRequest<R>, R extends ApiMessage> Dispatcher with(ApiMethod method, Handler<Q, R> handler) {
         Map<ApiMethod, Handler<?, ?>> more = new EnumMap<>(handlers);
         more.put(method, handler);
         handlers = more;

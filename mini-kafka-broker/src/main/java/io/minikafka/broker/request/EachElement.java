@@ -35,7 +35,7 @@ public final class EachElement {
     }
 
     /** The same, but starts one element at a time. For elements that take milliseconds each. */
-    static <T, R> CompletableFuture<List<R>> oneByOne(
+    public static <T, R> CompletableFuture<List<R>> oneByOne(
             Client client, List<T> elements, Function<T, CompletableFuture<R>> action) {
         return from(0, 1, elements, client::isOpen, action, new ArrayList<>());
     }

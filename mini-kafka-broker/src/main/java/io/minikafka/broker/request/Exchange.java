@@ -49,7 +49,8 @@ public final class Exchange<R> {
      *
      * @param startNanos when the broker began to serve the request, by the clock of the statistics
      */
-    Exchange(Client client, Responder<R> responder, ByteBuf attachment, RequestStats.OfMethod stats, long startNanos) {
+    public Exchange(
+            Client client, Responder<R> responder, ByteBuf attachment, RequestStats.OfMethod stats, long startNanos) {
         this.client = client;
         this.responder = responder;
         this.attachment = attachment;
@@ -79,7 +80,7 @@ public final class Exchange<R> {
     }
 
     /** The request begins to wait for its turn behind those of other clients. On the thread that has served it until now. */
-    void beginWaiting() {
+    public void beginWaiting() {
         inLineNanos = client.loop().ticker().nanoTime();
     }
 
@@ -90,7 +91,7 @@ public final class Exchange<R> {
      * connection. Otherwise it would work for minutes after hundreds of clients have gone. It sends no error, for two
      * reasons: some answers of Kafka's protocol cannot carry one, and later writes would overtake the one that has failed.
      */
-    boolean endWaiting() {
+    public boolean endWaiting() {
         if (!client.isOpen()) {
             client.onLoop(this::abandon);
             return false;
@@ -117,7 +118,7 @@ public final class Exchange<R> {
     }
 
     /** Another thread makes a long answer: until it is there, the client gets no others. */
-    void holdAnswers() {
+    public void holdAnswers() {
         client.serving().beginLongAnswer();
         holdsAnswers = true;
     }

@@ -1,6 +1,6 @@
 package io.minikafka.broker.request;
 
-import io.minikafka.broker.sharing.SharedPlaces;
+import io.minikafka.broker.overload.SharedPlaces;
 import io.netty.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 

@@ -1,6 +1,6 @@
 package io.minikafka.broker.request;
 
-import io.minikafka.broker.turns.SlowTurns;
+import io.minikafka.broker.connection.SlowTurns;
 import io.minikafka.common.rpc.LongJsonException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;

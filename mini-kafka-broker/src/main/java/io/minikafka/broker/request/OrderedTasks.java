@@ -22,7 +22,7 @@ public final class OrderedTasks {
      *
      * @param later runs a task that has waited, in its own turn: there may be a thousand, of some milliseconds each
      */
-    void run(Supplier<CompletableFuture<?>> task, Consumer<Runnable> later) {
+    public void run(Supplier<CompletableFuture<?>> task, Consumer<Runnable> later) {
         if (busy) {
             waiting.add(task);
         } else {

@@ -1,9 +1,9 @@
 package io.minikafka.broker.request;
 
-import io.minikafka.broker.network.ConnectionMemory;
-import io.minikafka.broker.network.Linger;
-import io.minikafka.broker.network.Peer;
-import io.minikafka.broker.network.ServedConnection;
+import io.minikafka.broker.connection.ConnectionMemory;
+import io.minikafka.broker.connection.Linger;
+import io.minikafka.broker.connection.Peer;
+import io.minikafka.broker.connection.ServedConnection;
 import io.minikafka.broker.security.LoginEvent;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;

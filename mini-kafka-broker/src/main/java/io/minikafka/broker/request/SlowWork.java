@@ -1,8 +1,8 @@
 package io.minikafka.broker.request;
 
-import io.minikafka.broker.turns.ClientTurns;
-import io.minikafka.broker.turns.LargeReads;
-import io.minikafka.broker.turns.SlowTurns;
+import io.minikafka.broker.connection.ClientTurns;
+import io.minikafka.broker.connection.SlowTurns;
+import io.minikafka.broker.overload.LargeReads;
 import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.ApiRequest;
 import io.minikafka.common.error.BrokerException;
@@ -91,7 +91,7 @@ public final class SlowWork {
      *
      * @param topics how many topics a request is for
      */
-    <Q extends ApiRequest<R>, R extends ApiMessage> Handler<Q, R> ifMany(
+    public <Q extends ApiRequest<R>, R extends ApiMessage> Handler<Q, R> ifMany(
             ToIntFunction<Q> topics, Handler<Q, R> handler) {
         return (request, exchange) ->
                 runIfMany(exchange, topics.applyAsInt(request), () -> handler.handle(request, exchange));
@@ -102,8 +102,8 @@ public final class SlowWork {
         readRecords(exchange, FEW_RECORDS_BYTES, work);
     }
 
-    /** @param bytes of the batches that it reads */
-    void readRecords(Exchange<?> exchange, long bytes, Runnable work) {
+    /** Runs work that reads so many bytes of batches. */
+    public void readRecords(Exchange<?> exchange, long bytes, Runnable work) {
         exchange.client().turns().slowReads().expectRecords(bytes);
         run(exchange, work);
     }

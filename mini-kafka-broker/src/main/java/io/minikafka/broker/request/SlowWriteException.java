@@ -4,7 +4,7 @@ package io.minikafka.broker.request;
 public final class SlowWriteException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    SlowWriteException() {
+    public SlowWriteException() {
         super("to be written elsewhere", null, false, false); // it is no failure, so it has no stack trace
     }
 }

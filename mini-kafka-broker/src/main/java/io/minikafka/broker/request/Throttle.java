@@ -1,7 +1,7 @@
 package io.minikafka.broker.request;
 
 import io.minikafka.broker.log.LogRegion;
-import io.minikafka.broker.security.Allowance;
+import io.minikafka.broker.overload.Allowance;
 import io.minikafka.broker.security.Quotas;
 import java.util.ArrayDeque;
 import java.util.Deque;

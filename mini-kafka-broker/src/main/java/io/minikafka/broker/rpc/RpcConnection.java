@@ -1,11 +1,11 @@
 package io.minikafka.broker.rpc;
 
+import io.minikafka.broker.connection.ClientTurns;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.request.AnswerWriter;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.FrameService;
 import io.minikafka.broker.request.RequestFlow;
-import io.minikafka.broker.turns.ClientTurns;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.Frame;
 import io.minikafka.common.rpc.Json;

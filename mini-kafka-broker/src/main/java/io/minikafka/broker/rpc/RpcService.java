@@ -1,9 +1,9 @@
 package io.minikafka.broker.rpc;
 
-import io.minikafka.broker.network.ConnectionMemory;
-import io.minikafka.broker.network.Peer;
-import io.minikafka.broker.network.ProtocolService;
-import io.minikafka.broker.network.ServedConnection;
+import io.minikafka.broker.connection.ConnectionMemory;
+import io.minikafka.broker.connection.Peer;
+import io.minikafka.broker.connection.ProtocolService;
+import io.minikafka.broker.connection.ServedConnection;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.ClientLogin;
 import io.minikafka.broker.request.RequestFlow;

@@ -1,5 +1,6 @@
 package io.minikafka.broker.security;
 
+import io.minikafka.broker.overload.Networks;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclFilter;
 import io.minikafka.common.acl.ResourceType;

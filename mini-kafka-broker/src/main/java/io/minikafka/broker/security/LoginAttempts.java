@@ -1,5 +1,6 @@
 package io.minikafka.broker.security;
 
+import io.minikafka.broker.overload.AddressTurns;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.netty.util.concurrent.EventExecutor;

@@ -1,5 +1,6 @@
 package io.minikafka.broker.security;
 
+import io.minikafka.broker.overload.Allowance;
 import io.minikafka.common.acl.Acl;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,5 +1,6 @@
 package io.minikafka.broker.security;
 
+import io.minikafka.broker.overload.Networks;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

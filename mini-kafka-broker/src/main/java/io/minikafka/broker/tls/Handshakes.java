@@ -1,7 +1,7 @@
 package io.minikafka.broker.tls;
 
-import io.minikafka.broker.security.AddressTurns;
-import io.minikafka.broker.security.Networks;
+import io.minikafka.broker.overload.AddressTurns;
+import io.minikafka.broker.overload.Networks;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import java.util.concurrent.Executor;

@@ -1,6 +1,6 @@
 package io.minikafka.broker.topic;
 
-import io.minikafka.broker.health.SharedAnswer;
+import io.minikafka.broker.overload.SharedAnswer;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.storage.FileSystem.DiskSpace;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.clock.BrokerClock;
+import io.minikafka.broker.connection.TestTurns;
 import io.minikafka.broker.controller.Controller;
 import io.minikafka.broker.controller.ControllerRequest;
 import io.minikafka.broker.controller.ElectionConfig;
@@ -12,7 +13,6 @@ import io.minikafka.broker.metadata.BrokerImage.State;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.QuorumLog;
 import io.minikafka.broker.security.SecurityImage;
-import io.minikafka.broker.turns.TestTurns;
 import io.minikafka.common.client.ClientThread;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.util.concurrent.DefaultEventExecutor;

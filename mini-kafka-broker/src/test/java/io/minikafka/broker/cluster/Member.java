@@ -1,16 +1,17 @@
 package io.minikafka.broker.cluster;
 
 import io.minikafka.broker.clock.BrokerClock;
+import io.minikafka.broker.connection.FirstTurn;
+import io.minikafka.broker.connection.MemoryBudget;
+import io.minikafka.broker.connection.OpenConnections;
+import io.minikafka.broker.handler.MemberHandlers;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataImage;
-import io.minikafka.broker.network.MemoryBudget;
 import io.minikafka.broker.network.NetworkConfig;
 import io.minikafka.broker.network.NetworkServer;
-import io.minikafka.broker.network.OpenConnections;
 import io.minikafka.broker.network.Protocols;
 import io.minikafka.broker.network.TestListener;
 import io.minikafka.broker.request.Dispatcher;
-import io.minikafka.broker.request.MemberHandlers;
 import io.minikafka.broker.request.SlowWork;
 import io.minikafka.broker.request.WaitingRequests;
 import io.minikafka.broker.rpc.JsonRpc;
@@ -18,7 +19,6 @@ import io.minikafka.broker.rpc.RpcService;
 import io.minikafka.broker.stats.RequestStats;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FileSystem;
-import io.minikafka.broker.turns.FirstTurn;
 import io.minikafka.common.client.ClientThread;
 import io.netty.util.concurrent.DefaultEventExecutor;
 import io.netty.util.concurrent.DefaultThreadFactory;

@@ -2,11 +2,11 @@ package io.minikafka.broker.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minikafka.broker.network.ConnectionMemory;
-import io.minikafka.broker.network.MemoryBudget;
-import io.minikafka.broker.network.Peer;
-import io.minikafka.broker.network.TestPeer;
-import io.minikafka.broker.turns.TestTurns;
+import io.minikafka.broker.connection.ConnectionMemory;
+import io.minikafka.broker.connection.MemoryBudget;
+import io.minikafka.broker.connection.Peer;
+import io.minikafka.broker.connection.TestPeer;
+import io.minikafka.broker.connection.TestTurns;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;

@@ -3,7 +3,7 @@ package io.minikafka.broker.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.minikafka.broker.request.PartitionReader;
+import io.minikafka.broker.records.PartitionReader;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.error.BrokerException;

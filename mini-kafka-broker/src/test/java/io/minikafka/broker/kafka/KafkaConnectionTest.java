@@ -2,17 +2,17 @@ package io.minikafka.broker.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minikafka.broker.network.ConnectionMemory;
-import io.minikafka.broker.network.MemoryBudget;
-import io.minikafka.broker.network.Peer;
-import io.minikafka.broker.network.TestPeer;
+import io.minikafka.broker.connection.ConnectionMemory;
+import io.minikafka.broker.connection.MemoryBudget;
+import io.minikafka.broker.connection.Peer;
+import io.minikafka.broker.connection.TestPeer;
+import io.minikafka.broker.connection.TestTurns;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.RequestFlow;
 import io.minikafka.broker.request.SlowWork;
 import io.minikafka.broker.request.WaitingRequests;
 import io.minikafka.broker.stats.RequestStats;
-import io.minikafka.broker.turns.TestTurns;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;

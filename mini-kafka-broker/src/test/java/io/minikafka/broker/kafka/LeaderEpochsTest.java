@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.log.Batches;
 import io.minikafka.broker.log.EpochEnd;
-import io.minikafka.broker.request.ReaderEpochs;
+import io.minikafka.broker.records.ReaderEpochs;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.acl.AclOperation;

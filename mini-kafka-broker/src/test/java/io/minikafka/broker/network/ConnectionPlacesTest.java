@@ -2,6 +2,11 @@ package io.minikafka.broker.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.connection.ConnectionMemory;
+import io.minikafka.broker.connection.MemoryBudget;
+import io.minikafka.broker.connection.OpenConnections;
+import io.minikafka.broker.connection.Peer;
+import io.minikafka.broker.connection.TestPeer;
 import io.minikafka.broker.storage.FileSystem;
 import io.netty.channel.Channel;
 import io.netty.channel.embedded.EmbeddedChannel;

@@ -2,6 +2,7 @@ package io.minikafka.broker.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.connection.SocketState;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;

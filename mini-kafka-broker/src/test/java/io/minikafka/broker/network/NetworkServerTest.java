@@ -2,6 +2,9 @@ package io.minikafka.broker.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.connection.MemoryBudget;
+import io.minikafka.broker.connection.OpenConnections;
+import io.minikafka.broker.connection.ProtocolService;
 import io.minikafka.broker.storage.FileSystem;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.io.IOException;

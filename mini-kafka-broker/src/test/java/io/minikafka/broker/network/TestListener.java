@@ -1,5 +1,7 @@
 package io.minikafka.broker.network;
 
+import io.minikafka.broker.connection.AdvertisedAddress;
+import io.minikafka.broker.connection.ListenerPolicy;
 import io.minikafka.broker.security.LoginPolicy;
 import java.util.Optional;
 

@@ -3,10 +3,10 @@ package io.minikafka.broker.request;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minikafka.broker.connection.EncryptedOutbox;
 import io.minikafka.broker.log.Batches;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.log.TestLog;
-import io.minikafka.broker.turns.EncryptedOutbox;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.Frame;
 import io.minikafka.common.rpc.Json;

@@ -2,13 +2,13 @@ package io.minikafka.broker.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minikafka.broker.network.Peer;
-import io.minikafka.broker.network.TestPeer;
+import io.minikafka.broker.connection.Peer;
+import io.minikafka.broker.connection.TestPeer;
+import io.minikafka.broker.connection.TestTurns;
 import io.minikafka.broker.security.Audit;
 import io.minikafka.broker.security.Authorizer;
 import io.minikafka.broker.security.LoginPolicy;
 import io.minikafka.broker.security.Logins;
-import io.minikafka.broker.turns.TestTurns;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

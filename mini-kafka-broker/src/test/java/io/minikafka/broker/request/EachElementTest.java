@@ -2,8 +2,8 @@ package io.minikafka.broker.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minikafka.broker.network.TestPeer;
-import io.minikafka.broker.turns.TestTurns;
+import io.minikafka.broker.connection.TestPeer;
+import io.minikafka.broker.connection.TestTurns;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -2,15 +2,15 @@ package io.minikafka.broker.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.connection.ClientName;
+import io.minikafka.broker.connection.Peer;
+import io.minikafka.broker.connection.TestPeer;
+import io.minikafka.broker.connection.TestTurns;
 import io.minikafka.broker.log.LogRegion;
-import io.minikafka.broker.network.ClientName;
-import io.minikafka.broker.network.Peer;
-import io.minikafka.broker.network.TestPeer;
 import io.minikafka.broker.security.QuotaEntity;
 import io.minikafka.broker.security.Quotas;
 import io.minikafka.broker.security.SecurityImage;
 import io.minikafka.broker.stats.RequestStats;
-import io.minikafka.broker.turns.TestTurns;
 import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.TopicOutcomes;

@@ -2,11 +2,11 @@ package io.minikafka.broker.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.connection.ClientName;
+import io.minikafka.broker.connection.TestPeer;
+import io.minikafka.broker.connection.TestTurns;
 import io.minikafka.broker.log.LogRegion;
-import io.minikafka.broker.network.ClientName;
-import io.minikafka.broker.network.TestPeer;
 import io.minikafka.broker.stats.RequestStats;
-import io.minikafka.broker.turns.TestTurns;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.ApiMethod;

@@ -2,12 +2,12 @@ package io.minikafka.broker.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minikafka.broker.network.ConnectionMemory;
-import io.minikafka.broker.network.MemoryBudget;
-import io.minikafka.broker.network.Peer;
-import io.minikafka.broker.network.TestPeer;
-import io.minikafka.broker.turns.ClientTurns;
-import io.minikafka.broker.turns.TestTurns;
+import io.minikafka.broker.connection.ClientTurns;
+import io.minikafka.broker.connection.ConnectionMemory;
+import io.minikafka.broker.connection.MemoryBudget;
+import io.minikafka.broker.connection.Peer;
+import io.minikafka.broker.connection.TestPeer;
+import io.minikafka.broker.connection.TestTurns;
 import io.minikafka.common.error.BrokerException;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;

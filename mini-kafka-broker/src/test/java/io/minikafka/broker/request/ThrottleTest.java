@@ -2,12 +2,12 @@ package io.minikafka.broker.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minikafka.broker.network.Peer;
-import io.minikafka.broker.network.TestPeer;
+import io.minikafka.broker.connection.Peer;
+import io.minikafka.broker.connection.TestPeer;
+import io.minikafka.broker.connection.TestTurns;
 import io.minikafka.broker.security.QuotaEntity;
 import io.minikafka.broker.security.Quotas;
 import io.minikafka.broker.security.SecurityImage;
-import io.minikafka.broker.turns.TestTurns;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.minikafka.broker.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.connection.TestPeer;
+import io.minikafka.broker.connection.TestTurns;
 import io.minikafka.broker.log.LogRegion;
-import io.minikafka.broker.network.TestPeer;
 import io.minikafka.broker.stats.RequestStats;
-import io.minikafka.broker.turns.TestTurns;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.netty.buffer.Unpooled;

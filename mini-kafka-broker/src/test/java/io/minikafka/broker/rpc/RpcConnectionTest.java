@@ -2,7 +2,7 @@ package io.minikafka.broker.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minikafka.broker.turns.TestTurns;
+import io.minikafka.broker.connection.TestTurns;
 import io.minikafka.common.rpc.Frame;
 import io.minikafka.common.rpc.FrameDecoder;
 import io.netty.buffer.Unpooled;

@@ -2,6 +2,7 @@ package io.minikafka.broker.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.overload.Allowance;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

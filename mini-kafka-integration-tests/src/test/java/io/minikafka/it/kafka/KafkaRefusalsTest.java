@@ -85,7 +85,7 @@ final class KafkaRefusalsTest extends KafkaTestBase {
     void aRequestThatNobodyCanReadEndsTheConnectionAndTheLogSaysWhy() throws IOException {
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
         lines.start();
-        Logger log = (Logger) LoggerFactory.getLogger("io.minikafka.broker.network.ClosingLog");
+        Logger log = (Logger) LoggerFactory.getLogger("io.minikafka.broker.connection.ClosingLog");
         log.addAppender(lines);
         try (Socket tooLong = connect();
                 Socket tooShort = connect();

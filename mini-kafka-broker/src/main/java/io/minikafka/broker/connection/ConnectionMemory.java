@@ -1,0 +1,451 @@
+package io.minikafka.broker.connection;
+
+import io.minikafka.broker.overload.Networks;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.ReadBuffers;
+import io.minikafka.common.rpc.ReceiveMemory;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.CompositeByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.util.concurrent.EventExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Counts the memory that one connection takes from the {@link MemoryBudget}: for a request until it is served, and for
+ * answers that the client does not read. Stops reading the socket while there is no memory for more. It stands
+ * before the handlers of the protocol.
+ *
+ * <p>Threads: the channel's event loop; {@link #granted} and {@link #look} are for any thread.
+ */
+public final class ConnectionMemory extends ChannelInboundHandlerAdapter implements ReceiveMemory {
+    /**
+     * Bytes that were read before the connection had to wait may exceed the limit for requests, by a quarter for new
+     * clients and by half for those that have got an answer before.
+     */
+    private static final int RESERVE_FRACTION = 4;
+
+    /** Requests that need at least this much more memory at once count as long. */
+    private static final int MIN_LONG_BYTES = 1 << 20;
+
+    /**
+     * If a check runs later than this, the event loop was busy. Then the client may have sent bytes that were not read
+     * yet.
+     */
+    private static final long MAX_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(MemoryPool.WATCH_MS / 4);
+
+    /** At so many checks, a client that has got an answer before may have paused: on a busy machine, it may get no processor. */
+    private static final int MAX_PAUSES = 2;
+
+    private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final long NOT_SEEN = Long.MIN_VALUE;
+
+    /** Thousands of connections may have a few requests that wait, in a small buffer. */
+    public static final int MAX_UNCOUNTED_BYTES = 4 << 10;
+
+    private final Channel channel;
+    private final Peer peer;
+    private final MemoryBudget budget;
+    private final String address;
+    private final ReadBuffers buffers;
+    private final AtomicInteger served = new AtomicInteger(); // complete requests that still have their memory
+    private volatile long slowUntilNanos; // if one has kept it for long, the same time again
+    private long fromShort; // of the request that has begun
+    private long fromLong;
+    private long unreadAnswers; // with those that wait for an earlier one
+    private long unreadSinceNanos;
+    private long waitingAnswers;
+    private long waitingRequests; // that are complete, and wait for their turn
+    private long encrypted; // bytes that have to wait
+    private boolean readWanted = true;
+    private boolean readAllowed = true;
+    private MemoryPool.Wait wait; // null unless the request waits for memory
+    private long movedAtLook = NOT_SEEN;
+    private int slowLooks; // one after the other, until the latest one
+
+    /** For a channel that has not read anything yet. */
+    public ConnectionMemory(Channel channel, Peer peer, MemoryBudget budget) {
+        this.channel = channel;
+        this.peer = peer;
+        this.budget = budget;
+        this.address = Networks.networkOf(channel.remoteAddress());
+        this.buffers = ReadBuffers.installOn(channel, this);
+        this.slowUntilNanos = nanoTime();
+    }
+
+    /** Whose clients have memory together. */
+    public String address() {
+        return address;
+    }
+
+    /** The buffers into which the channel reads. */
+    public ReadBuffers buffers() {
+        return buffers;
+    }
+
+    /** Says whether the protocol wants more requests. The socket is only read if there is also memory for them. */
+    public void read(boolean wanted) {
+        readWanted = wanted;
+        boolean read = wanted && readAllowed && wait == null;
+        if (channel.config().isAutoRead() != read) {
+            peer.setAhead(!read && buffers.wasFilled());
+            channel.config().setAutoRead(read);
+        }
+    }
+
+    /** Says whether the socket may be read, whatever the protocol wants: not while there is much left to decrypt. */
+    public void mayRead(boolean allowed) {
+        if (readAllowed != allowed) {
+            readAllowed = allowed;
+            read(readWanted);
+        }
+    }
+
+    /**
+     * Counts what cannot be decrypted yet.
+     *
+     * @throws BrokerException if even the reserve for this is used up
+     */
+    public void keepEncrypted(long bytes) {
+        long counted = bytes <= MAX_UNCOUNTED_BYTES ? 0 : bytes;
+        if (counted > encrypted) {
+            takeReserved(counted - encrypted);
+        } else if (counted < encrypted) {
+            budget.shortRequests().free(this, encrypted - counted);
+        }
+        boolean isFree = counted == 0 && encrypted > 0;
+        encrypted = counted;
+        if (isFree) {
+            removeIfNothingHeld();
+        }
+    }
+
+    @Override
+    public boolean take(int bytes) {
+        MemoryPool pool = poolFor(bytes);
+        if (bytes > pool.limit()) {
+            throw new BrokerException(
+                    ErrorCode.MESSAGE_TOO_LARGE,
+                    "a request needs " + bytes + " bytes of memory; allowed: " + pool.limit()
+                            + " (queued.max.request.bytes)");
+        }
+        if (!pool.take(this, bytes)) {
+            return false;
+        }
+        took(bytes);
+        return true;
+    }
+
+    private MemoryPool poolFor(long bytes) {
+        return bytes < MIN_LONG_BYTES ? budget.shortRequests() : budget.longRequests();
+    }
+
+    private void took(long bytes) {
+        if (bytes < MIN_LONG_BYTES) {
+            fromShort += bytes;
+        } else {
+            fromLong += bytes;
+        }
+        poolFor(bytes).add(this);
+    }
+
+    @Override
+    public void takeForRead(int bytes) {
+        takeReserved(bytes);
+        fromShort += bytes;
+    }
+
+    private void takeReserved(long bytes) {
+        MemoryPool pool = budget.shortRequests();
+        takeShort(bytes, pool.limitFor(this, bytes) + pool.limit() / RESERVE_FRACTION * (isNewcomer() ? 1 : 2));
+    }
+
+    private void takeShort(long bytes, long allowed) {
+        MemoryPool pool = budget.shortRequests();
+        if (pool.held() + bytes > allowed) {
+            throw closing("the memory for short requests is used up: " + pool.limit()
+                    + " bytes, a quarter of queued.max.request.bytes; try again later");
+        }
+        pool.takeAnyway(this, bytes);
+        pool.add(this);
+    }
+
+    /** Counts the buffers with requests that were read and wait for their turn. To be called after each. */
+    public void keepWaiting() {
+        keepWaiting(buffers.keptBytes());
+    }
+
+    /**
+     * The same where these requests take so many bytes. They only get half of the memory, so that others can send requests.
+     *
+     * @throws BrokerException if that is used up
+     */
+    public void keepWaiting(long bytes) {
+        if (bytes > Math.max(waitingRequests, MAX_UNCOUNTED_BYTES)) {
+            takeShort(bytes - waitingRequests, budget.shortRequests().limit() / 2);
+            waitingRequests = bytes;
+        }
+    }
+
+    /** No request waits for its turn any more. */
+    public void noneWaits() {
+        buffers.allServed();
+        if (waitingRequests > 0) {
+            budget.shortRequests().free(this, waitingRequests);
+            waitingRequests = 0;
+            removeIfNothingHeld();
+        }
+    }
+
+    private void removeIfNothingHeld() {
+        if (fromShort + waitingRequests + encrypted == 0) {
+            budget.shortRequests().remove(this);
+        }
+    }
+
+    /** Whether requests may wait although the client has gone: not if others need the memory. */
+    public boolean outlivesClient() {
+        MemoryPool pool = budget.shortRequests();
+        return pool.held() - waitingRequests <= pool.limit() / 4;
+    }
+
+    @Override
+    public void await(int bytes, Runnable taken) {
+        stopWaiting();
+        MemoryPool pool = poolFor(bytes);
+        if (bytes >= MIN_LONG_BYTES) { // it needs no more of the other pool, where others may wait for it
+            budget.shortRequests().received(this);
+        }
+        wait = new MemoryPool.Wait(this, pool, bytes, taken);
+        read(readWanted);
+        pool.add(wait);
+        budget.answers().watch(this); // who does not read them may hold the memory
+    }
+
+    /** The pool has reserved the bytes for which this connection has waited. */
+    void granted(MemoryPool.Wait served) {
+        loop().execute(() -> {
+            if (served == wait) {
+                wait = null;
+                took(served.bytes);
+                served.taken.run();
+                read(readWanted);
+            } else { // the request has ended meanwhile
+                served.pool.free(this, served.bytes);
+            }
+        });
+    }
+
+    @Override
+    public ByteBuf complete(ByteBuf message) {
+        long shortBytes = fromShort;
+        long longBytes = fromLong;
+        forgetRequest();
+        served.incrementAndGet();
+        budget.shortRequests().serve(shortBytes);
+        budget.longRequests().serve(longBytes);
+        long startNanos = nanoTime();
+        return new Counted(message, () -> endServing(shortBytes, longBytes, startNanos));
+    }
+
+    private void endServing(long shortBytes, long longBytes, long startNanos) {
+        long now = nanoTime();
+        slowUntilNanos = now - startNanos > SLOW_NANOS ? now + (now - startNanos) : now;
+        served.decrementAndGet();
+        budget.shortRequests().endServing(this, shortBytes); // both: the next request may wait for either
+        budget.longRequests().endServing(this, longBytes);
+    }
+
+    @Override
+    public void abandon() {
+        long shortBytes = fromShort;
+        long longBytes = fromLong;
+        forgetRequest();
+        free(shortBytes, longBytes);
+    }
+
+    private void forgetRequest() {
+        if (stopWaiting()) {
+            read(readWanted);
+        }
+        budget.shortRequests().received(this);
+        if (fromLong > 0) {
+            budget.longRequests().received(this);
+            budget.longRequests().remove(this);
+        }
+        fromShort = 0;
+        fromLong = 0;
+        removeIfNothingHeld();
+        movedAtLook = NOT_SEEN;
+    }
+
+    private boolean stopWaiting() {
+        boolean waits = wait != null;
+        if (waits) {
+            wait.pool.remove(wait);
+            wait = null;
+        }
+        return waits;
+    }
+
+    private void free(long shortBytes, long longBytes) {
+        budget.shortRequests().free(this, shortBytes);
+        if (longBytes > 0) {
+            budget.longRequests().free(this, longBytes);
+        }
+    }
+
+    /** A message that frees its memory when nobody needs it any more. */
+    private static final class Counted extends CompositeByteBuf {
+        private final Runnable free;
+
+        Counted(ByteBuf message, Runnable free) {
+            super(message.alloc(), message.isDirect(), 1);
+            this.free = free;
+            addComponent(true, message);
+        }
+
+        @Override
+        protected void deallocate() {
+            super.deallocate();
+            free.run();
+        }
+    }
+
+    /** Netty tells when more bytes wait for the peer than {@link SendBuffers} allows, and when half of them are gone. */
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext ctx) {
+        countAnswers();
+        ctx.fireChannelWritabilityChanged();
+    }
+
+    /** Answers of so many bytes wait for an earlier one. */
+    public void answersWait(long bytes) {
+        waitingAnswers = bytes <= MAX_UNCOUNTED_BYTES ? 0 : bytes;
+        countAnswers();
+    }
+
+    /** Must be called after each answer to a client that does not read its answers. */
+    public void countAnswers() {
+        ChannelOutboundBuffer out = channel.unsafe().outboundBuffer();
+        long unread = waitingAnswers + (out == null || channel.isWritable() ? 0 : out.totalPendingWriteBytes());
+        MemoryPool pool = budget.answers();
+        long before = unreadAnswers;
+        unreadAnswers = unread;
+        if (unread > before) {
+            unreadSinceNanos = before == 0 ? nanoTime() : unreadSinceNanos;
+            pool.takeForAnswers(this, unread - before);
+        } else if (unread < before) {
+            pool.free(this, before - unread);
+        }
+        if (unread == 0 && before > 0) {
+            pool.remove(this);
+            movedAtLook = NOT_SEEN;
+        }
+    }
+
+    long unreadAnswers() {
+        return unreadAnswers;
+    }
+
+    long unreadSinceNanos() {
+        return unreadSinceNanos;
+    }
+
+    /** Other brokers ask for many clients, and for the replicas of all topics. */
+    boolean mayLoseAnswers() {
+        return !peer.isBroker();
+    }
+
+    /** Closes the connection, and frees the memory of its answers at once. */
+    void dropAnswers() {
+        closing("it did not read " + unreadAnswers
+                + " bytes of answers, and others need the memory (queued.max.request.bytes)");
+        SocketState.reset(channel);
+        answersWait(0);
+    }
+
+    /** Whether one of its requests is complete and still has its memory. On any thread. */
+    boolean isServed() {
+        return served.get() > 0;
+    }
+
+    /** Whether its latest request has kept its memory for long, and others have their turn. On any thread. */
+    boolean isSlow() {
+        return slowUntilNanos - nanoTime() > 0;
+    }
+
+    private long nanoTime() {
+        return loop().ticker().nanoTime();
+    }
+
+    /** Whether the peer has not got an answer yet. */
+    boolean isNewcomer() {
+        return !peer.isAnswered();
+    }
+
+    EventExecutor loop() {
+        return channel.eventLoop();
+    }
+
+    /**
+     * Other connections wait for memory. Closes this one if its client has gone, or is so slow that it would hold its memory for more
+     * than {@code patienceMs}. Does not close it if the broker itself was too busy to read.
+     */
+    void look(long nowNanos, long patienceMs) {
+        loop().execute(() -> {
+            long holding = fromShort + fromLong + waitingRequests + encrypted + unreadAnswers;
+            if (holding == 0 || !channel.isOpen() || (wait != null && unreadAnswers == 0)) {
+                movedAtLook = NOT_SEEN;
+                return;
+            }
+            if (SocketState.hasHungUp(channel)) {
+                closing("it has hung up, and others need the memory of its last requests (queued.max.request.bytes)");
+                channel.close();
+                return;
+            }
+            countAnswers();
+            long moved = buffers.bytesRead() - unreadAnswers;
+            long before = movedAtLook;
+            movedAtLook = moved;
+            slowLooks = before == NOT_SEEN ? 0 : slowLooks;
+            if (before == NOT_SEEN || System.nanoTime() - nowNanos > MAX_DELAY_NANOS) {
+                return;
+            }
+            boolean isSlow = (moved - before) * patienceMs <= holding * MemoryPool.WATCH_MS;
+            slowLooks = isSlow ? slowLooks + 1 : 0;
+            if (slowLooks > (isNewcomer() ? 0 : MAX_PAUSES)) {
+                end();
+            }
+        });
+    }
+
+    private void end() {
+        if (unreadAnswers > 0) {
+            dropAnswers();
+        } else {
+            String reason = fromShort + fromLong + encrypted > 0
+                    ? "the request came too slowly"
+                    : "its requests came faster than they are answered";
+            channel.pipeline()
+                    .fireExceptionCaught(closing(reason + ", and others need its memory (queued.max.request.bytes)"));
+        }
+    }
+
+    private BrokerException closing(String reason) {
+        budget.closing(channel.remoteAddress(), reason);
+        return new BrokerException(ErrorCode.THROTTLING_QUOTA_EXCEEDED, reason);
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext ctx) {
+        countAnswers();
+        abandon();
+        ctx.fireChannelInactive();
+    }
+}

@@ -1,0 +1,17 @@
+package io.minikafka.broker.connection;
+
+import io.minikafka.broker.security.LoginPolicy;
+
+/**
+ * What depends on the listener at which a client has connected.
+ *
+ * @param name by which the brokers of a cluster match their listeners; empty for the only one of a broker that does not name it
+ * @param advertised the address that its clients get for this broker
+ * @param isForControllers whether it is in {@code controller.listener.names}
+ */
+public record ListenerPolicy(String name, AdvertisedAddress advertised, LoginPolicy logins, boolean isForControllers) {
+    /** A listener for clients. */
+    public ListenerPolicy(String name, AdvertisedAddress advertised, LoginPolicy logins) {
+        this(name, advertised, logins, false);
+    }
+}

@@ -1,0 +1,83 @@
+package io.minikafka.broker.connection;
+
+import io.minikafka.broker.health.OncePerMinute;
+import io.netty.util.internal.PlatformDependent;
+import java.net.SocketAddress;
+import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Limits the memory outside the heap that clients can make the broker hold: for requests that arrive, and for answers
+ * that they do not read. Without this limit, a few clients could use up all of it, and each failed allocation makes an
+ * event loop sleep for half a second.
+ *
+ * <p>As with Kafka's {@code queued.max.request.bytes}, a connection is not read while there is no memory for it. In
+ * Kafka, clients that begin requests and do not finish them keep their memory. Here they lose it when others need it,
+ * see {@link MemoryPool}. Short requests, long requests and answers have a pool each, so that none of them has to wait
+ * for the others.
+ *
+ * <p>Small messages that arrive with one read, and answers that fit into the socket, do not count.
+ *
+ * <p>Threads: any.
+ */
+public final class MemoryBudget {
+    private static final Logger LOG = LoggerFactory.getLogger(MemoryBudget.class);
+
+    private final MemoryPool shortRequests;
+    private final MemoryPool longRequests;
+    private final MemoryPool answers;
+    private final LongAdder closed = new LongAdder();
+    private final OncePerMinute log = new OncePerMinute();
+
+    /** @param bytes for all connections; none for two thirds of what the JVM may use outside the heap */
+    public MemoryBudget(long bytes) {
+        long all = bytes > 0 ? bytes : PlatformDependent.maxDirectMemory() / 3 * 2;
+        shortRequests = new MemoryPool(all / 4, all / 4 / 4 * 3);
+        longRequests = new MemoryPool(all / 8 * 5, all / 8 * 5);
+        answers = MemoryPool.ofAnswers(all / 8, List.of(shortRequests, longRequests));
+    }
+
+    MemoryPool shortRequests() {
+        return shortRequests;
+    }
+
+    MemoryPool longRequests() {
+        return longRequests;
+    }
+
+    MemoryPool answers() {
+        return answers;
+    }
+
+    /** What requests may hold together while they wait for a thread that needs long for each. */
+    public long forSlowRequests() {
+        return shortRequests.limit() / 2;
+    }
+
+    /** The memory that is left for new answers. */
+    public long answerRoom() {
+        return Math.max(0, answers.limit() - answers.held());
+    }
+
+    /** A connection is closed because others need its memory. There may be thousands in a second, so few are logged. */
+    void closing(SocketAddress peer, String reason) {
+        closed.increment();
+        log.say(unsaid -> LOG.info(
+                "Closing the connection of {}{}: {}", peer, OncePerMinute.more(unsaid, "more for memory"), reason));
+    }
+
+    public long limit() {
+        return shortRequests.limit() + longRequests.limit() + answers.limit();
+    }
+
+    public long held() {
+        return shortRequests.held() + longRequests.held() + answers.held();
+    }
+
+    /** How many connections were closed because others needed their memory. */
+    public long closedCount() {
+        return closed.sum();
+    }
+}

@@ -1,0 +1,115 @@
+package io.minikafka.broker.handler;
+
+import io.minikafka.broker.group.GroupCoordinator;
+import io.minikafka.broker.group.LeaderOffsets;
+import io.minikafka.broker.group.OffsetMove;
+import io.minikafka.broker.log.TimestampOffset;
+import io.minikafka.broker.records.OffsetLookup;
+import io.minikafka.broker.records.OffsetSearch;
+import io.minikafka.broker.request.Exchange;
+import io.minikafka.broker.request.Handler;
+import io.minikafka.broker.request.SlowWork;
+import io.minikafka.broker.security.Access;
+import io.minikafka.broker.topic.Partition;
+import io.minikafka.common.IsolationLevel;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.acl.ResourceType;
+import io.minikafka.common.api.AlterOffsets;
+import io.minikafka.common.api.AlterOffsets.Moved;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.rpc.RpcError;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/** {@code alterOffsets}: finds the new offsets in the logs, and has the group coordinator commit them. */
+public final class AlterOffsetsHandler implements Handler<AlterOffsets.Request, AlterOffsets.Result> {
+    private final OffsetLookup lookup;
+    private final LeaderOffsets others;
+    private final GroupCoordinator groups;
+    private final SlowWork slowWork;
+
+    /** @param others finds offsets in partitions that this broker does not lead */
+    public AlterOffsetsHandler(OffsetLookup lookup, LeaderOffsets others, GroupCoordinator groups, SlowWork slowWork) {
+        this.lookup = lookup;
+        this.others = others;
+        this.groups = groups;
+        this.slowWork = slowWork;
+    }
+
+    @Override
+    public void handle(AlterOffsets.Request request, Exchange<AlterOffsets.Result> exchange) {
+        OffsetSearch search = new OffsetSearch("alterOffsets");
+        List<CompletableFuture<OffsetMove>> moves = new ArrayList<>();
+        slowWork.readRecords(exchange, () -> alter(request, exchange, search, moves));
+    }
+
+    /** @param moves those that were found in earlier turns */
+    private void alter(
+            AlterOffsets.Request request,
+            Exchange<AlterOffsets.Result> exchange,
+            OffsetSearch search,
+            List<CompletableFuture<OffsetMove>> moves) {
+        Access access = exchange.client().access();
+        access.require(AclOperation.READ, ResourceType.GROUP, request.groupId);
+        search.beginTurn(exchange.client().mayTakeLong());
+        while (moves.size() < request.partitions.size()) {
+            moves.add(find(access, request.partitions.get(moves.size()), search));
+        }
+        exchange.replyWith(CompletableFuture.allOf(moves.toArray(new CompletableFuture<?>[0]))
+                .handle((found, failure) -> alter(access, request, moves))
+                .thenCompose(altered -> altered));
+    }
+
+    private CompletableFuture<OffsetMove> find(Access access, AlterOffsets.Partition asked, OffsetSearch search) {
+        try {
+            access.require(AclOperation.READ, ResourceType.TOPIC, asked.partition.topic());
+            return others.find(asked).orElseGet(() -> CompletableFuture.completedFuture(move(access, asked, search)));
+        } catch (BrokerException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /** @param found all of them completed */
+    private CompletableFuture<AlterOffsets.Result> alter(
+            Access access, AlterOffsets.Request request, List<CompletableFuture<OffsetMove>> found) {
+        List<Optional<Moved>> refused = new ArrayList<>();
+        List<OffsetMove> moves = new ArrayList<>();
+        for (int i = 0; i < found.size(); i++) {
+            try {
+                moves.add(found.get(i).join());
+                refused.add(Optional.empty());
+            } catch (CompletionException e) {
+                Optional<RpcError> error = Optional.of(RpcError.of(BrokerException.of(e)));
+                refused.add(Optional.of(new Moved(request.partitions.get(i).partition, -1, -1, error)));
+            }
+        }
+        return groups.alterOffsets(access, request.groupId, request.dryRun, moves)
+                .thenApply(moved -> new AlterOffsets.Result(inOrder(refused, moved.iterator())));
+    }
+
+    private OffsetMove move(Access access, AlterOffsets.Partition asked, OffsetSearch search) {
+        Partition partition = lookup.partition(access, AclOperation.READ, asked.partition, Optional.empty());
+        long logStart = partition.logStartOffset();
+        long logEnd = partition.highWatermark();
+        OffsetMove.How how = asked.to.kind == AlterOffsets.To.Kind.SHIFT ? OffsetMove.How.BY : OffsetMove.How.TO;
+        long value = switch (asked.to.kind) {
+            case EARLIEST -> logStart;
+            case LATEST -> logEnd;
+            case TIME ->
+                search.firstAt(partition, asked.to.value, IsolationLevel.READ_UNCOMMITTED)
+                        .map(TimestampOffset::offset)
+                        .orElse(logEnd);
+            case OFFSET, SHIFT -> asked.to.value;
+        };
+        return new OffsetMove(partition.id(), partition.topicId(), logStart, logEnd, how, value);
+    }
+
+    /** Merges the refused elements with the others, in the order of the request. */
+    private static List<Moved> inOrder(List<Optional<Moved>> refused, Iterator<Moved> moved) {
+        return refused.stream().map(element -> element.orElseGet(moved::next)).toList();
+    }
+}

@@ -1,0 +1,50 @@
+package io.minikafka.broker.handler;
+
+import io.minikafka.broker.connection.OpenConnections;
+import io.minikafka.broker.metadata.BrokerIdentity;
+import io.minikafka.common.api.DescribeBroker;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
+import java.lang.management.ThreadMXBean;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** The answer to {@code describeBroker}. */
+public record BrokerDescription(BrokerIdentity identity, long startedMs, Path dataDir, OpenConnections connections) {
+
+    /** Looks at all threads, which is too slow for an event loop. */
+    DescribeBroker.Result now() {
+        return new DescribeBroker.Result(
+                identity.brokerId(),
+                identity.clusterId(),
+                identity.version(),
+                startedMs,
+                dataDir.toAbsolutePath().toString(),
+                System.getProperty("java.vm.vendor") + " " + System.getProperty("java.vm.name") + " "
+                        + Runtime.version(),
+                System.getProperty("os.name") + " " + System.getProperty("os.version") + " "
+                        + System.getProperty("os.arch"),
+                threads(),
+                connections.described());
+    }
+
+    private static List<DescribeBroker.BrokerThread> threads() {
+        ThreadMXBean bean = ManagementFactory.getThreadMXBean();
+        boolean tellsCpu = bean.isThreadCpuTimeSupported() && bean.isThreadCpuTimeEnabled();
+        List<DescribeBroker.BrokerThread> threads = new ArrayList<>();
+        for (ThreadInfo info : bean.getThreadInfo(bean.getAllThreadIds())) {
+            if (info != null) { // ended meanwhile
+                long nanos = tellsCpu ? bean.getThreadCpuTime(info.getThreadId()) : -1;
+                threads.add(new DescribeBroker.BrokerThread(
+                        info.getThreadName(),
+                        info.getThreadState().name(),
+                        nanos < 0 ? -1 : TimeUnit.NANOSECONDS.toMillis(nanos)));
+            }
+        }
+        threads.sort(Comparator.comparing(thread -> thread.name));
+        return threads;
+    }
+}

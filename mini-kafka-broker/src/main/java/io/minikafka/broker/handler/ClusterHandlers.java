@@ -1,0 +1,47 @@
+package io.minikafka.broker.handler;
+
+import io.minikafka.broker.connection.ClientName;
+import io.minikafka.broker.metadata.BrokerIdentity;
+import io.minikafka.broker.request.Dispatcher;
+import io.minikafka.broker.request.Exchange;
+import io.minikafka.broker.request.Handler;
+import io.minikafka.broker.request.HandlerSet;
+import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.ApiVersions;
+import io.minikafka.common.api.DescribeBroker;
+
+/** The methods about the broker itself and its coordinators. */
+public final class ClusterHandlers implements HandlerSet {
+    private static final int PROTOCOL = 1;
+
+    private final BrokerIdentity identity;
+    private final CoordinatorFinder coordinators;
+    private final BrokerDescription description;
+
+    public ClusterHandlers(BrokerIdentity identity, CoordinatorFinder coordinators, BrokerDescription description) {
+        this.identity = identity;
+        this.coordinators = coordinators;
+        this.description = description;
+    }
+
+    @Override
+    public void addTo(Dispatcher dispatcher) {
+        Handler<DescribeBroker.Request, DescribeBroker.Result> describeBroker =
+                (request, exchange) -> dispatcher.slowWork().run(exchange, () -> exchange.reply(description.now()));
+        dispatcher
+                .with(ApiMethod.API_VERSIONS, this::apiVersions)
+                .with(ApiMethod.FIND_COORDINATOR, coordinators)
+                .with(ApiMethod.DESCRIBE_BROKER, describeBroker);
+    }
+
+    private void apiVersions(ApiVersions.Request request, Exchange<ApiVersions.Result> exchange) {
+        exchange.client().named(ClientName.of(request.clientName, request.clientVersion));
+        exchange.reply(new ApiVersions.Result(
+                identity.brokerId(),
+                identity.clusterId(),
+                "mini-kafka",
+                identity.version(),
+                PROTOCOL,
+                ApiMethod.wireNames()));
+    }
+}

@@ -1,0 +1,114 @@
+package io.minikafka.broker.handler;
+
+import io.minikafka.broker.request.Dispatcher;
+import io.minikafka.broker.request.EachElement;
+import io.minikafka.broker.request.Exchange;
+import io.minikafka.broker.request.HandlerSet;
+import io.minikafka.broker.request.SlowWork;
+import io.minikafka.broker.security.Access;
+import io.minikafka.broker.topic.BrokerChanges;
+import io.minikafka.broker.topic.ConfigView;
+import io.minikafka.broker.topic.ConfigViews;
+import io.minikafka.broker.topic.TopicChanges;
+import io.minikafka.broker.topic.TopicChanges.Mode;
+import io.minikafka.common.TopicName;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.api.AlterConfigs;
+import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.DescribeConfigs;
+import io.minikafka.common.api.NamedOutcome;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.rpc.RpcError;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** {@code describeConfigs} and {@code alterConfigs}: each topic and broker succeeds or fails by itself. */
+public final class ConfigHandlers implements HandlerSet {
+    private final TopicChanges changes;
+    private final BrokerChanges brokerChanges;
+    private final LogLevels levels;
+    private final ConfigViews configs;
+
+    public ConfigHandlers(TopicChanges changes, BrokerChanges brokerChanges, LogLevels levels, ConfigViews configs) {
+        this.changes = changes;
+        this.brokerChanges = brokerChanges;
+        this.levels = levels;
+        this.configs = configs;
+    }
+
+    @Override
+    public void addTo(Dispatcher dispatcher) {
+        SlowWork slowWork = dispatcher.slowWork();
+        dispatcher
+                .with(
+                        ApiMethod.DESCRIBE_CONFIGS,
+                        slowWork.ifMany(request -> request.topics.size(), this::describeConfigs))
+                .with(
+                        ApiMethod.ALTER_CONFIGS,
+                        slowWork.ifMany(request -> request.topics.size() + request.brokers.size(), this::alterConfigs));
+    }
+
+    private void alterConfigs(AlterConfigs.Request request, Exchange<AlterConfigs.Result> exchange) {
+        Access access = exchange.client().access();
+        Mode mode = Mode.of(request.validateOnly);
+        Function<AlterConfigs.Topic, CompletableFuture<NamedOutcome>> topic = one -> TopicHandlers.outcome(
+                one.name, () -> changes.alterConfigs(access, one.name, one.set, Set.copyOf(one.unset), mode));
+        Function<AlterConfigs.Broker, CompletableFuture<NamedOutcome>> broker = one -> alterBroker(access, one, mode)
+                .handle((done, failure) -> new NamedOutcome(
+                        one.name(),
+                        Optional.ofNullable(failure).map(BrokerException::of).map(RpcError::of)));
+        exchange.replyWith(EachElement.all(exchange.client(), request.topics, topic)
+                .thenCombine(EachElement.all(exchange.client(), request.brokers, broker), AlterConfigs.Result::new));
+    }
+
+    private CompletableFuture<Void> alterBroker(Access access, AlterConfigs.Broker broker, Mode mode) {
+        if (!broker.loggers) {
+            return brokerChanges.alterConfigs(access, broker.id, broker.set, Set.copyOf(broker.unset), mode);
+        }
+        try {
+            levels.alter(access, broker, mode);
+            return CompletableFuture.completedFuture(null);
+        } catch (BrokerException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private void describeConfigs(DescribeConfigs.Request request, Exchange<DescribeConfigs.Result> exchange) {
+        Access access = exchange.client().access();
+        List<DescribeConfigs.Entry> broker = request.broker ? describeBroker(access, request.view) : List.of();
+        exchange.reply(new DescribeConfigs.Result(
+                request.topics.stream()
+                        .map(topic -> describeTopic(access, topic))
+                        .toList(),
+                broker,
+                request.view));
+    }
+
+    private List<DescribeConfigs.Entry> describeBroker(Access access, DescribeConfigs.View view) {
+        return switch (view) {
+            case SETTINGS ->
+                ConfigView.entries(Stream.concat(
+                                configs.broker(access, AclOperation.DESCRIBE_CONFIGS).stream(),
+                                configs.givenKafkaNames(access).stream())
+                        .toList());
+            case ALL_BROKERS -> ConfigView.entries(configs.allBrokers(access, AclOperation.DESCRIBE_CONFIGS));
+            case LOGGERS -> levels.describe(access);
+        };
+    }
+
+    private DescribeConfigs.Topic describeTopic(Access access, String topic) {
+        try {
+            TopicName.check(topic);
+            return new DescribeConfigs.Topic(
+                    topic,
+                    ConfigView.entries(configs.topic(access, AclOperation.DESCRIBE_CONFIGS, topic)),
+                    Optional.empty());
+        } catch (BrokerException e) {
+            return new DescribeConfigs.Topic(topic, List.of(), Optional.of(RpcError.of(e)));
+        }
+    }
+}

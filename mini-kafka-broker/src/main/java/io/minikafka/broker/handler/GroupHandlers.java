@@ -1,0 +1,50 @@
+package io.minikafka.broker.handler;
+
+import io.minikafka.broker.group.GroupCoordinator;
+import io.minikafka.broker.group.GroupLag;
+import io.minikafka.broker.group.LeaderOffsets;
+import io.minikafka.broker.records.OffsetLookup;
+import io.minikafka.broker.request.Dispatcher;
+import io.minikafka.broker.request.Handler;
+import io.minikafka.broker.request.HandlerSet;
+import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.ConsumerGroupHeartbeat;
+import io.minikafka.common.api.DescribeGroups;
+import io.minikafka.common.api.DescribeLag;
+import io.minikafka.common.api.ListGroups;
+import io.minikafka.common.api.OffsetFetch;
+
+/** The methods of consumer groups and their offsets. */
+public final class GroupHandlers implements HandlerSet {
+    private final GroupCoordinator groups;
+    private final GroupLag lag;
+    private final OffsetLookup offsets;
+    private final LeaderOffsets otherOffsets;
+
+    public GroupHandlers(GroupCoordinator groups, GroupLag lag, OffsetLookup offsets, LeaderOffsets otherOffsets) {
+        this.groups = groups;
+        this.lag = lag;
+        this.offsets = offsets;
+        this.otherOffsets = otherOffsets;
+    }
+
+    @Override
+    public void addTo(Dispatcher dispatcher) {
+        Handler<ConsumerGroupHeartbeat.Request, ConsumerGroupHeartbeat.Result> heartbeat =
+                (request, exchange) -> exchange.replyWith(groups.heartbeat(request, exchange.client()));
+        Handler<ListGroups.Request, ListGroups.Result> list = Handler.of((access, request) -> groups.list(access));
+        dispatcher
+                .with(ApiMethod.CONSUMER_GROUP_HEARTBEAT, heartbeat)
+                .with(ApiMethod.OFFSET_COMMIT, Handler.of(groups::commit))
+                .with(ApiMethod.OFFSET_FETCH, Handler.<OffsetFetch.Request, OffsetFetch.Result>of(groups::fetch))
+                .with(ApiMethod.LIST_GROUPS, list)
+                .with(
+                        ApiMethod.DESCRIBE_GROUPS,
+                        Handler.<DescribeGroups.Request, DescribeGroups.Result>of(lag::describe))
+                .with(ApiMethod.DESCRIBE_LAG, Handler.<DescribeLag.Request, DescribeLag.Result>of(lag::describe))
+                .with(ApiMethod.DELETE_GROUPS, Handler.of(groups::delete))
+                .with(
+                        ApiMethod.ALTER_OFFSETS,
+                        new AlterOffsetsHandler(offsets, otherOffsets, groups, dispatcher.slowWork()));
+    }
+}

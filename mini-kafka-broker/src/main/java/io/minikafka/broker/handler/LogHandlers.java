@@ -1,0 +1,59 @@
+package io.minikafka.broker.handler;
+
+import io.minikafka.broker.metadata.TopicNames;
+import io.minikafka.broker.request.Dispatcher;
+import io.minikafka.broker.request.EachElement;
+import io.minikafka.broker.request.Handler;
+import io.minikafka.broker.request.HandlerSet;
+import io.minikafka.broker.request.SlowWork;
+import io.minikafka.broker.security.Access;
+import io.minikafka.broker.topic.LogDirs;
+import io.minikafka.broker.topic.RetentionManager;
+import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.DeleteRecords;
+import io.minikafka.common.api.DescribeLogDirs;
+import io.minikafka.common.error.BrokerException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** The methods about the logs on disk: {@code deleteRecords} and {@code describeLogDirs}. */
+public final class LogHandlers implements HandlerSet {
+    private final RetentionManager retention;
+    private final LogDirs logDirs;
+
+    public LogHandlers(RetentionManager retention, LogDirs logDirs) {
+        this.retention = retention;
+        this.logDirs = logDirs;
+    }
+
+    @Override
+    public void addTo(Dispatcher dispatcher) {
+        SlowWork slowWork = dispatcher.slowWork();
+        Handler<DescribeLogDirs.Request, DescribeLogDirs.Result> describe = (request, exchange) -> slowWork.replyWith(
+                exchange,
+                logDirs.disk(exchange.client().access()),
+                disk -> logDirs.describe(exchange.client().access(), request.topics, disk));
+        dispatcher
+                .with(ApiMethod.DELETE_RECORDS, Handler.of(this::deleteRecords))
+                .with(ApiMethod.DESCRIBE_LOG_DIRS, describe);
+    }
+
+    private CompletableFuture<DeleteRecords.Result> deleteRecords(Access access, DeleteRecords.Request request) {
+        Function<DeleteRecords.Partition, CompletableFuture<DeleteRecords.Deleted>> one =
+                element -> deleteRecordsOf(access, element)
+                        .handle((start, failure) -> failure == null
+                                ? new DeleteRecords.Deleted(element.partition, start, Optional.empty())
+                                : new DeleteRecords.Deleted(element.partition, -1, TopicHandlers.error(failure)));
+        return EachElement.all(request.partitions, one).thenApply(DeleteRecords.Result::new);
+    }
+
+    private CompletableFuture<Long> deleteRecordsOf(Access access, DeleteRecords.Partition element) {
+        try {
+            TopicNames.checkNotInternal(element.partition.topic(), "delete records of");
+            return retention.deleteRecords(access, element.partition, element.offset);
+        } catch (BrokerException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+}

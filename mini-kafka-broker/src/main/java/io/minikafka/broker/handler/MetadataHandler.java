@@ -1,0 +1,201 @@
+package io.minikafka.broker.handler;
+
+import io.minikafka.broker.metadata.BrokerIdentity;
+import io.minikafka.broker.metadata.MetadataStore;
+import io.minikafka.broker.metadata.PartitionImage;
+import io.minikafka.broker.metadata.TopicImage;
+import io.minikafka.broker.request.BrokerAddresses;
+import io.minikafka.broker.request.Client;
+import io.minikafka.broker.request.Dispatcher;
+import io.minikafka.broker.request.Exchange;
+import io.minikafka.broker.request.Handler;
+import io.minikafka.broker.request.HandlerSet;
+import io.minikafka.broker.request.SlowWork;
+import io.minikafka.broker.security.Access;
+import io.minikafka.broker.topic.Partition;
+import io.minikafka.broker.topic.TopicRegistry;
+import io.minikafka.broker.topic.Topics;
+import io.minikafka.common.TopicName;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.Metadata;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.RpcError;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
+/** {@code metadata}: tells the client what topics there are, who leads their partitions, and at which addresses. */
+public final class MetadataHandler implements HandlerSet {
+    private static final int NO_CONTROLLER = -1;
+
+    /** A topic is described in a fraction of the time that it takes to change one. */
+    private static final int NAMES_PER_CHANGE = 10;
+
+    /** Of all topics. Those that exist cost no failure. */
+    private static final int PARTITIONS_PER_CHANGE = 50;
+
+    /** By one request: each takes some milliseconds of the disk, also after the client has gone. Clients ask again for the others. */
+    private static final int MAX_CREATIONS = 100;
+
+    private final BrokerIdentity identity;
+    private final BrokerAddresses addresses;
+    private final MetadataStore metadata;
+    private final Topics topics;
+    private final TopicRegistry registry;
+    private final boolean autoCreateAllowed;
+
+    public MetadataHandler(
+            BrokerIdentity identity,
+            BrokerAddresses addresses,
+            MetadataStore metadata,
+            Topics topics,
+            TopicRegistry registry,
+            boolean autoCreateAllowed) {
+        this.identity = identity;
+        this.addresses = addresses;
+        this.metadata = metadata;
+        this.topics = topics;
+        this.registry = registry;
+        this.autoCreateAllowed = autoCreateAllowed;
+    }
+
+    @Override
+    public void addTo(Dispatcher dispatcher) {
+        SlowWork slowWork = dispatcher.slowWork();
+        Handler<Metadata.Request, Metadata.Result> handler = (request, exchange) -> handle(request, exchange, slowWork);
+        dispatcher.with(
+                ApiMethod.METADATA,
+                slowWork.ifMany(
+                        request -> request.topics
+                                .map(names -> names.size() / NAMES_PER_CHANGE)
+                                .orElseGet(() -> metadata.totalPartitions() / PARTITIONS_PER_CHANGE),
+                        handler));
+    }
+
+    private void handle(Metadata.Request request, Exchange<Metadata.Result> exchange, SlowWork slowWork) {
+        Access access = exchange.client().access();
+        Map<String, CompletableFuture<Void>> creations = new HashMap<>();
+        if (request.autoCreate && autoCreateAllowed) {
+            for (String name : request.topics.orElse(List.of())) {
+                if (creations.size() < MAX_CREATIONS && metadata.isMissing(access, name)) {
+                    creations.computeIfAbsent(name, missing -> create(access, missing));
+                }
+            }
+        }
+        if (creations.isEmpty()) {
+            exchange.reply(answer(request, exchange, Map.of()));
+            return;
+        }
+        CompletableFuture<Void> created =
+                CompletableFuture.allOf(creations.values().toArray(new CompletableFuture<?>[0]));
+        slowWork.replyWith(
+                exchange,
+                created.exceptionally(failure -> null), // the answer tells it
+                done -> answer(request, exchange, creations));
+    }
+
+    /** Without a controller the client is told at once, and asks again: it may need the other topics of its request meanwhile. */
+    private CompletableFuture<Void> create(Access access, String name) {
+        return metadata.isCluster() && metadata.controller().isEmpty()
+                ? CompletableFuture.failedFuture(BrokerException.ofElement(
+                        ErrorCode.COORDINATOR_NOT_AVAILABLE,
+                        "topic " + name + " cannot be created now: the cluster has no controller at the moment"))
+                : topics.autoCreate(access, name);
+    }
+
+    private Metadata.Result answer(
+            Metadata.Request request,
+            Exchange<Metadata.Result> exchange,
+            Map<String, CompletableFuture<Void>> creations) {
+        Client client = exchange.client();
+        Access access = client.access();
+        List<Metadata.Topic> answers = new ArrayList<>();
+        if (request.topics.isEmpty()) {
+            metadata.topics(access).forEach(topic -> answers.add(describe(client, topic)));
+        } else {
+            for (String name : request.topics.get()) {
+                answers.add(describe(client, name, Optional.ofNullable(creations.get(name))));
+            }
+        }
+        List<Metadata.Broker> brokers = addresses.all(client);
+        return new Metadata.Result(
+                identity.clusterId(),
+                metadata.isCluster() ? controller(brokers, client) : identity.brokerId(),
+                brokers,
+                answers);
+    }
+
+    /** Clients send changes to the controller, and any broker takes them. So one stands in if they are not told of it. */
+    private int controller(List<Metadata.Broker> listed, Client client) {
+        int id = metadata.controller().orElse(NO_CONTROLLER);
+        return id == NO_CONTROLLER || addresses.known(id, client).isPresent()
+                ? id
+                : listed.stream()
+                        .mapToInt(broker -> broker.id)
+                        .filter(metadata.running()::contains)
+                        .min()
+                        .orElse(NO_CONTROLLER);
+    }
+
+    private Metadata.Topic describe(Client client, String name, Optional<CompletableFuture<Void>> creation) {
+        try {
+            creation.filter(CompletableFuture::isCompletedExceptionally).ifPresent(CompletableFuture::join);
+            TopicName.check(name);
+            return describe(client, metadata.topic(client.access(), AclOperation.DESCRIBE, name));
+        } catch (RuntimeException e) {
+            RpcError error = RpcError.of(BrokerException.of(e));
+            return new Metadata.Topic(name, Optional.empty(), false, 1, List.of(), Optional.of(error));
+        }
+    }
+
+    private Metadata.Topic describe(Client client, TopicImage topic) {
+        Set<Integer> running = metadata.running();
+        IntFunction<Metadata.Partition> description = metadata.isCluster()
+                ? partition -> replicated(topic, partition, running, client)
+                : partition -> single(client.access(), topic, partition);
+        return new Metadata.Topic(
+                topic.name(),
+                Optional.of(topic.topicId()),
+                topic.isInternal(),
+                replicationFactor(topic),
+                IntStream.range(0, topic.partitionCount()).mapToObj(description).toList(),
+                Optional.empty());
+    }
+
+    private Metadata.Partition single(Access access, TopicImage topic, int partition) {
+        Optional<Partition> served = // empty if it could not be created
+                registry.find(access, AclOperation.DESCRIBE, topic.name(), partition);
+        List<Integer> replicas = List.of(identity.brokerId());
+        return new Metadata.Partition(
+                partition,
+                identity.brokerId(),
+                served.map(Partition::leaderEpoch).orElse(0),
+                replicas,
+                replicas,
+                served.filter(Partition::isOutOfService).isPresent() ? replicas : List.of());
+    }
+
+    private Metadata.Partition replicated(TopicImage topic, int partition, Set<Integer> running, Client client) {
+        PartitionImage image = topic.replicas().get(partition);
+        List<Integer> offline =
+                image.replicas().stream().filter(id -> !running.contains(id)).toList();
+        int leader = addresses.isOutOfReach(image.leader(), client) ? PartitionImage.NO_LEADER : image.leader();
+        return new Metadata.Partition(partition, leader, image.leaderEpoch(), image.replicas(), image.isr(), offline)
+                .with(new Metadata.SpecialReplicas(image.elr(), image.lastIsr(), image.adding(), image.removing()));
+    }
+
+    /** As many as there are now, if the topic follows the size of the cluster. */
+    private static int replicationFactor(TopicImage topic) {
+        return topic.replicationFactor() > 0
+                ? topic.replicationFactor()
+                : topic.replicas().get(0).replicas().size();
+    }
+}

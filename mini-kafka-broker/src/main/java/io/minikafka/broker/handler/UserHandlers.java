@@ -1,0 +1,169 @@
+package io.minikafka.broker.handler;
+
+import io.minikafka.broker.request.Dispatcher;
+import io.minikafka.broker.request.EachElement;
+import io.minikafka.broker.request.Exchange;
+import io.minikafka.broker.request.Handler;
+import io.minikafka.broker.request.HandlerSet;
+import io.minikafka.broker.request.SlowWork;
+import io.minikafka.broker.security.ScramCredential;
+import io.minikafka.broker.security.SecurityImage;
+import io.minikafka.broker.security.TokenImage;
+import io.minikafka.broker.security.UserImage;
+import io.minikafka.broker.security.Users;
+import io.minikafka.common.api.AlterScramCredentials;
+import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.ChangePassword;
+import io.minikafka.common.api.CreateToken;
+import io.minikafka.common.api.CreateUser;
+import io.minikafka.common.api.DeleteToken;
+import io.minikafka.common.api.DeleteUser;
+import io.minikafka.common.api.DescribeUsers;
+import io.minikafka.common.api.NamedOutcome;
+import io.minikafka.common.api.NewPassword;
+import io.minikafka.common.config.Secret;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.sasl.ScramMechanism;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** The methods about users and their tokens. */
+public final class UserHandlers implements HandlerSet {
+    /** Those that Apache Kafka allows. */
+    private static final int MIN_ITERATIONS = 4096;
+
+    private final Users users;
+
+    public UserHandlers(Users users) {
+        this.users = users;
+    }
+
+    @Override
+    public void addTo(Dispatcher dispatcher) {
+        SlowWork slowWork = dispatcher.slowWork();
+        Handler<CreateUser.Request, NewPassword> createUser =
+                (request, exchange) -> password(exchange, slowWork, request.password, () -> create(request));
+        Handler<ChangePassword.Request, NewPassword> changePassword = (request, exchange) -> password(
+                exchange, slowWork, request.password, () -> users.changePassword(request.user, request.password));
+        dispatcher
+                .with(ApiMethod.DESCRIBE_USERS, this::describe)
+                .with(ApiMethod.CREATE_USER, createUser)
+                .with(ApiMethod.CHANGE_PASSWORD, changePassword)
+                .with(ApiMethod.DELETE_USER, this::delete)
+                .with(ApiMethod.CREATE_TOKEN, this::createToken)
+                .with(ApiMethod.DELETE_TOKEN, this::deleteToken)
+                .with(ApiMethod.ALTER_SCRAM_CREDENTIALS, this::alter);
+    }
+
+    /** Answers with the password if the broker has chosen it. */
+    private static void password(
+            Exchange<NewPassword> exchange,
+            SlowWork slowWork,
+            Optional<Secret> chosen,
+            Supplier<CompletableFuture<Secret>> change) {
+        slowWork.run(
+                exchange,
+                () -> exchange.replyWith(change.get()
+                        .thenApply(password ->
+                                new NewPassword(Optional.of(password).filter(made -> chosen.isEmpty())))));
+    }
+
+    private void describe(DescribeUsers.Request request, Exchange<DescribeUsers.Result> exchange) {
+        SecurityImage image = users.image();
+        exchange.reply(new DescribeUsers.Result(image.users().values().stream()
+                .sorted(Comparator.comparing(UserImage::name))
+                .map(user -> user(user, image))
+                .toList()));
+    }
+
+    private static DescribeUsers.User user(UserImage user, SecurityImage image) {
+        List<DescribeUsers.Credential> credentials = new TreeMap<>(user.credentials())
+                .entrySet().stream()
+                        .map(credential -> new DescribeUsers.Credential(
+                                credential.getKey().wireName,
+                                credential.getValue().iterations()))
+                        .toList();
+        List<DescribeUsers.Token> tokens = image.tokens().values().stream()
+                .filter(token -> token.user().equals(user.name()))
+                .sorted(Comparator.comparing(TokenImage::createdMs).thenComparing(TokenImage::id))
+                .map(token -> new DescribeUsers.Token(token.id(), token.createdMs(), token.expiresMs()))
+                .toList();
+        return new DescribeUsers.User(user.name(), user.admin(), user.passwordVersion(), credentials, tokens);
+    }
+
+    private CompletableFuture<Secret> create(CreateUser.Request request) {
+        return users.add(request.name, request.admin, request.password, Users.acls(request.name, request.grants));
+    }
+
+    private void delete(DeleteUser.Request request, Exchange<DeleteUser.Result> exchange) {
+        exchange.replyWith(users.remove(request.name).thenApply(done -> new DeleteUser.Result()));
+    }
+
+    private void createToken(CreateToken.Request request, Exchange<CreateToken.Result> exchange) {
+        exchange.replyWith(users.addToken(request.user, Duration.ofMillis(request.lifetimeMs))
+                .thenApply(made -> new CreateToken.Result(made.id(), made.token())));
+    }
+
+    private void deleteToken(DeleteToken.Request request, Exchange<DeleteToken.Result> exchange) {
+        exchange.replyWith(users.removeToken(request.id).thenApply(done -> new DeleteToken.Result()));
+    }
+
+    private void alter(AlterScramCredentials.Request request, Exchange<AlterScramCredentials.Result> exchange) {
+        exchange.replyWith(EachElement.oneByOne(exchange.client(), request.users, this::alterUser)
+                .thenApply(AlterScramCredentials.Result::new));
+    }
+
+    private CompletableFuture<NamedOutcome> alterUser(AlterScramCredentials.User user) {
+        return TopicHandlers.errorOf(() -> users.alter(user.name, changes(user)))
+                .thenApply(error -> new NamedOutcome(user.name, error));
+    }
+
+    private static Map<ScramMechanism, Optional<ScramCredential>> changes(AlterScramCredentials.User user) {
+        Map<ScramMechanism, Optional<ScramCredential>> changes = new EnumMap<>(ScramMechanism.class);
+        user.set.forEach(set -> putOnce(changes, mechanism(set.mechanism), Optional.of(credential(set))));
+        user.remove.forEach(name -> putOnce(changes, mechanism(name), Optional.empty()));
+        return changes;
+    }
+
+    private static void putOnce(
+            Map<ScramMechanism, Optional<ScramCredential>> changes,
+            ScramMechanism mechanism,
+            Optional<ScramCredential> change) {
+        if (changes.put(mechanism, change) != null) {
+            throw BrokerException.ofElement(
+                    ErrorCode.DUPLICATE_RESOURCE,
+                    "the request changes the password for " + mechanism.wireName + " twice");
+        }
+    }
+
+    private static ScramMechanism mechanism(String name) {
+        return ScramMechanism.of(name)
+                .orElseThrow(() -> BrokerException.ofElement(
+                        ErrorCode.UNSUPPORTED_SASL_MECHANISM,
+                        "the mechanism is " + name + "; allowed: SCRAM-SHA-256 and SCRAM-SHA-512"));
+    }
+
+    private static ScramCredential credential(AlterScramCredentials.Credential set) {
+        ScramMechanism mechanism = mechanism(set.mechanism);
+        if (set.iterations < MIN_ITERATIONS || set.iterations > ScramCredential.ITERATIONS) {
+            throw BrokerException.ofElement(
+                    ErrorCode.UNACCEPTABLE_CREDENTIAL,
+                    "the password has " + set.iterations + " iterations; allowed: " + MIN_ITERATIONS + " to "
+                            + ScramCredential.ITERATIONS);
+        }
+        if (set.salt == null || set.saltedPassword == null || set.saltedPassword.length != mechanism.keyBytes) {
+            throw BrokerException.ofElement(
+                    ErrorCode.UNACCEPTABLE_CREDENTIAL,
+                    "a salt is needed, and a salted password of " + mechanism.keyBytes + " bytes");
+        }
+        return ScramCredential.of(mechanism, set.salt, set.saltedPassword, set.iterations);
+    }
+}

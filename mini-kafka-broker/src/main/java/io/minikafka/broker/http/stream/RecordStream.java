@@ -1,0 +1,178 @@
+package io.minikafka.broker.http.stream;
+
+import io.minikafka.broker.health.PeriodicTasks;
+import io.minikafka.broker.http.HttpAnswer;
+import io.minikafka.broker.http.HttpCall;
+import io.minikafka.broker.http.Ongoing;
+import io.minikafka.broker.request.Client;
+import io.minikafka.broker.request.SlowWork;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.util.concurrent.Future;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
+
+/**
+ * Sends records as server-sent events. Another thread reads them part by part, since a batch may take long. The stream pauses
+ * while the client does not read, and waits for appends at the end of a partition.
+ *
+ * <p>Threads: the connection's event loop. The threads that append call {@link #wake}.
+ */
+final class RecordStream implements Ongoing {
+    private final HttpCall call;
+    private final Client client;
+    private final StreamRequest request;
+    private final SlowWork slowWork;
+    private final Duration heartbeat;
+    private final LongSupplier nanoTime;
+    private final LongUnaryOperator quota;
+    private final Runnable whenOver;
+    private StreamReader reader; // from the start on
+    private boolean hasMore = true;
+    private boolean reading;
+    private boolean over;
+    private boolean wroteSinceHeartbeat;
+    private long uncountedBytes; // by the quota
+    private Future<?> heartbeats;
+
+    /**
+     * @param quota counts bytes that were sent, and returns for how many ns the client gets no more
+     * @param whenOver runs once, when the stream has ended for any reason
+     */
+    RecordStream(
+            HttpCall call,
+            Client client,
+            StreamRequest request,
+            SlowWork slowWork,
+            Duration heartbeat,
+            LongSupplier nanoTime,
+            LongUnaryOperator quota,
+            Runnable whenOver) {
+        this.call = call;
+        this.client = client;
+        this.request = request;
+        this.slowWork = slowWork;
+        this.heartbeat = heartbeat;
+        this.nanoTime = nanoTime;
+        this.quota = quota;
+        this.whenOver = whenOver;
+    }
+
+    /** Sends the head of the response and starts to read. The ranges of the partitions must be set. */
+    void start(List<PartitionTail> tails) {
+        reader = new StreamReader(tails, request, nanoTime);
+        call.begin(HttpAnswer.of(HttpResponseStatus.OK, "text/event-stream", Unpooled.EMPTY_BUFFER));
+        write(StreamEvents.beginning(StreamEvents.id(tails)));
+        call.flush();
+        heartbeats = call.channel()
+                .eventLoop()
+                .scheduleAtFixedRate(
+                        PeriodicTasks.surviving("heartbeat of a stream", this::sendHeartbeat),
+                        heartbeat.toMillis(),
+                        heartbeat.toMillis(),
+                        TimeUnit.MILLISECONDS);
+        goOn();
+    }
+
+    /** Continues after an append, or after the partition was deleted. Threads: any. */
+    void wake(PartitionTail tail) {
+        reader.wake(tail);
+        call.onLoop(this::goOn);
+    }
+
+    @Override
+    public void writable() {
+        goOn();
+    }
+
+    private void goOn() {
+        if (reading || over || !call.channel().isWritable() || !(hasMore || reader.isWoken())) {
+            return;
+        }
+        reading = true;
+        long pauseNanos = quota.applyAsLong(uncountedBytes);
+        uncountedBytes = 0;
+        if (pauseNanos > 0) {
+            call.channel().eventLoop().schedule(this::read, pauseNanos, TimeUnit.NANOSECONDS);
+        } else {
+            read();
+        }
+    }
+
+    private void read() {
+        if (!over && !endsWithLogin()) {
+            slowWork.readRecords(client, () -> {
+                StreamReader.Part part = reader.read(client.mayTakeLong());
+                client.later(() -> send(part));
+            });
+        }
+    }
+
+    private void send(StreamReader.Part part) {
+        if (over) {
+            return;
+        }
+        part.events().forEach(this::write);
+        call.flush();
+        reading = false;
+        hasMore = part.hasMore();
+        if (part.isLast()) {
+            drain();
+        } else {
+            goOn();
+        }
+    }
+
+    /** Ends the response if its client could not log in any more. Who can connects again. */
+    private boolean endsWithLogin() {
+        boolean ends = !call.isLoginValid();
+        if (ends) {
+            drain();
+        }
+        return ends;
+    }
+
+    private void write(ByteBuf event) {
+        wroteSinceHeartbeat = true;
+        uncountedBytes += event.readableBytes();
+        call.writeBody(event);
+    }
+
+    /** Sends a comment if the stream was idle, so that neither the client nor a proxy takes the connection for dead. */
+    private void sendHeartbeat() {
+        if (endsWithLogin()) {
+            return;
+        }
+        if (!wroteSinceHeartbeat && call.channel().isWritable()) {
+            call.writeBody(StreamEvents.comment("still here"));
+            call.flush();
+        }
+        wroteSinceHeartbeat = false;
+    }
+
+    /** Ends the response. The client reconnects and sends the id of the last event. */
+    @Override
+    public void drain() {
+        close();
+        call.end();
+    }
+
+    @Override
+    public void gone() {
+        drain();
+    }
+
+    private void close() {
+        if (over) {
+            return;
+        }
+        over = true;
+        heartbeats.cancel(false);
+        reader.close();
+        whenOver.run();
+    }
+}

@@ -1,0 +1,173 @@
+package io.minikafka.broker.http.stream;
+
+import io.minikafka.broker.records.JsonRecords;
+import io.minikafka.common.api.JsonRecord;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.record.RecordCursor;
+import io.minikafka.common.rpc.Json;
+import io.minikafka.common.rpc.RpcError;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufOutputStream;
+import io.netty.buffer.Unpooled;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Writes server-sent events in the format of the HTML standard. The data of an event is JSON on one line. */
+final class StreamEvents {
+    /** How long a browser waits before it reconnects. */
+    private static final int RETRY_MS = 2000;
+
+    /** A larger record is sent without value and headers, because an event must fit into memory. */
+    static final int MAX_RECORD_BYTES = 1 << 20;
+
+    /** The largest key that is still sent with such a record. */
+    static final int MAX_KEY_BYTES = 1 << 16;
+
+    private StreamEvents() {}
+
+    /** How many records were read, and how many of them matched the filter. */
+    record Counts(long scanned, long matched) {}
+
+    /** The last offset that was sent of each partition, as {@code partition:offset}; -1 for none. */
+    static String id(List<PartitionTail> tails) {
+        return tails.stream()
+                .map(tail -> tail.number() + ":" + (tail.nextOffset() - 1))
+                .collect(Collectors.joining(","));
+    }
+
+    /** The start offsets. A client that loses the connection before the first record resumes from them. */
+    static ByteBuf beginning(String id) {
+        return text("retry: " + RETRY_MS + "\nid: " + id + "\n\n");
+    }
+
+    /** Updates the id without an event. */
+    static ByteBuf position(String id) {
+        return text("id: " + id + "\n\n");
+    }
+
+    static ByteBuf comment(String comment) {
+        return text(": " + comment + "\n\n");
+    }
+
+    static ByteBuf record(Optional<String> id, PartitionTail tail) {
+        RecordCursor cursor = tail.record();
+        Optional<String> transaction = JsonRecords.inJson(tail.outcome());
+        boolean truncated =
+                cursor.sizeInBytes() > MAX_RECORD_BYTES || cursor.headerCount() > JsonRecord.MAX_RETURNED_HEADERS;
+        JsonRecord record = truncated ? withoutContent(cursor, transaction) : whole(cursor, transaction);
+        return event(id.map(text -> "id: " + text + "\n").orElse(""), out -> {
+            out.writeStartObject();
+            out.writeNumberField("partition", tail.number());
+            record.writeFieldsTo(out);
+            if (transaction.equals(Optional.of(JsonRecord.OPEN))) {
+                out.writeNumberField("producerId", tail.producerId()); // the event of the transaction's end has it, too
+            }
+            if (truncated) {
+                out.writeNumberField("size", cursor.sizeInBytes());
+                out.writeBooleanField("truncated", true);
+            }
+            out.writeEndObject();
+        });
+    }
+
+    private static JsonRecord whole(RecordCursor cursor, Optional<String> transaction) {
+        return new JsonRecord(
+                cursor.offset(), cursor.timestamp(), cursor.key(), cursor.value(), cursor.headers(), transaction);
+    }
+
+    private static JsonRecord withoutContent(RecordCursor cursor, Optional<String> transaction) {
+        byte[] key = cursor.keySizeInBytes() > MAX_KEY_BYTES ? null : cursor.key();
+        return new JsonRecord(cursor.offset(), cursor.timestamp(), key, null, List.of(), transaction);
+    }
+
+    /** The progress of a search. Its id lets a client that reconnects skip what was searched. */
+    static ByteBuf progress(Counts counts, List<PartitionTail> tails) {
+        return summary("id: " + id(tails) + "\nevent: progress\n", Optional.empty(), counts, tails);
+    }
+
+    /** The last event of a stream that is complete. */
+    static ByteBuf end(String reason, Counts counts, List<PartitionTail> tails) {
+        return summary("event: end\n", Optional.of(reason), counts, tails);
+    }
+
+    private static ByteBuf summary(String head, Optional<String> reason, Counts counts, List<PartitionTail> tails) {
+        return event(head, out -> {
+            out.writeStartObject();
+            if (reason.isPresent()) {
+                out.writeStringField("reason", reason.get());
+            }
+            out.writeNumberField("scanned", counts.scanned());
+            out.writeNumberField("matched", counts.matched());
+            out.writeArrayFieldStart("partitions");
+            for (PartitionTail tail : tails) {
+                out.writeStartObject();
+                out.writeNumberField("partition", tail.number());
+                out.writeNumberField("offset", tail.nextOffset());
+                out.writeNumberField("end", tail.endOffset());
+                out.writeEndObject();
+            }
+            out.writeEndArray();
+            out.writeEndObject();
+        });
+    }
+
+    /** Reports that the records from {@code from}, inclusive, to {@code to}, exclusive, were deleted before they could be sent. */
+    static ByteBuf gap(int partition, long from, long to) {
+        return event("event: gap\n", out -> {
+            out.writeStartObject();
+            out.writeNumberField("partition", partition);
+            out.writeNumberField("from", from);
+            out.writeNumberField("to", to);
+            out.writeEndObject();
+        });
+    }
+
+    /** A client that shows records of open transactions learns what became of them. */
+    static ByteBuf transaction(int partition, PartitionTail.Marker marker) {
+        return event("event: transaction\n", out -> {
+            out.writeStartObject();
+            out.writeNumberField("partition", partition);
+            out.writeNumberField("producerId", marker.producerId());
+            out.writeBooleanField("committed", marker.committed());
+            out.writeNumberField("offset", marker.offset());
+            out.writeEndObject();
+        });
+    }
+
+    /** The last event of a stream that has failed. */
+    static ByteBuf failed(BrokerException failure) {
+        return event("event: failed\n", RpcError.of(failure));
+    }
+
+    /** An event whose data is there already. */
+    static ByteBuf event(String head, ByteBuf data) {
+        ByteBuf out = Unpooled.buffer(head.length() + data.readableBytes() + 2);
+        out.writeCharSequence(head, StandardCharsets.UTF_8);
+        out.writeBytes(data);
+        out.writeCharSequence("\n\n", StandardCharsets.UTF_8);
+        return out;
+    }
+
+    static ByteBuf event(String head, Json.Writer data) {
+        ByteBuf out = Unpooled.buffer(256);
+        out.writeCharSequence(head, StandardCharsets.UTF_8);
+        out.writeCharSequence("data: ", StandardCharsets.UTF_8);
+        try {
+            Json.write(new ByteBufOutputStream(out), data);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e); // cannot happen: it writes to memory
+        }
+        out.writeCharSequence("\n\n", StandardCharsets.UTF_8);
+        return out;
+    }
+
+    private static ByteBuf text(String text) {
+        ByteBuf out = Unpooled.buffer(text.length());
+        out.writeCharSequence(text, StandardCharsets.UTF_8);
+        return out;
+    }
+}

@@ -1,0 +1,212 @@
+package io.minikafka.broker.http.stream;
+
+import io.minikafka.broker.request.LongWorkException;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.netty.buffer.ByteBuf;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes the events of a stream, in parts that take about 2 ms. It holds the batches of one partition in memory at a time.
+ *
+ * <p>Threads: any may call {@link #read}, one at a time; {@link #wake} and {@link #close} are for any thread at any time.
+ */
+final class StreamReader {
+    private static final Logger LOG = LoggerFactory.getLogger(StreamReader.class);
+    private static final long PART_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+    private static final int PART_BYTES = 64 << 10;
+    private static final long PROGRESS_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    /** The id of an event has the offsets of all partitions. With more partitions it is sent once a part, not in each event. */
+    static final int MAX_PARTITIONS_IN_EACH_ID = 16;
+
+    private final List<PartitionTail> tails;
+    private final Optional<TextFilter> filter;
+    private final long limit;
+    private final LongSupplier nanoTime;
+    private final Deque<PartitionTail> ready;
+    private final Queue<PartitionTail> woken = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean inUse = new AtomicBoolean(); // for ever once it is closed
+    private volatile boolean closing;
+    private List<ByteBuf> events = new ArrayList<>(); // of the next part; in the heap, so nobody has to release them
+    private int bytes;
+    private boolean ended;
+    private int unfinished;
+    private long scanned;
+    private long matched;
+    private long reportedScanned;
+    private long reportedNanos;
+    private boolean idPending;
+
+    /**
+     * Events for the client.
+     *
+     * @param isLast the stream ends with them
+     * @param hasMore there is more to read at once
+     */
+    record Part(List<ByteBuf> events, boolean isLast, boolean hasMore) {}
+
+    /** @param tails whose ranges are set */
+    StreamReader(List<PartitionTail> tails, StreamRequest request, LongSupplier nanoTime) {
+        this.tails = tails;
+        this.filter = request.filter().map(TextFilter::new);
+        this.limit = request.limit();
+        this.nanoTime = nanoTime;
+        this.ready = new ArrayDeque<>(tails);
+        this.unfinished = tails.size();
+        this.reportedNanos = nanoTime.getAsLong();
+    }
+
+    /** There is something new in the partition, or it was deleted. */
+    void wake(PartitionTail tail) {
+        woken.add(tail);
+    }
+
+    boolean isWoken() {
+        return !woken.isEmpty();
+    }
+
+    /**
+     * Makes the next part.
+     *
+     * @throws LongWorkException if that would take long, and it may not
+     */
+    Part read(boolean mayTakeLong) {
+        if (!inUse.compareAndSet(false, true)) {
+            return new Part(List.of(), true, false); // nobody waits for it
+        }
+        try {
+            readFor(mayTakeLong);
+            Part part = new Part(events, ended, !ready.isEmpty());
+            events = new ArrayList<>();
+            bytes = 0;
+            return part;
+        } finally {
+            inUse.set(false);
+            if (closing) {
+                close();
+            }
+        }
+    }
+
+    private void readFor(boolean mayTakeLong) {
+        try {
+            takeWoken();
+            long endNanos = nanoTime.getAsLong() + PART_NANOS;
+            while (!ended && !ready.isEmpty() && bytes < PART_BYTES && nanoTime.getAsLong() - endNanos < 0) {
+                step(ready.peek(), mayTakeLong);
+            }
+            if (!ended) {
+                addProgress();
+            }
+        } catch (LongWorkException e) {
+            if (events.isEmpty()) { // otherwise the client gets these first
+                throw e;
+            }
+        } catch (BrokerException e) {
+            if (e.code() != ErrorCode.NOT_LEADER_OR_FOLLOWER) { // then the client gets the records from the new leader
+                add(StreamEvents.failed(e));
+            }
+            ended = true;
+        } catch (Throwable t) { // nobody else would end the response
+            LOG.error("A stream failed", t);
+            add(StreamEvents.failed(BrokerException.of(t)));
+            ended = true;
+        }
+    }
+
+    private void takeWoken() {
+        for (PartitionTail tail = woken.poll(); tail != null; tail = woken.poll()) {
+            tail.wokenUp();
+            if (!tail.isDone() && !ready.contains(tail)) {
+                ready.add(tail);
+            }
+        }
+    }
+
+    private void step(PartitionTail tail, boolean mayTakeLong) {
+        long before = tail.nextOffset();
+        switch (tail.step(mayTakeLong)) {
+            case RECORD -> take(tail);
+            case MARKER -> add(StreamEvents.transaction(tail.number(), tail.marker()));
+            case GO_ON -> {}
+            case PAUSE -> ready.add(ready.poll());
+            case GAP -> add(StreamEvents.gap(tail.number(), before, tail.nextOffset()));
+            case IDLE -> {
+                if (!tail.startWaiting()) { // look once more after the registration, so that no append is missed
+                    ready.poll();
+                }
+            }
+            case DONE -> {
+                ready.poll();
+                unfinished--;
+                if (unfinished == 0) {
+                    finish("end");
+                }
+            }
+        }
+    }
+
+    private void take(PartitionTail tail) {
+        scanned++;
+        if (filter.isEmpty() || filter.get().matches(tail.record())) {
+            matched++;
+            tail.sent();
+            boolean withId = tails.size() <= MAX_PARTITIONS_IN_EACH_ID;
+            idPending = !withId;
+            add(StreamEvents.record(withId ? Optional.of(StreamEvents.id(tails)) : Optional.empty(), tail));
+            if (matched >= limit) {
+                finish("limit");
+            }
+        }
+        tail.record().release();
+    }
+
+    private void addProgress() {
+        if (idPending) {
+            idPending = false;
+            add(StreamEvents.position(StreamEvents.id(tails)));
+        }
+        long now = nanoTime.getAsLong();
+        boolean due = now - reportedNanos >= PROGRESS_NANOS || ready.isEmpty();
+        if (filter.isPresent() && scanned > reportedScanned && due) {
+            reportedScanned = scanned;
+            reportedNanos = now;
+            add(StreamEvents.progress(counts(), tails));
+        }
+    }
+
+    private void finish(String reason) {
+        add(StreamEvents.end(reason, counts(), tails));
+        ended = true;
+    }
+
+    private StreamEvents.Counts counts() {
+        return new StreamEvents.Counts(scanned, matched);
+    }
+
+    private void add(ByteBuf event) {
+        bytes += event.readableBytes();
+        events.add(event);
+    }
+
+    /** Frees everything, at once or at the end of the part that is being read. */
+    void close() {
+        closing = true;
+        if (inUse.compareAndSet(false, true)) {
+            ready.clear();
+            tails.forEach(PartitionTail::close);
+        }
+    }
+}

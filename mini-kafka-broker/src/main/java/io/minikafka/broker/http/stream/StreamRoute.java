@@ -1,0 +1,280 @@
+package io.minikafka.broker.http.stream;
+
+import io.minikafka.broker.http.HttpAnswer;
+import io.minikafka.broker.http.HttpCall;
+import io.minikafka.broker.http.HttpConfig;
+import io.minikafka.broker.http.HttpRefusal;
+import io.minikafka.broker.http.RouteHandler;
+import io.minikafka.broker.log.LogRegion;
+import io.minikafka.broker.records.OffsetSearch;
+import io.minikafka.broker.request.Client;
+import io.minikafka.broker.request.Dispatcher;
+import io.minikafka.broker.request.Exchange;
+import io.minikafka.broker.request.Responder;
+import io.minikafka.broker.security.Access;
+import io.minikafka.broker.topic.Partition;
+import io.minikafka.broker.topic.TopicRegistry;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.acl.ResourceType;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
+
+/** {@code GET /topics/{t}/stream}. Limits the number of streams of all connections together. */
+public final class StreamRoute implements RouteHandler {
+    /** Assumed length of an offset in an id, so that the id still fits when the offsets grow. */
+    private static final int OFFSET_DIGITS = 13;
+
+    /** What {@code Sec-Fetch-Dest} says for a page inside of another one. */
+    private static final Set<String> FRAMES = Set.of("iframe", "frame", "embed", "object", "fencedframe");
+
+    private final Dispatcher dispatcher;
+    private final TopicRegistry topics;
+    private final HttpConfig config;
+    private final LongSupplier nanoTime;
+    private final StreamPlaces places;
+    private final StreamHeap heap = new StreamHeap(Runtime.getRuntime().maxMemory() / 4);
+
+    /** Every request for a stream passes {@code dispatcher}, as all other requests for records do. */
+    public StreamRoute(Dispatcher dispatcher, TopicRegistry topics, HttpConfig config, LongSupplier nanoTime) {
+        this.dispatcher = dispatcher;
+        this.topics = topics;
+        this.config = config;
+        this.nanoTime = nanoTime;
+        this.places = new StreamPlaces(config.maxStreams());
+    }
+
+    /**
+     * Refuses links from other sites, and frames. A site could otherwise open hidden frames until {@code http.max.streams} is
+     * reached.
+     */
+    @Override
+    public void check(HttpCall call) {
+        String site = call.header("Sec-Fetch-Site").orElse("none");
+        String destination = call.header("Sec-Fetch-Dest").orElse("");
+        if (site.equals("cross-site") || site.equals("same-site")) {
+            throw new HttpRefusal(
+                    HttpResponseStatus.FORBIDDEN,
+                    "Sec-Fetch-Site is \"" + site + "\"; allowed for a stream: same-origin, none");
+        }
+        if (FRAMES.contains(destination)) {
+            throw new HttpRefusal(
+                    HttpResponseStatus.FORBIDDEN,
+                    "Sec-Fetch-Dest is \"" + destination + "\"; a stream cannot be shown in a frame");
+        }
+    }
+
+    @Override
+    public void handle(HttpCall call) {
+        Client client = call.newClient();
+        dispatcher.serve(
+                client,
+                dispatcher.requests().of("stream"),
+                Unpooled.EMPTY_BUFFER,
+                new StreamResponder(call),
+                exchange -> serve(call, exchange));
+    }
+
+    private void serve(HttpCall call, Exchange<Runnable> exchange) {
+        try {
+            StreamRequest request = StreamRequest.of(call);
+            OffsetSearch search = new OffsetSearch("stream");
+            Runnable finding = () -> {
+                search.beginTurn(exchange.client().mayTakeLong());
+                exchange.reply(answer(call, exchange.client(), request, search));
+            };
+            if (request.searchesByTime()) {
+                dispatcher.slowWork().readRecords(exchange, finding);
+            } else {
+                finding.run();
+            }
+        } catch (HttpRefusal e) {
+            exchange.reply(() -> call.answer(e.answer()));
+        }
+    }
+
+    /** Begins the response that a request gets: a stream, or the reason why there is none. */
+    private record StreamResponder(HttpCall call) implements Responder<Runnable> {
+        @Override
+        public Optional<ErrorCode> result(Runnable answer, List<LogRegion> regions) {
+            answer.run();
+            return Optional.empty();
+        }
+
+        @Override
+        public void error(BrokerException failure) {
+            call.answer(refusal(failure).answer());
+        }
+
+        @Override
+        public void none() {
+            call.end();
+        }
+    }
+
+    private Runnable answer(HttpCall call, Client client, StreamRequest request, OffsetSearch search) {
+        try {
+            Access access = client.access();
+            access.require(AclOperation.READ, ResourceType.TOPIC, request.topic());
+            if (dispatcher.forwarding() != null && request.forwardedFor().isEmpty()) {
+                Map<InetSocketAddress, List<Integer>> leaders =
+                        dispatcher.forwarding().otherLeaders(request.topic(), request.partitions());
+                if (!leaders.isEmpty()) {
+                    return isHead(call) ? headOnly(call) : () -> merge(call, request, leaders);
+                }
+            }
+            List<Range> ranges = partitions(access, request).stream()
+                    .map(partition -> range(partition, request, search))
+                    .toList();
+            String host = client.host();
+            StreamPlaces.Place place = places.take(host, request.forwardedFor().orElse(host));
+            return in(place, call, client, request, ranges);
+        } catch (HttpRefusal e) {
+            return () -> call.answer(e.answer());
+        }
+    }
+
+    private void merge(HttpCall call, StreamRequest request, Map<InetSocketAddress, List<Integer>> leaders) {
+        if (call.channel().isActive()) { // otherwise nobody would end the streams of the leaders
+            new MergedStream(call, request, leaders, dispatcher.forwarding().tls(), config.heartbeat()).start();
+        } else {
+            call.end();
+        }
+    }
+
+    /** A stream that starts frees its place when it ends; any other answer does so at once. */
+    private Runnable in(
+            StreamPlaces.Place place, HttpCall call, Client client, StreamRequest request, List<Range> ranges) {
+        boolean starts = false;
+        try {
+            RecordStream stream = new RecordStream(
+                    call,
+                    client,
+                    request,
+                    dispatcher.slowWork(),
+                    config.heartbeat(),
+                    nanoTime,
+                    bytes -> dispatcher.sent(client, bytes),
+                    place::free);
+            List<PartitionTail> tails = tails(client.access(), request, ranges, stream);
+            if (!request.seen().isEmpty() && tails.stream().allMatch(PartitionTail::isDone)) {
+                // This status tells a browser not to reconnect.
+                return () -> call.answer(HttpAnswer.empty(HttpResponseStatus.NO_CONTENT));
+            }
+            if (isHead(call)) {
+                return headOnly(call);
+            }
+            starts = true;
+            return () -> {
+                if (!client.isOpen()) {
+                    place.free();
+                    call.end();
+                    return;
+                }
+                call.attach(stream);
+                stream.start(tails);
+                place.begun(() -> call.onLoop(stream::drain));
+                if (call.isDraining()) { // the broker has begun to stop during the search
+                    stream.drain();
+                }
+            };
+        } finally {
+            if (!starts) {
+                place.free();
+            }
+        }
+    }
+
+    private static boolean isHead(HttpCall call) {
+        return call.head().method().equals(HttpMethod.HEAD);
+    }
+
+    private static Runnable headOnly(HttpCall call) {
+        return () -> call.answer(HttpAnswer.text(HttpResponseStatus.OK, "text/event-stream", ""));
+    }
+
+    private List<Partition> partitions(Access access, StreamRequest request) {
+        int count = topics.partitionCount(access, AclOperation.READ, request.topic());
+        if (request.partitions().isEmpty()) {
+            requireIdThatFits(count);
+        }
+        IntStream numbers = request.partitions().isPresent()
+                ? request.partitions().get().stream().mapToInt(Integer::intValue)
+                : IntStream.range(0, Math.max(1, count)); // partition 0 of an unknown topic gives the right error
+        return numbers.mapToObj(number ->
+                        topics.partition(access, AclOperation.READ, new TopicPartition(request.topic(), number)))
+                .toList();
+    }
+
+    /** The client sends the id back in a header, which needs room for other headers, too. */
+    private void requireIdThatFits(int partitions) {
+        int allowed = config.maxHeaderBytes() / 4 * 3;
+        long longest = (long) partitions * (String.valueOf(partitions - 1).length() + 1 + OFFSET_DIGITS + 1);
+        if (longest > allowed) {
+            throw HttpRefusal.badRequest(
+                    "the topic has " + partitions + " partitions, whose id for Last-Event-ID may get "
+                            + longest + " bytes long; allowed: " + allowed
+                            + ", three quarters of http.max.header.bytes; ask for one partition");
+        }
+    }
+
+    private List<PartitionTail> tails(Access access, StreamRequest request, List<Range> ranges, RecordStream stream) {
+        List<PartitionTail> tails = new ArrayList<>();
+        for (Range range : ranges) {
+            PartitionTail tail =
+                    new PartitionTail(access, topics, heap, range.partition, request.isolation(), stream::wake);
+            tail.range(range.from, range.until);
+            tails.add(tail);
+        }
+        return tails;
+    }
+
+    /** What a stream sends of one partition. */
+    private record Range(Partition partition, long from, long until) {}
+
+    private static Range range(Partition partition, StreamRequest request, OffsetSearch search) {
+        partition.requireInService();
+        return new Range(partition, first(request, partition, search), end(request, partition, search));
+    }
+
+    private static long first(StreamRequest request, Partition partition, OffsetSearch search) {
+        Long seen = request.seen().get(partition.id().partition());
+        return seen == null
+                ? request.from().in(partition, request.isolation(), search)
+                : Math.min(
+                        seen + 1,
+                        partition.readableOffset(request.isolation())); // the stream reports deleted records as a gap
+    }
+
+    private static long end(StreamRequest request, Partition partition, OffsetSearch search) {
+        if (request.until().isEmpty()) {
+            return request.follow() ? Long.MAX_VALUE : partition.readableOffset(request.isolation());
+        }
+        StreamStart until = request.until().get();
+        boolean yetToCome = until.kind() == StreamStart.Kind.OFFSET && request.follow();
+        return yetToCome ? until.number() : until.in(partition, request.isolation(), search);
+    }
+
+    static HttpRefusal refusal(BrokerException e) {
+        HttpResponseStatus status = switch (e.code()) {
+            case UNKNOWN_TOPIC_OR_PARTITION -> HttpResponseStatus.NOT_FOUND;
+            case TOPIC_AUTHORIZATION_FAILED -> HttpResponseStatus.FORBIDDEN;
+            case MESSAGE_TOO_LARGE ->
+                HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE; // too many compressed batches to find offsets by time
+            case KAFKA_STORAGE_ERROR -> HttpResponseStatus.SERVICE_UNAVAILABLE;
+            default -> HttpResponseStatus.INTERNAL_SERVER_ERROR;
+        };
+        return new HttpRefusal(status, e.getMessage());
+    }
+}

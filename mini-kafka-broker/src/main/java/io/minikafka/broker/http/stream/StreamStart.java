@@ -1,0 +1,51 @@
+package io.minikafka.broker.http.stream;
+
+import io.minikafka.broker.log.TimestampOffset;
+import io.minikafka.broker.records.OffsetSearch;
+import io.minikafka.broker.topic.Partition;
+import io.minikafka.common.IsolationLevel;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+
+/** A position in a partition, as the parameters {@code from} and {@code until} give it. */
+record StreamStart(Kind kind, long number) {
+    enum Kind {
+        EARLIEST,
+        LATEST,
+        OFFSET,
+        /** {@link #number} is a time in ms since the epoch. */
+        TIME
+    }
+
+    /** @throws HttpRefusal that names the parameter, its value and what is allowed */
+    static StreamStart parse(String parameter, String text) {
+        if (text.equals("earliest")) {
+            return new StreamStart(Kind.EARLIEST, 0);
+        }
+        if (text.equals("latest")) {
+            return new StreamStart(Kind.LATEST, 0);
+        }
+        try {
+            return text.matches("[0-9]{1,18}")
+                    ? new StreamStart(Kind.OFFSET, Long.parseLong(text))
+                    : new StreamStart(Kind.TIME, Instant.parse(text).toEpochMilli());
+        } catch (DateTimeParseException | ArithmeticException e) {
+            throw StreamRequest.wrong(
+                    parameter, text, "earliest, latest, an offset, or a time such as 2026-01-31T12:00:00Z");
+        }
+    }
+
+    /** The offset of this position, within the current records. A time after the last record gives the end offset. */
+    long in(Partition partition, IsolationLevel isolation, OffsetSearch search) {
+        long end = partition.readableOffset(isolation);
+        return switch (kind) {
+            case EARLIEST -> partition.logStartOffset();
+            case LATEST -> end;
+            case OFFSET -> Math.max(partition.logStartOffset(), Math.min(number, end));
+            case TIME ->
+                search.firstAt(partition, number, isolation)
+                        .map(TimestampOffset::offset)
+                        .orElse(end);
+        };
+    }
+}

@@ -1,0 +1,134 @@
+package io.minikafka.broker.records;
+
+import io.minikafka.broker.clock.BrokerClock;
+import io.minikafka.broker.log.AppendResult;
+import io.minikafka.broker.request.Client;
+import io.minikafka.broker.request.SlowWriteException;
+import io.minikafka.broker.topic.Partition;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.record.BatchValidator;
+import io.minikafka.common.record.InflateBudget;
+import io.minikafka.common.record.RecordBatch;
+import io.minikafka.common.record.RecordRules;
+import java.nio.ByteBuffer;
+import java.util.concurrent.Executor;
+
+/**
+ * Writes record batches, for every protocol: validates them in place, compresses them again if their topic has another
+ * codec, and appends them.
+ *
+ * <p>Threads: any. {@link #order} decides on which one the requests of clients are served.
+ */
+public final class BatchWriter {
+    private final Recompression recompression = new Recompression();
+    private final int maxRequestBytes;
+    private final BrokerClock clock;
+    private final WriteOrder order;
+
+    /** What was written: the number of records, and where they are in the log. */
+    public record Written(int count, AppendResult appended) {}
+
+    /**
+     * @param maxRequestBytes also limits the records of one request after decompression
+     * @param slowWriter a thread for requests that take long
+     * @param longWriter another one, for clients whose requests take very long
+     * @param maxSlowBytes of the requests that may wait for both
+     */
+    public BatchWriter(
+            int maxRequestBytes, BrokerClock clock, Executor slowWriter, Executor longWriter, long maxSlowBytes) {
+        this.maxRequestBytes = maxRequestBytes;
+        this.clock = clock;
+        this.order = new WriteOrder(slowWriter, longWriter, maxSlowBytes, this::newBudget);
+    }
+
+    /** Has requests that write records served in their order. */
+    public WriteOrder order() {
+        return order;
+    }
+
+    /** The size of the largest request. */
+    public int maxRequestBytes() {
+        return maxRequestBytes;
+    }
+
+    /** Limits the size of all batches of one request after decompression. */
+    public InflateBudget newBudget() {
+        return new InflateBudget(
+                RecordBatch.DEFAULT_MAX_INFLATED_BYTES, maxRequestBytes, "one request (socket.request.max.bytes)");
+    }
+
+    /**
+     * Appends all batches, or none. Waiting fetches get them when all requests are served that were read together with
+     * this one.
+     *
+     * @param transaction has got the answer of the coordinator, or is NONE
+     * @throws BrokerException that names what is wrong with the batches or with the partition
+     * @throws SlowWriteException if that takes too long for this turn; nothing is written
+     */
+    public Written write(
+            Client client, Partition partition, ByteBuffer batches, WriteTurn turn, TransactionalWrites transaction)
+            throws SlowWriteException {
+        if (!turn.isOnLoop()) {
+            return write(client::onLoop, partition, batches, turn.budget(), transaction);
+        }
+        requireQuick(partition, batches, turn);
+        try {
+            return write(client::afterRead, partition, batches, turn.budget(), transaction);
+        } catch (BrokerException e) {
+            if (turn.isLoopBudgetSpent()) {
+                throw new SlowWriteException();
+            }
+            throw e;
+        }
+    }
+
+    /** @throws SlowWriteException if the batches have to be compressed, and that takes too long for this turn */
+    void requireQuick(Partition partition, ByteBuffer batches, WriteTurn turn) throws SlowWriteException {
+        if (turn.isOnLoop() && recompression.isSlow(partition, batches)) {
+            throw new SlowWriteException();
+        }
+    }
+
+    /** The same for records that no client has sent. {@code waking} runs the task that answers waiting fetches. */
+    public Written write(Executor waking, Partition partition, ByteBuffer batches, InflateBudget budget) {
+        return write(waking, partition, batches, budget, TransactionalWrites.NONE);
+    }
+
+    private Written write(
+            Executor waking,
+            Partition partition,
+            ByteBuffer batches,
+            InflateBudget budget,
+            TransactionalWrites transaction) {
+        int count = validate(partition, batches, budget, transaction);
+        ByteBuffer stored = recompression.apply(partition, batches);
+        AppendResult appended = partition.append(stored, waking, transaction.guards(partition));
+        if (!appended.duplicate()) {
+            partition.traffic().in(count, stored.remaining());
+        }
+        return new Written(count, appended);
+    }
+
+    /** Validates all batches before any is stored. Returns the number of records. */
+    private int validate(
+            Partition partition, ByteBuffer batches, InflateBudget budget, TransactionalWrites transaction) {
+        RecordRules rules = partition.rulesAt(clock);
+        int count = 0;
+        int position = 0;
+        do {
+            RecordBatch batch = RecordBatch.at(batches, position);
+            if (batch.sizeInBytes() > partition.maxMessageBytes()) {
+                throw new BrokerException(
+                        ErrorCode.MESSAGE_TOO_LARGE,
+                        "a batch of " + batch.sizeInBytes() + " bytes for " + partition.id() + "; allowed: "
+                                + partition.maxMessageBytes() + " bytes (max.message.bytes)");
+            }
+            BatchValidator.validate(batch, budget, rules);
+            transaction.check(partition, batch);
+            count += batch.recordCount();
+            position += batch.sizeInBytes();
+        } while (position < batches.limit());
+        return count;
+    }
+}

@@ -1,0 +1,270 @@
+package io.minikafka.broker.records;
+
+import io.minikafka.broker.log.LogRegion;
+import io.minikafka.broker.request.Client;
+import io.minikafka.broker.request.Exchange;
+import io.minikafka.broker.request.Handler;
+import io.minikafka.broker.request.SlowWork;
+import io.minikafka.broker.request.WaitingFetch;
+import io.minikafka.broker.security.Access;
+import io.minikafka.broker.topic.Partition;
+import io.minikafka.broker.topic.TopicRegistry;
+import io.minikafka.common.IsolationLevel;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.api.Fetch;
+import io.minikafka.common.api.JsonRecord;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.rpc.RpcError;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * {@code fetch}: answers at once if there are enough records or an error. Otherwise the request waits. Making records in
+ * JSON takes long, so the event loop only finds the batches, and the rest is {@link SlowWork}.
+ */
+final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
+    /** How long a client waits at least for JSON records if compaction has left batches without any. */
+    private static final int MIN_WAIT_MS = 500;
+
+    private final TopicRegistry topics;
+    private final JsonRecords jsonRecords;
+    private final SlowWork slowWork;
+    private final LongSupplier nanos;
+    private final Handler<Fetch.Request, Fetch.Result> followers;
+
+    /** @param followers serves the other brokers of a cluster */
+    FetchHandler(
+            TopicRegistry topics,
+            JsonRecords jsonRecords,
+            SlowWork slowWork,
+            LongSupplier nanos,
+            Handler<Fetch.Request, Fetch.Result> followers) {
+        this.followers = followers;
+        this.topics = topics;
+        this.jsonRecords = jsonRecords;
+        this.slowWork = slowWork;
+        this.nanos = nanos;
+    }
+
+    @Override
+    public void handle(Fetch.Request asIs, Exchange<Fetch.Result> exchange) {
+        if (asIs.replica.isPresent()) {
+            exchange.client().access().requireCluster(AclOperation.CLUSTER_ACTION);
+            followers.handle(asIs, exchange);
+            return;
+        }
+        Access access = exchange.client().access();
+        Fetch.Request request = withTopicIds(asIs);
+        FetchedRecords fetched = read(access, request);
+        if (fetched.isEnough(request.minBytes) || request.maxWaitMs == 0) {
+            reply(request, fetched, exchange);
+            return;
+        }
+        fetched.close();
+        List<Partition> partitions = new ArrayList<>();
+        try {
+            for (Fetch.Partition asked : request.partitions) {
+                partitions.add(partition(access, request, asked));
+            }
+        } catch (BrokerException e) { // the topic was deleted meanwhile: its element says so
+            reply(request, read(access, request), exchange);
+            return;
+        }
+        WaitingFetch.start(exchange.client(), new Attempt(request, exchange, partitions), request.maxWaitMs);
+    }
+
+    /** Takes over {@code fetched}. */
+    private void reply(Fetch.Request request, FetchedRecords fetched, Exchange<Fetch.Result> exchange) {
+        if (!request.json) {
+            fetched.replyTo(exchange);
+            return;
+        }
+        fetched.close();
+        boolean hasBatches = fetched.isEnough(1); // only this is kept while the request waits
+        exchange.holdAnswers();
+        slowWork.readRecords(exchange, fetched.bytes(), () -> {
+            FetchedRecords json = readAsJson(exchange.client(), request);
+            if (json.isEnough(1) || !hasBatches) {
+                json.replyTo(exchange);
+            } else {
+                int waitMs = Math.min(request.maxWaitMs, MIN_WAIT_MS);
+                exchange.client().loop().schedule(() -> json.replyTo(exchange), waitMs, TimeUnit.MILLISECONDS);
+            }
+        });
+    }
+
+    private final class Attempt implements WaitingFetch.Attempt {
+        private final Fetch.Request request;
+        private final Exchange<Fetch.Result> exchange;
+        private final List<Partition> partitions;
+
+        Attempt(Fetch.Request request, Exchange<Fetch.Result> exchange, List<Partition> partitions) {
+            this.request = request;
+            this.exchange = exchange;
+            this.partitions = partitions;
+        }
+
+        @Override
+        public void listen(Runnable waiter) {
+            partitions.forEach(partition -> partition.addWaiter(waiter, request.isolationLevel));
+        }
+
+        @Override
+        public void stopListening(Runnable waiter) {
+            partitions.forEach(partition -> partition.removeWaiter(waiter));
+        }
+
+        @Override
+        public boolean answerIfEnough() {
+            long startNanos = nanos.getAsLong();
+            FetchedRecords fetched = read(exchange.client().access(), request);
+            if (!fetched.isEnough(request.minBytes)) {
+                fetched.close();
+                return false;
+            }
+            exchange.waitedUntil(startNanos);
+            reply(request, fetched, exchange);
+            return true;
+        }
+
+        @Override
+        public void answer() {
+            exchange.waitedUntil(nanos.getAsLong());
+            reply(request, read(exchange.client().access(), request), exchange);
+        }
+
+        @Override
+        public Exchange<?> exchange() {
+            return exchange;
+        }
+    }
+
+    /** Adds the ids of the topics. So a fetch that waits never reads a later topic of the same name. */
+    private Fetch.Request withTopicIds(Fetch.Request request) {
+        if (request.partitions.stream().allMatch(asked -> asked.topicId.isPresent())) {
+            return request;
+        }
+        List<Fetch.Partition> named = request.partitions.stream()
+                .map(asked -> new Fetch.Partition(
+                        asked.partition,
+                        asked.topicId.or(() -> topics.topicId(asked.partition.topic())),
+                        asked.offset,
+                        asked.maxBytes,
+                        asked.epochs,
+                        asked.durableOffset))
+                .toList();
+        return request.withPartitions(named);
+    }
+
+    private Partition partition(Access access, Fetch.Request request, Fetch.Partition asked) {
+        return request.rack.isPresent()
+                ? topics.readable(access, asked.partition, asked.topicId)
+                : topics.partition(access, AclOperation.READ, asked.partition, asked.topicId);
+    }
+
+    /** Reads each partition in turn, as far as the limits allow. */
+    private FetchedRecords read(Access access, Fetch.Request request) {
+        int maxBytes = Math.min(request.maxBytes, PartitionReader.MAX_BYTES);
+        return read(access, request, maxBytes, (partition, asked, fetched) -> {
+            fetched.addBatches(partition, asked.offset, asked.maxBytes, request.isolationLevel);
+        });
+    }
+
+    private FetchedRecords readAsJson(Client client, Fetch.Request request) {
+        int maxBytes = Math.min(request.maxBytes, JsonRecords.MAX_RECORD_BYTES);
+        JsonBudget budget = jsonRecords.newBudget(request.partitions.size(), client.mayTakeLong());
+        return read(client.access(), request, maxBytes, (partition, asked, fetched) -> {
+            readJson(
+                    partition,
+                    asked,
+                    request.isolationLevel,
+                    (int) Math.max(0, maxBytes - fetched.bytes()),
+                    budget,
+                    fetched);
+        });
+    }
+
+    /** Adds the records of one partition. */
+    private interface Reading {
+        void read(Partition partition, Fetch.Partition asked, FetchedRecords fetched);
+    }
+
+    private FetchedRecords read(Access access, Fetch.Request request, int maxBytes, Reading reading) {
+        FetchedRecords fetched = new FetchedRecords(maxBytes);
+        try {
+            for (Fetch.Partition asked : request.partitions) {
+                try {
+                    Partition partition = partition(access, request, asked);
+                    ReaderEpochs.check(partition, asked.epochs.current);
+                    Optional<Fetch.Diverging> diverging = ReaderEpochs.diverging(partition, asked);
+                    OptionalInt nearer = request.rack.isPresent()
+                            ? topics.replicaIn(request.rack.get(), partition)
+                            : OptionalInt.empty();
+                    if (nearer.isPresent()) {
+                        fetched.addNews(Fetch.Records.ofPreferredReplica(
+                                partition.id(), partition.offsets(), nearer.getAsInt()));
+                    } else if (diverging.isPresent()) {
+                        fetched.addNews(
+                                Fetch.Records.ofDiverging(partition.id(), partition.offsets(), diverging.get()));
+                    } else {
+                        reading.read(partition, asked, fetched);
+                    }
+                } catch (BrokerException e) {
+                    fetched.addNews(failed(access, asked, request.json, e));
+                }
+            }
+            return fetched;
+        } catch (Throwable t) {
+            fetched.close();
+            throw t;
+        }
+    }
+
+    /**
+     * Continues until there are records. Otherwise a client could not get past batches from which compaction has
+     * removed all records.
+     */
+    private void readJson(
+            Partition partition,
+            Fetch.Partition asked,
+            IsolationLevel isolation,
+            int left,
+            JsonBudget budget,
+            FetchedRecords fetched) {
+        List<JsonRecord> records = List.of();
+        long offset = asked.offset;
+        int bytes = 0;
+        boolean more = left > 0 || fetched.bytes() == 0;
+        while (more) {
+            try (LogRegion region = partition.readWithTransactions(offset, Math.min(asked.maxBytes, left), isolation)) {
+                more = !region.isEmpty() && (region.sizeInBytes() <= left || fetched.bytes() == 0);
+                if (more) {
+                    budget.read(region.sizeInBytes());
+                    JsonRecords.Page page = jsonRecords.read(region, asked.offset, isolation, budget);
+                    records = page.records();
+                    bytes = records.isEmpty() ? 0 : region.sizeInBytes();
+                    more = records.isEmpty() && page.nextOffset() > offset;
+                    offset = page.nextOffset();
+                }
+            }
+        }
+        fetched.addJson(partition, records, bytes);
+    }
+
+    private Fetch.Records failed(Access access, Fetch.Partition asked, boolean json, BrokerException failure) {
+        return Fetch.Records.failed(asked.partition, offsets(access, asked), json, RpcError.of(failure));
+    }
+
+    private Fetch.Offsets offsets(Access access, Fetch.Partition asked) {
+        try {
+            return topics.partition(access, AclOperation.READ, asked.partition, asked.topicId)
+                    .offsets();
+        } catch (BrokerException e) {
+            return Fetch.Offsets.UNKNOWN;
+        }
+    }
+}

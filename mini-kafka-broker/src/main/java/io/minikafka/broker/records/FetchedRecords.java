@@ -1,0 +1,66 @@
+package io.minikafka.broker.records;
+
+import io.minikafka.broker.log.LogRegion;
+import io.minikafka.broker.request.Exchange;
+import io.minikafka.broker.topic.Partition;
+import io.minikafka.common.IsolationLevel;
+import io.minikafka.common.api.Fetch;
+import io.minikafka.common.api.JsonRecord;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What one read of the logs found for a fetch. Owns the batches until {@link #replyTo}. */
+final class FetchedRecords implements AutoCloseable {
+    /** To read records of one more partition in JSON takes as long as so much more of the same one. */
+    private static final int PARTITION_BYTES = 4 << 10;
+
+    private final PartitionReader batches;
+    private final List<JsonPart> json = new ArrayList<>();
+    private final List<Fetch.Records> elements = new ArrayList<>();
+    private long jsonBytes;
+    private boolean anyNews;
+
+    private record JsonPart(Partition partition, int records, long storedBytes) {}
+
+    FetchedRecords(int maxBytes) {
+        batches = new PartitionReader(maxBytes);
+    }
+
+    /** Adds the batches of one partition from {@code offset} on, as far as there is room. */
+    void addBatches(Partition partition, long offset, int maxBytes, IsolationLevel isolation) {
+        LogRegion region = batches.read(partition, offset, maxBytes, isolation);
+        elements.add(Fetch.Records.ofBatches(
+                partition.id(), partition.offsets(), region.sizeInBytes(), region.abortedTransactions()));
+    }
+
+    /** Adds records in JSON, which take {@code storedBytes} in the log. */
+    void addJson(Partition partition, List<JsonRecord> records, long storedBytes) {
+        json.add(new JsonPart(partition, records.size(), storedBytes));
+        jsonBytes += storedBytes == 0 ? 0 : PARTITION_BYTES + storedBytes;
+        elements.add(Fetch.Records.ofJson(partition.id(), partition.offsets(), records));
+    }
+
+    /** Adds an element that the client must get at once: an error, or where its offset is wrong. */
+    void addNews(Fetch.Records element) {
+        elements.add(element);
+        anyNews = true;
+    }
+
+    long bytes() {
+        return jsonBytes + batches.bytes();
+    }
+
+    boolean isEnough(long minBytes) {
+        return anyNews || bytes() >= minBytes || batches.isFull();
+    }
+
+    void replyTo(Exchange<Fetch.Result> exchange) {
+        json.forEach(part -> part.partition.traffic().out(part.records, part.storedBytes));
+        exchange.reply(new Fetch.Result(elements), batches.send());
+    }
+
+    @Override
+    public void close() {
+        batches.close();
+    }
+}

@@ -1,0 +1,269 @@
+package io.minikafka.broker.records;
+
+import io.minikafka.broker.log.EpochEnd;
+import io.minikafka.broker.log.LogRegion;
+import io.minikafka.broker.log.PartitionLog;
+import io.minikafka.broker.replica.FollowerFetch;
+import io.minikafka.broker.replica.LeaderRole;
+import io.minikafka.broker.security.Access;
+import io.minikafka.broker.topic.Partition;
+import io.minikafka.broker.topic.TopicRegistry;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.api.Fetch;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.rpc.RpcError;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The partitions that a follower fetches on one connection. Only those with appended records are read, so idle partitions cost
+ * little, however many there are.
+ *
+ * <p>Threads: the event loop of the connection; {@link Entry#run} is for the threads that append.
+ */
+final class FollowerSession {
+    private static final Logger LOG = LoggerFactory.getLogger(FollowerSession.class);
+
+    /** How often a follower's idle partitions are looked through for news about the high watermark. */
+    private static final long SCAN_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    /** How often the leaders of idle partitions hear that the follower still has all records. */
+    private static final long CONFIRM_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    private final Access access;
+    private final TopicRegistry topics;
+    private final Fetch.Replica replica;
+    private final Map<TopicPartition, Entry> entries = new HashMap<>();
+    private final Set<Entry> due = new LinkedHashSet<>(); // in the order in which they are read
+    private final Queue<Entry> appended = new ConcurrentLinkedQueue<>();
+    private volatile Optional<Runnable> waiter = Optional.empty(); // written by the event loop
+    private long scannedNanos = System.nanoTime();
+    private long confirmedNanos = System.nanoTime();
+
+    /** What an answer contains. */
+    record News(List<Fetch.Records> elements, List<LogRegion> regions) {
+        boolean isEmpty() {
+            return elements.isEmpty();
+        }
+    }
+
+    /** A partition. */
+    private final class Entry implements Runnable {
+        final Fetch.Partition asked;
+        LeaderRole leader; // null before it is found
+        boolean watched; // run will be called
+        boolean answered; // the follower has to ask from another offset first
+        long toldHighWatermark = -1;
+        long toldStart = -1;
+
+        Entry(Fetch.Partition asked) {
+            this.asked = asked;
+        }
+
+        FollowerFetch fetch() {
+            return new FollowerFetch(
+                    replica.brokerId,
+                    replica.brokerEpoch,
+                    asked.epochs.current,
+                    asked.offset,
+                    asked.epochs.last,
+                    asked.durableOffset < 0 ? asked.offset : asked.durableOffset);
+        }
+
+        @Override
+        public void run() {
+            appended.add(this);
+            waiter.ifPresent(Runnable::run);
+        }
+
+        void unwatch() {
+            if (leader != null) {
+                leader.removeFollower(this);
+            }
+        }
+    }
+
+    FollowerSession(Access access, TopicRegistry topics, Fetch.Replica replica) {
+        this.access = access;
+        this.topics = topics;
+        this.replica = replica;
+    }
+
+    boolean isOf(Fetch.Replica other) {
+        return replica.brokerId == other.brokerId && replica.brokerEpoch == other.brokerEpoch;
+    }
+
+    /** The follower names partitions whose fetch has changed. */
+    void update(Fetch.Request request) {
+        request.replica.orElseThrow().forget.forEach(this::end);
+        for (Fetch.Partition asked : request.partitions) {
+            Entry entry = new Entry(asked);
+            forget(asked.partition);
+            entries.put(asked.partition, entry);
+            due.add(entry);
+        }
+    }
+
+    /** The follower does not copy the partition any more. */
+    private void end(TopicPartition partition) {
+        Entry entry = entries.get(partition);
+        if (entry != null && entry.leader != null) {
+            entry.leader.disconnected(replica.brokerId, this);
+        }
+        forget(partition);
+    }
+
+    private void forget(TopicPartition partition) {
+        Entry entry = entries.remove(partition);
+        if (entry != null) {
+            due.remove(entry);
+            entry.unwatch();
+        }
+    }
+
+    void listen(Runnable newWaiter) {
+        waiter = Optional.of(newWaiter);
+    }
+
+    void stopListening() {
+        waiter = Optional.empty();
+    }
+
+    /** Reads the partitions that may have more records. */
+    News read(int maxBytes) {
+        for (Entry entry = appended.poll(); entry != null; entry = appended.poll()) {
+            entry.watched = false;
+            if (entries.get(entry.asked.partition) == entry && !entry.answered) {
+                due.add(entry);
+            }
+        }
+        News news = new News(new ArrayList<>(), new ArrayList<>());
+        int left = maxBytes;
+        for (Entry entry : List.copyOf(due)) {
+            if (left > 0) {
+                left -= read(entry, left, news);
+            }
+        }
+        if (!news.isEmpty() && System.nanoTime() - scannedNanos > SCAN_NANOS) {
+            scan(news);
+        }
+        return news;
+    }
+
+    /** The same, and tells what has changed without new records. */
+    News readAll(int maxBytes) {
+        News news = read(maxBytes);
+        scan(news);
+        return news;
+    }
+
+    /** Returns how many bytes were added. */
+    private int read(Entry entry, int maxBytes, News news) {
+        TopicPartition id = entry.asked.partition;
+        try {
+            Partition partition = topics.partition(access, AclOperation.READ, id, entry.asked.topicId);
+            PartitionLog log =
+                    partition.log(); // first: it is closed if this broker follows, truncates and leads meanwhile
+            entry.leader = LeaderRole.of(partition);
+            Optional<EpochEnd> diverging = entry.leader.fetched(entry.fetch(), this);
+            if (diverging.isPresent()) {
+                EpochEnd end = diverging.get();
+                news.elements.add(Fetch.Records.ofDiverging(
+                        id, partition.offsets(), new Fetch.Diverging(end.epoch(), end.endOffset())));
+                forget(id);
+                return 0;
+            }
+            if (entry.leader.holdsBack(replica.brokerId)) {
+                return 0; // it stays due, and the follower's wait ends ten times a second
+            }
+            LogRegion region = read(log, entry.asked, maxBytes);
+            if (region.isEmpty() && !entry.watched) {
+                entry.watched = true;
+                entry.leader.addFollower(entry);
+                region = read(log, entry.asked, maxBytes); // something may have been appended before it listened
+            }
+            due.remove(entry);
+            if (!region.isEmpty()) {
+                entry.answered = true;
+                entry.leader.sent(replica.brokerId, region.sizeInBytes());
+                news.regions.add(region);
+                tell(entry, partition, region.sizeInBytes(), news);
+            }
+            return region.sizeInBytes();
+        } catch (RuntimeException e) { // the follower goes on with the other partitions
+            fail(id, e, news);
+            return 0;
+        }
+    }
+
+    private static LogRegion read(PartitionLog log, Fetch.Partition asked, int maxBytes) {
+        return log.read(asked.offset, Math.min(maxBytes, asked.maxBytes), Long.MAX_VALUE);
+    }
+
+    private void fail(TopicPartition id, RuntimeException e, News news) {
+        if (!(e instanceof BrokerException)) {
+            LOG.error("Broker {} cannot copy {}", replica.brokerId, id, e);
+        }
+        Fetch.Offsets offsets = topics.find(access, AclOperation.READ, id.topic(), id.partition())
+                .map(Partition::offsets)
+                .orElse(Fetch.Offsets.UNKNOWN);
+        news.elements.add(Fetch.Records.failed(id, offsets, false, RpcError.of(BrokerException.of(e))));
+        forget(id);
+    }
+
+    /** Adds the partitions whose high watermark or start has changed, and tells their leaders that the follower is there. */
+    private void scan(News news) {
+        long now = System.nanoTime();
+        boolean confirm = now - confirmedNanos > CONFIRM_NANOS;
+        confirmedNanos = confirm ? now : confirmedNanos;
+        scannedNanos = now;
+        for (Entry entry : List.copyOf(entries.values())) {
+            if (entry.answered || due.contains(entry)) {
+                continue;
+            }
+            try {
+                Partition partition =
+                        topics.partition(access, AclOperation.READ, entry.asked.partition, entry.asked.topicId);
+                if (confirm) {
+                    entry.leader.fetched(entry.fetch(), this);
+                }
+                if (partition.highWatermark() != entry.toldHighWatermark
+                        || partition.logStartOffset() != entry.toldStart) {
+                    tell(entry, partition, 0, news);
+                }
+            } catch (RuntimeException e) {
+                fail(entry.asked.partition, e, news);
+            }
+        }
+    }
+
+    private static void tell(Entry entry, Partition partition, int bytes, News news) {
+        Fetch.Offsets offsets = partition.offsets();
+        entry.toldHighWatermark = offsets.highWatermark;
+        entry.toldStart = offsets.logStartOffset;
+        news.elements.add(Fetch.Records.ofBatches(partition.id(), offsets, bytes, List.of()));
+    }
+
+    /** The connection is closed. */
+    void close() {
+        for (Entry entry : entries.values()) {
+            entry.unwatch();
+            if (entry.leader != null) {
+                entry.leader.disconnected(replica.brokerId, this);
+            }
+        }
+        entries.clear();
+        due.clear();
+    }
+}

@@ -1,0 +1,80 @@
+package io.minikafka.broker.records;
+
+import io.minikafka.broker.request.LongWorkException;
+import io.minikafka.broker.request.SlowWork;
+import io.minikafka.common.record.InflateBudget;
+import io.minikafka.common.record.RecordBatch;
+
+/**
+ * Limits the records of one answer, by their size in JSON and as stored. An answer that may not take long has narrow limits until
+ * it has a record.
+ *
+ * <p>Threads: one at a time.
+ */
+final class JsonBudget {
+    /** At most an eighth of the heap. */
+    private static final int MAX_INFLATED_BYTES = (int) Math.min(
+            RecordBatch.DEFAULT_MAX_INFLATED_BYTES, Runtime.getRuntime().maxMemory() / 8);
+
+    /** To read so much from the log takes some milliseconds. */
+    private static final int QUICK_STORED_BYTES = 4 << 20;
+
+    private final InflateBudget inflating;
+    private final boolean mayTakeLong;
+    private final long firstAsJson;
+    private long leftAsJson;
+    private long leftAsRecords;
+    private long stored;
+    private boolean anyTaken;
+
+    /** @param firstJsonBytes what the first record may have, even if it is more than all together */
+    JsonBudget(long firstJsonBytes, long jsonBytes, long recordBytes, boolean mayTakeLong) {
+        int inflated = mayTakeLong ? MAX_INFLATED_BYTES : Math.min(MAX_INFLATED_BYTES, SlowWork.QUICK_INFLATED_BYTES);
+        this.inflating = new InflateBudget(inflated, inflated, "one answer in JSON");
+        this.mayTakeLong = mayTakeLong;
+        this.firstAsJson = firstJsonBytes;
+        this.leftAsJson = jsonBytes;
+        this.leftAsRecords = recordBytes;
+    }
+
+    /** So many bytes are read from the log next. */
+    void read(int storedBytes) {
+        stored += storedBytes;
+        requireTime();
+    }
+
+    /** @throws LongWorkException if there is no record yet, and it would take long to find one */
+    void requireTime() {
+        if (!mayTakeLong && !anyTaken && (inflating.isSpent() || stored > QUICK_STORED_BYTES)) {
+            throw new LongWorkException();
+        }
+    }
+
+    /** The next record is long work if it has more in JSON. */
+    long maxQuickJson() {
+        return mayTakeLong || anyTaken ? Long.MAX_VALUE : firstAsJson;
+    }
+
+    /**
+     * Reserves room for a record, and returns false if there is none. Then there is none for later records either. The
+     * first record may exceed the limit of stored bytes.
+     */
+    boolean take(long jsonBytes, long recordBytes) {
+        boolean roomForRecord = recordBytes <= leftAsRecords || !anyTaken;
+        boolean roomForJson = leftAsJson >= 0 && jsonBytes <= (anyTaken ? leftAsJson : firstAsJson);
+        leftAsJson = roomForJson && roomForRecord ? Math.max(0, leftAsJson - jsonBytes) : -1;
+        leftAsRecords -= recordBytes;
+        anyTaken |= leftAsJson >= 0;
+        return leftAsJson >= 0;
+    }
+
+    /** Whether the answer has records. */
+    boolean anyTaken() {
+        return anyTaken;
+    }
+
+    /** Limits the decompression of all batches, whether their records are returned or skipped. */
+    InflateBudget inflating() {
+        return inflating;
+    }
+}

@@ -1,0 +1,195 @@
+package io.minikafka.broker.records;
+
+import io.minikafka.broker.log.LogRegion;
+import io.minikafka.broker.log.RegionTransactions;
+import io.minikafka.broker.log.RegionTransactions.Outcome;
+import io.minikafka.broker.request.LongWorkException;
+import io.minikafka.common.IsolationLevel;
+import io.minikafka.common.api.JsonRecord;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.record.RecordBatch;
+import io.minikafka.common.record.RecordBatches;
+import io.minikafka.common.record.RecordCursor;
+import io.minikafka.common.rpc.Json;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/** Converts stored batches to JSON records, as many as fit into an answer. */
+public final class JsonRecords {
+    /** Reserved for the envelope, and for each element in it. */
+    private static final int ENVELOPE_BYTES = 1024;
+
+    private static final int ELEMENT_BYTES = 1024;
+
+    /** To make an answer of so much takes a few milliseconds, in which hundreds of other clients may wait for theirs. */
+    static final int MAX_RECORD_BYTES = 1 << 18;
+
+    /** A longer record is alone in its answer. */
+    private static final int MAX_JSON_BYTES = 1 << 18;
+
+    /** If it is even longer than that, it is long work. */
+    private static final int MAX_QUICK_JSON_BYTES = 1 << 20;
+
+    /** What a record, and each of its headers, takes in the heap beside its bytes. */
+    private static final int OBJECT_BYTES = 64;
+
+    /** An answer may have this part of the heap. Making it takes several times as much, and two threads make answers. */
+    private static final int HEAP_PART = 16;
+
+    private final int maxFrameBytes;
+    private final LongSupplier room;
+
+    /** @param room the memory that is left for answers, of which one answer gets a part */
+    JsonRecords(int maxFrameBytes, LongSupplier room) {
+        this.maxFrameBytes = (int) Math.min(maxFrameBytes, Runtime.getRuntime().maxMemory() / HEAP_PART);
+        this.room = room;
+    }
+
+    /**
+     * The budget of one answer.
+     *
+     * @param mayTakeLong if not, the budget throws a {@link LongWorkException} when an answer does
+     */
+    JsonBudget newBudget(int elements, boolean mayTakeLong) {
+        long max = maxFrameBytes - ENVELOPE_BYTES - (long) ELEMENT_BYTES * elements;
+        return new JsonBudget(
+                mayTakeLong ? max : Math.min(max, MAX_QUICK_JSON_BYTES),
+                Math.min(Math.min(max, MAX_JSON_BYTES), room.getAsLong() / 2),
+                MAX_RECORD_BYTES,
+                mayTakeLong);
+    }
+
+    /** Some records, and the offset after the last batch that was read for them. */
+    record Page(List<JsonRecord> records, long nextOffset) {}
+
+    /**
+     * Returns the records of {@code region} from {@code offset} on, until the budget is used up. Leaves out markers, and
+     * with {@code read_committed} aborted transactions. Otherwise records of open and aborted transactions say so.
+     *
+     * @throws BrokerException {@link ErrorCode#MESSAGE_TOO_LARGE} if not even the first one fits,
+     *     {@link ErrorCode#CORRUPT_MESSAGE} if a batch on disk is damaged,
+     *     {@link ErrorCode#UNSUPPORTED_COMPRESSION_TYPE} if the library that decompresses one is missing
+     */
+    Page read(LogRegion region, long offset, IsolationLevel isolation, JsonBudget budget) {
+        List<JsonRecord> records = new ArrayList<>();
+        long nextOffset = offset;
+        RegionTransactions transactions = region.transactions();
+        for (RecordBatch batch : RecordBatches.in(region.readFully())) {
+            if (!batch.isCrcValid()) {
+                if (!records.isEmpty()) {
+                    return new Page(records, nextOffset); // the next request gets the error
+                }
+                throw new BrokerException(
+                        ErrorCode.CORRUPT_MESSAGE, "the batch at offset " + batch.baseOffset() + " is damaged on disk");
+            }
+            Outcome outcome = transactions.next(batch);
+            boolean isHidden = outcome == Outcome.ABORTED && isolation == IsolationLevel.READ_COMMITTED;
+            if (isHidden || batch.isControl()) {
+                nextOffset = batch.nextOffset();
+                continue;
+            }
+            try (RecordCursor cursor = batch.records(budget.inflating())) {
+                while (cursor.next()) {
+                    if (cursor.offset() < offset) {
+                        continue;
+                    }
+                    checkHeaders(cursor);
+                    JsonRecord record = new JsonRecord(
+                            cursor.offset(),
+                            cursor.timestamp(),
+                            cursor.key(),
+                            cursor.value(),
+                            cursor.headers(),
+                            inJson(outcome));
+                    long size = sizeOf(record, budget.maxQuickJson());
+                    if (!budget.take(size, cursor.sizeInBytes() + OBJECT_BYTES * (1L + cursor.headerCount()))) {
+                        requireRoomForFirst(records, record, size);
+                        return new Page(records, record.offset);
+                    }
+                    records.add(record);
+                }
+            } catch (BrokerException e) {
+                budget.requireTime();
+                boolean laterThen = budget.inflating().isSpent() && budget.anyTaken();
+                if (!records.isEmpty() || laterThen) {
+                    return new Page(records, nextOffset); // as above
+                }
+                throw e;
+            }
+            nextOffset = batch.nextOffset();
+        }
+        return new Page(records, nextOffset);
+    }
+
+    private static void checkHeaders(RecordCursor record) {
+        if (record.headerCount() > JsonRecord.MAX_RETURNED_HEADERS) {
+            throw new BrokerException(
+                    ErrorCode.MESSAGE_TOO_LARGE,
+                    "the record at offset " + record.offset() + " has " + record.headerCount()
+                            + " headers; allowed as JSON: " + JsonRecord.MAX_RETURNED_HEADERS
+                            + "; the format \"batches\" can carry it");
+        }
+    }
+
+    /** What a record in JSON says of its transaction. */
+    public static Optional<String> inJson(Outcome outcome) {
+        return switch (outcome) {
+            case READABLE -> Optional.empty();
+            case ABORTED -> Optional.of(JsonRecord.ABORTED);
+            case OPEN -> Optional.of(JsonRecord.OPEN);
+        };
+    }
+
+    private void requireRoomForFirst(List<JsonRecord> records, JsonRecord refused, long size) {
+        int allowed = maxFrameBytes - ENVELOPE_BYTES - ELEMENT_BYTES;
+        if (size > allowed && records.isEmpty()) {
+            throw new BrokerException(
+                    ErrorCode.MESSAGE_TOO_LARGE,
+                    "the record at offset " + refused.offset + " is " + size
+                            + " bytes long as JSON; allowed in one answer: " + allowed
+                            + "; the format \"batches\" can carry it");
+        }
+    }
+
+    private static long sizeOf(JsonRecord record, long maxQuickBytes) {
+        CountingStream counter = new CountingStream(maxQuickBytes);
+        try {
+            Json.write(counter, record);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return counter.count + 1; // and a comma
+    }
+
+    private static final class CountingStream extends OutputStream {
+        private final long maxQuickBytes;
+        private long count;
+
+        CountingStream(long maxQuickBytes) {
+            this.maxQuickBytes = maxQuickBytes;
+        }
+
+        @Override
+        public void write(int b) {
+            add(1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) {
+            add(length);
+        }
+
+        private void add(int bytes) {
+            count += bytes;
+            if (count > maxQuickBytes) {
+                throw new LongWorkException();
+            }
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package io.minikafka.broker.records;
+
+import io.minikafka.broker.log.TimestampOffset;
+import io.minikafka.broker.request.LongWorkException;
+import io.minikafka.broker.request.SlowWork;
+import io.minikafka.broker.request.TurnOverException;
+import io.minikafka.broker.topic.Partition;
+import io.minikafka.common.IsolationLevel;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.record.InflateBudget;
+import io.minikafka.common.record.RecordBatch;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * The searches by time of one request. Each may have to decompress a large batch. So the same one is made only once, and
+ * the request is served in several turns of {@link SlowWork}: its handler begins anew in each of them, and gets at once
+ * what was found before.
+ *
+ * <p>Threads: the one that serves the request.
+ */
+public final class OffsetSearch {
+    /** A search by time decompresses one batch for each partition. This limits their sum in one request. */
+    private static final long MAX_INFLATED_BYTES = 1 << 30;
+
+    private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    private final LongSupplier nanoTime;
+    private final InflateBudget budget;
+    private final Map<Sought, Supplier<Optional<TimestampOffset>>> found = new HashMap<>(); // or why it was not
+    private long leftBytes = MAX_INFLATED_BYTES;
+    private long usedNanos; // in this turn
+    private boolean mayTakeLong;
+
+    record Sought(Partition partition, Optional<Long> timestampMs) {}
+
+    /** @param method of the request */
+    public OffsetSearch(String method) {
+        this(method, System::nanoTime);
+    }
+
+    OffsetSearch(String method, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        budget = new InflateBudget(
+                RecordBatch.DEFAULT_MAX_INFLATED_BYTES,
+                MAX_INFLATED_BYTES,
+                "one " + method + "; ask for fewer partitions");
+    }
+
+    /**
+     * To be called by the handler before its first search.
+     *
+     * @param mayTakeLong if not, a search that does throws a {@link LongWorkException}
+     */
+    public void beginTurn(boolean mayTakeLong) {
+        this.mayTakeLong = mayTakeLong;
+        usedNanos = 0;
+    }
+
+    /** The first record at or after a time. The isolation level is always the same. */
+    public Optional<TimestampOffset> firstAt(Partition partition, long timestampMs, IsolationLevel isolation) {
+        return find(
+                new Sought(partition, Optional.of(timestampMs)),
+                () -> partition.log().offsetForTimestamp(timestampMs, partition.readableOffset(isolation), budget));
+    }
+
+    /** The first record with the greatest timestamp. */
+    public Optional<TimestampOffset> latest(Partition partition) {
+        return find(
+                new Sought(partition, Optional.empty()),
+                () -> partition.log().latestRecord(partition.highWatermark(), budget));
+    }
+
+    Optional<TimestampOffset> find(Sought sought, Supplier<Optional<TimestampOffset>> search) {
+        if (!found.containsKey(sought)) {
+            if (usedNanos > TURN_NANOS) {
+                throw new TurnOverException();
+            }
+            long startNanos = nanoTime.getAsLong();
+            found.put(sought, outcomeInTime(search));
+            usedNanos += nanoTime.getAsLong() - startNanos;
+        }
+        return found.get(sought).get();
+    }
+
+    private Supplier<Optional<TimestampOffset>> outcomeInTime(Supplier<Optional<TimestampOffset>> search) {
+        long allowed = mayTakeLong ? leftBytes : Math.min(leftBytes, SlowWork.QUICK_INFLATED_BYTES);
+        budget.renew(allowed);
+        Supplier<Optional<TimestampOffset>> outcome = outcome(search);
+        if (budget.isSpent() && allowed < leftBytes) {
+            throw new LongWorkException();
+        }
+        leftBytes -= allowed - budget.leftBytes();
+        return outcome;
+    }
+
+    private static Supplier<Optional<TimestampOffset>> outcome(Supplier<Optional<TimestampOffset>> search) {
+        try {
+            Optional<TimestampOffset> first = search.get();
+            return () -> first;
+        } catch (BrokerException e) {
+            return () -> {
+                throw e;
+            };
+        }
+    }
+}

@@ -1,0 +1,4 @@
+/**
+ * Writes, fetches and searches records, for all protocols and for followers.
+ */
+package io.minikafka.broker.records;

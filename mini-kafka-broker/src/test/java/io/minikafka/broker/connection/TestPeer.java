@@ -1,0 +1,32 @@
+package io.minikafka.broker.connection;
+
+import io.minikafka.broker.security.LoginPolicy;
+import io.minikafka.broker.stats.ConnectionStats;
+import io.netty.channel.Channel;
+
+/** The other end of a connection that exists in a test only. */
+public final class TestPeer {
+    private TestPeer() {}
+
+    /** It may do everything. */
+    public static Peer of(Channel channel) {
+        return of(channel, LoginPolicy.OPEN);
+    }
+
+    /** It has sent more than the broker reads. */
+    public static Peer ahead(Channel channel) {
+        Peer peer = of(channel);
+        peer.setAhead(true);
+        return peer;
+    }
+
+    public static Peer of(Channel channel, LoginPolicy logins) {
+        return new Peer(
+                1,
+                channel.remoteAddress(),
+                0,
+                new ConnectionStats(),
+                new ListenerPolicy("", AdvertisedAddress.AS_REACHED, logins),
+                new ClosingLog(System::nanoTime));
+    }
+}
