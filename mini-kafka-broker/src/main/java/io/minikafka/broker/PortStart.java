@@ -1,6 +1,6 @@
 package io.minikafka.broker;
 
-import io.minikafka.broker.connection.FirstTurn;
+import io.minikafka.broker.connection.FirstRead;
 import io.minikafka.broker.connection.ListenerPolicy;
 import io.minikafka.broker.connection.MemoryBudget;
 import io.minikafka.broker.connection.OpenConnections;
@@ -91,7 +91,7 @@ final class PortStart {
         EventLoopGroup loops = NetworkServer.newLoops(context.config.network());
         context.metrics.with(new NetworkMetrics(connections, loops));
         server = new NetworkServer(
-                context.config.network(), folder.files().openFiles(), loops, FirstTurn::new, connections);
+                context.config.network(), folder.files().openFiles(), loops, FirstRead::new, connections);
         context.teardown.onClose("network", server);
         RpcService rpc = new RpcService(
                 new JsonRpc(context.dispatcher), context.config.network().maxRequestBytes());

@@ -6,8 +6,8 @@ import io.minikafka.broker.log.SteadyClock;
 import io.minikafka.broker.metrics.BrokerMetrics;
 import io.minikafka.broker.metrics.RequestMetrics;
 import io.minikafka.broker.request.Dispatcher;
+import io.minikafka.broker.request.Offload;
 import io.minikafka.broker.request.RequestHook;
-import io.minikafka.broker.request.SlowWork;
 import io.minikafka.broker.request.WaitingRequests;
 import io.minikafka.broker.security.Audit;
 import io.minikafka.broker.security.LoginPolicy;
@@ -66,7 +66,7 @@ final class StartContext {
         this.view = threads.start("mini-kafka-view");
         this.dispatcher = new Dispatcher(
                 new RequestStats(System::nanoTime),
-                new SlowWork(threads.start("mini-kafka-worker"), threads.start("mini-kafka-long")),
+                new Offload(threads.start("mini-kafka-worker"), threads.start("mini-kafka-long")),
                 new WaitingRequests(Runtime.getRuntime().maxMemory() / 4));
         hook.ifPresent(dispatcher::with);
         this.metrics = new BrokerMetrics(view).with(new RequestMetrics(dispatcher.requests()));

@@ -38,7 +38,7 @@ public final class EncryptedInbox extends ChannelDuplexHandler {
     private final ConnectionMemory memory;
     private final Future<Channel> handshake;
     private ChannelHandlerContext context;
-    private ClientTurns turns;
+    private LoopShare loopShare;
     private ByteBuf encrypted = Unpooled.EMPTY_BUFFER;
     private int handshakeBytes; // that TLS has got before the end of the handshake
     private boolean needsMemory; // for a long one
@@ -54,7 +54,7 @@ public final class EncryptedInbox extends ChannelDuplexHandler {
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         context = ctx;
-        turns = ClientTurns.of(ctx.channel());
+        loopShare = LoopShare.of(ctx.channel());
         handshake.addListener(done -> {
             if (done.isSuccess()) {
                 memory.abandon(); // first: requests will need it
@@ -86,25 +86,25 @@ public final class EncryptedInbox extends ChannelDuplexHandler {
     }
 
     private void decrypt() {
-        turns.begin();
+        loopShare.begin();
         try {
             int bytes = inLine ? 0 : nextBytes();
-            boolean hasTime = bytes > 0 && turns.mayBegin();
+            boolean hasTime = bytes > 0 && loopShare.mayBegin();
             while (bytes > 0 && hasTime) {
                 handshakeBytes += handshake.isDone() ? 0 : bytes;
                 context.fireChannelRead(encrypted.readRetainedSlice(bytes));
                 bytes = nextBytes();
-                hasTime = bytes > 0 && turns.hasTime();
+                hasTime = bytes > 0 && loopShare.hasTime();
             }
             if (bytes > 0) {
                 inLine = true;
-                turns.run(() -> {
+                loopShare.run(() -> {
                     inLine = false;
                     goOn();
                 });
             }
         } finally {
-            turns.end();
+            loopShare.end();
         }
     }
 

@@ -8,40 +8,40 @@ import io.netty.handler.stream.ChunkedWriteHandler;
  * TLS, on the event loop.
  */
 public final class EncryptedOutbox extends ChunkedWriteHandler {
-    private ClientTurns turns;
+    private LoopShare loopShare;
     private boolean inLine;
 
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) throws Exception {
-        turns = ClientTurns.of(ctx.channel());
+        loopShare = LoopShare.of(ctx.channel());
         super.handlerAdded(ctx);
     }
 
     @Override
     public void flush(ChannelHandlerContext ctx) throws Exception {
-        turns.begin();
+        loopShare.begin();
         try {
             super.flush(ctx);
         } finally {
-            turns.end();
+            loopShare.end();
         }
     }
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext ctx) throws Exception {
-        turns.begin();
+        loopShare.begin();
         try {
             super.channelWritabilityChanged(ctx);
         } finally {
-            turns.end();
+            loopShare.end();
         }
     }
 
     /** Whether the next piece can be encrypted now. If not, that goes on when it is the client's turn. */
     public boolean hasTime() {
-        if (!inLine && !turns.hasTime()) {
+        if (!inLine && !loopShare.hasTime()) {
             inLine = true;
-            turns.run(() -> {
+            loopShare.run(() -> {
                 inLine = false;
                 resumeTransfer();
             });

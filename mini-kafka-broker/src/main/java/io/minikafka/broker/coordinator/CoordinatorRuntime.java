@@ -45,8 +45,8 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
     private final EventExecutor owner;
     private final CoordinatorThread thread;
     private final CoordinatorTurns turns;
-    private final SlowAnswers shortAnswers; // which need not wait for the long ones
-    private final SlowAnswers longAnswers;
+    private final SteppedResponses shortAnswers; // which need not wait for the long ones
+    private final SteppedResponses longAnswers;
     private final SortedMap<Integer, Running> running = new TreeMap<>(); // loading or loaded, by partition
     private final Map<Integer, String> notLoaded = new HashMap<>(); // why a partition has no shard, and will have none
     private final Queue<Running> loads = new ArrayDeque<>(); // a task reads the first one
@@ -60,8 +60,8 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
         this.owner = owner;
         this.thread = new CoordinatorThread(name, owner);
         this.turns = new CoordinatorTurns(owner, System::nanoTime);
-        this.shortAnswers = new SlowAnswers(name, owner);
-        this.longAnswers = new SlowAnswers(name, owner);
+        this.shortAnswers = new SteppedResponses(name, owner);
+        this.longAnswers = new SteppedResponses(name, owner);
     }
 
     private final class Running {

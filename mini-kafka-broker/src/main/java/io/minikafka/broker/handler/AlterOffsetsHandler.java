@@ -8,7 +8,7 @@ import io.minikafka.broker.records.OffsetLookup;
 import io.minikafka.broker.records.OffsetSearch;
 import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.Handler;
-import io.minikafka.broker.request.SlowWork;
+import io.minikafka.broker.request.Offload;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.IsolationLevel;
@@ -30,21 +30,21 @@ public final class AlterOffsetsHandler implements Handler<AlterOffsets.Request, 
     private final OffsetLookup lookup;
     private final LeaderOffsets others;
     private final GroupCoordinator groups;
-    private final SlowWork slowWork;
+    private final Offload offload;
 
     /** @param others finds offsets in partitions that this broker does not lead */
-    public AlterOffsetsHandler(OffsetLookup lookup, LeaderOffsets others, GroupCoordinator groups, SlowWork slowWork) {
+    public AlterOffsetsHandler(OffsetLookup lookup, LeaderOffsets others, GroupCoordinator groups, Offload offload) {
         this.lookup = lookup;
         this.others = others;
         this.groups = groups;
-        this.slowWork = slowWork;
+        this.offload = offload;
     }
 
     @Override
     public void handle(AlterOffsets.Request request, Exchange<AlterOffsets.Result> exchange) {
         OffsetSearch search = new OffsetSearch("alterOffsets");
         List<CompletableFuture<OffsetMove>> moves = new ArrayList<>();
-        slowWork.readRecords(exchange, () -> alter(request, exchange, search, moves));
+        offload.readRecords(exchange, () -> alter(request, exchange, search, moves));
     }
 
     /** @param moves those that were found in earlier turns */

@@ -27,7 +27,7 @@ public final class ClusterHandlers implements HandlerSet {
     @Override
     public void addTo(Dispatcher dispatcher) {
         Handler<DescribeBroker.Request, DescribeBroker.Result> describeBroker =
-                (request, exchange) -> dispatcher.slowWork().run(exchange, () -> exchange.reply(description.now()));
+                (request, exchange) -> dispatcher.offload().run(exchange, () -> exchange.reply(description.now()));
         dispatcher
                 .with(ApiMethod.API_VERSIONS, this::apiVersions)
                 .with(ApiMethod.FIND_COORDINATOR, coordinators)

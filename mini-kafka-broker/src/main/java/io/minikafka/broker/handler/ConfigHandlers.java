@@ -4,7 +4,7 @@ import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.EachElement;
 import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.HandlerSet;
-import io.minikafka.broker.request.SlowWork;
+import io.minikafka.broker.request.Offload;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.BrokerChanges;
 import io.minikafka.broker.topic.ConfigView;
@@ -42,14 +42,14 @@ public final class ConfigHandlers implements HandlerSet {
 
     @Override
     public void addTo(Dispatcher dispatcher) {
-        SlowWork slowWork = dispatcher.slowWork();
+        Offload offload = dispatcher.offload();
         dispatcher
                 .with(
                         ApiMethod.DESCRIBE_CONFIGS,
-                        slowWork.ifMany(request -> request.topics.size(), this::describeConfigs))
+                        offload.ifMany(request -> request.topics.size(), this::describeConfigs))
                 .with(
                         ApiMethod.ALTER_CONFIGS,
-                        slowWork.ifMany(request -> request.topics.size() + request.brokers.size(), this::alterConfigs));
+                        offload.ifMany(request -> request.topics.size() + request.brokers.size(), this::alterConfigs));
     }
 
     private void alterConfigs(AlterConfigs.Request request, Exchange<AlterConfigs.Result> exchange) {

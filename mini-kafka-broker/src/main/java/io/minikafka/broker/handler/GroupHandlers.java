@@ -45,6 +45,6 @@ public final class GroupHandlers implements HandlerSet {
                 .with(ApiMethod.DELETE_GROUPS, Handler.of(groups::delete))
                 .with(
                         ApiMethod.ALTER_OFFSETS,
-                        new AlterOffsetsHandler(offsets, otherOffsets, groups, dispatcher.slowWork()));
+                        new AlterOffsetsHandler(offsets, otherOffsets, groups, dispatcher.offload()));
     }
 }

@@ -1,6 +1,6 @@
 package io.minikafka.broker.handler;
 
-import io.minikafka.broker.overload.SharedAnswer;
+import io.minikafka.broker.overload.SingleFlight;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.HandlerSet;
@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 public record HistoryHandler(Supplier<CompletableFuture<DescribeHistory.Result>> history) implements HandlerSet {
     @Override
     public void addTo(Dispatcher dispatcher) {
-        SharedAnswer<DescribeHistory.Result> shared = new SharedAnswer<>(history);
+        SingleFlight<DescribeHistory.Result> shared = new SingleFlight<>(history);
         Handler<DescribeHistory.Request, DescribeHistory.Result> handler =
                 (request, exchange) -> exchange.replyWith(shared.get());
         dispatcher.with(ApiMethod.DESCRIBE_HISTORY, handler);

@@ -5,7 +5,7 @@ import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.EachElement;
 import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.HandlerSet;
-import io.minikafka.broker.request.SlowWork;
+import io.minikafka.broker.request.Offload;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.LogDirs;
 import io.minikafka.broker.topic.RetentionManager;
@@ -29,8 +29,8 @@ public final class LogHandlers implements HandlerSet {
 
     @Override
     public void addTo(Dispatcher dispatcher) {
-        SlowWork slowWork = dispatcher.slowWork();
-        Handler<DescribeLogDirs.Request, DescribeLogDirs.Result> describe = (request, exchange) -> slowWork.replyWith(
+        Offload offload = dispatcher.offload();
+        Handler<DescribeLogDirs.Request, DescribeLogDirs.Result> describe = (request, exchange) -> offload.replyWith(
                 exchange,
                 logDirs.disk(exchange.client().access()),
                 disk -> logDirs.describe(exchange.client().access(), request.topics, disk));

@@ -10,7 +10,7 @@ import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.HandlerSet;
-import io.minikafka.broker.request.SlowWork;
+import io.minikafka.broker.request.Offload;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
@@ -69,18 +69,18 @@ public final class MetadataHandler implements HandlerSet {
 
     @Override
     public void addTo(Dispatcher dispatcher) {
-        SlowWork slowWork = dispatcher.slowWork();
-        Handler<Metadata.Request, Metadata.Result> handler = (request, exchange) -> handle(request, exchange, slowWork);
+        Offload offload = dispatcher.offload();
+        Handler<Metadata.Request, Metadata.Result> handler = (request, exchange) -> handle(request, exchange, offload);
         dispatcher.with(
                 ApiMethod.METADATA,
-                slowWork.ifMany(
+                offload.ifMany(
                         request -> request.topics
                                 .map(names -> names.size() / NAMES_PER_CHANGE)
                                 .orElseGet(() -> metadata.totalPartitions() / PARTITIONS_PER_CHANGE),
                         handler));
     }
 
-    private void handle(Metadata.Request request, Exchange<Metadata.Result> exchange, SlowWork slowWork) {
+    private void handle(Metadata.Request request, Exchange<Metadata.Result> exchange, Offload offload) {
         Access access = exchange.client().access();
         Map<String, CompletableFuture<Void>> creations = new HashMap<>();
         if (request.autoCreate && autoCreateAllowed) {
@@ -96,7 +96,7 @@ public final class MetadataHandler implements HandlerSet {
         }
         CompletableFuture<Void> created =
                 CompletableFuture.allOf(creations.values().toArray(new CompletableFuture<?>[0]));
-        slowWork.replyWith(
+        offload.replyWith(
                 exchange,
                 created.exceptionally(failure -> null), // the answer tells it
                 done -> answer(request, exchange, creations));

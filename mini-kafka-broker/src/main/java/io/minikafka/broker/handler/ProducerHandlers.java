@@ -7,7 +7,7 @@ import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.HandlerSet;
-import io.minikafka.broker.request.SlowWork;
+import io.minikafka.broker.request.Offload;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
@@ -39,16 +39,16 @@ public final class ProducerHandlers implements HandlerSet {
 
     @Override
     public void addTo(Dispatcher dispatcher) {
-        SlowWork slowWork = dispatcher.slowWork();
+        Offload offload = dispatcher.offload();
         Handler<DescribeProducers.Request, DescribeProducers.Result> describe = (request, exchange) -> {
             Access access = exchange.client().access();
             if (request.partitions.stream().anyMatch(ProducerHandlers::hasOffsets)) {
-                slowWork.replyWith(
+                offload.replyWith(
                         exchange,
                         groups.openTransactions(access),
                         inOffsets -> describe(access, request.partitions, inOffsets));
             } else {
-                slowWork.run(exchange, () -> exchange.reply(describe(access, request.partitions, Map.of())));
+                offload.run(exchange, () -> exchange.reply(describe(access, request.partitions, Map.of())));
             }
         };
         dispatcher.with(ApiMethod.DESCRIBE_PRODUCERS, describe);

@@ -44,7 +44,7 @@ public final class QuotaHandlers implements HandlerSet {
                 .with(ApiMethod.DESCRIBE_QUOTAS, this::describe)
                 .with(
                         ApiMethod.ALTER_QUOTAS,
-                        dispatcher.slowWork().ifMany(request -> request.changes.size(), this::alter));
+                        dispatcher.offload().ifMany(request -> request.changes.size(), this::alter));
     }
 
     private void describe(DescribeQuotas.Request request, Exchange<DescribeQuotas.Result> exchange) {

@@ -5,7 +5,7 @@ import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.EachElement;
 import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.HandlerSet;
-import io.minikafka.broker.request.SlowWork;
+import io.minikafka.broker.request.Offload;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.TopicChanges;
 import io.minikafka.broker.topic.TopicChanges.Mode;
@@ -36,13 +36,13 @@ public final class TopicHandlers implements HandlerSet {
 
     @Override
     public void addTo(Dispatcher dispatcher) {
-        SlowWork slowWork = dispatcher.slowWork();
+        Offload offload = dispatcher.offload();
         dispatcher
-                .with(ApiMethod.CREATE_TOPICS, slowWork.ifMany(request -> request.topics.size(), this::create))
-                .with(ApiMethod.DELETE_TOPICS, slowWork.ifMany(request -> request.topics.size(), this::delete))
+                .with(ApiMethod.CREATE_TOPICS, offload.ifMany(request -> request.topics.size(), this::create))
+                .with(ApiMethod.DELETE_TOPICS, offload.ifMany(request -> request.topics.size(), this::delete))
                 .with(
                         ApiMethod.CREATE_PARTITIONS,
-                        slowWork.ifMany(request -> request.topics.size(), this::createPartitions));
+                        offload.ifMany(request -> request.topics.size(), this::createPartitions));
     }
 
     private void create(CreateTopics.Request request, Exchange<CreateTopics.Result> exchange) {

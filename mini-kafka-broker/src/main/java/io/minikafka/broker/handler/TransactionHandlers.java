@@ -5,7 +5,7 @@ import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.EachElement;
 import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.HandlerSet;
-import io.minikafka.broker.request.SlowWork;
+import io.minikafka.broker.request.Offload;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.transaction.LocalPartitions;
 import io.minikafka.broker.transaction.OpenTransactionCheck;
@@ -64,8 +64,8 @@ public final class TransactionHandlers implements HandlerSet {
 
     @Override
     public void addTo(Dispatcher dispatcher) {
-        SlowWork slowWork = dispatcher.slowWork();
-        Handler<ListTransactions.Request, ListTransactions.Result> list = (request, exchange) -> slowWork.replyWith(
+        Offload offload = dispatcher.offload();
+        Handler<ListTransactions.Request, ListTransactions.Result> list = (request, exchange) -> offload.replyWith(
                 exchange,
                 coordinator.listElsewhere(exchange.client().access(), request.openForMs),
                 TransactionHandlers::listed);

@@ -5,7 +5,7 @@ import io.minikafka.broker.request.EachElement;
 import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.HandlerSet;
-import io.minikafka.broker.request.SlowWork;
+import io.minikafka.broker.request.Offload;
 import io.minikafka.broker.security.ScramCredential;
 import io.minikafka.broker.security.SecurityImage;
 import io.minikafka.broker.security.TokenImage;
@@ -48,11 +48,11 @@ public final class UserHandlers implements HandlerSet {
 
     @Override
     public void addTo(Dispatcher dispatcher) {
-        SlowWork slowWork = dispatcher.slowWork();
+        Offload offload = dispatcher.offload();
         Handler<CreateUser.Request, NewPassword> createUser =
-                (request, exchange) -> password(exchange, slowWork, request.password, () -> create(request));
+                (request, exchange) -> password(exchange, offload, request.password, () -> create(request));
         Handler<ChangePassword.Request, NewPassword> changePassword = (request, exchange) -> password(
-                exchange, slowWork, request.password, () -> users.changePassword(request.user, request.password));
+                exchange, offload, request.password, () -> users.changePassword(request.user, request.password));
         dispatcher
                 .with(ApiMethod.DESCRIBE_USERS, this::describe)
                 .with(ApiMethod.CREATE_USER, createUser)
@@ -66,10 +66,10 @@ public final class UserHandlers implements HandlerSet {
     /** Answers with the password if the broker has chosen it. */
     private static void password(
             Exchange<NewPassword> exchange,
-            SlowWork slowWork,
+            Offload offload,
             Optional<Secret> chosen,
             Supplier<CompletableFuture<Secret>> change) {
-        slowWork.run(
+        offload.run(
                 exchange,
                 () -> exchange.replyWith(change.get()
                         .thenApply(password ->

@@ -1,9 +1,9 @@
 package io.minikafka.broker.http;
 
 import io.minikafka.broker.connection.ClientName;
-import io.minikafka.broker.connection.ClientTurns;
 import io.minikafka.broker.connection.ConnectionMemory;
 import io.minikafka.broker.connection.Linger;
+import io.minikafka.broker.connection.LoopShare;
 import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.connection.ServedConnection;
 import io.minikafka.broker.request.Client;
@@ -49,7 +49,7 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter implement
     private final HttpConfig config;
     private final HttpResponses responses;
     private final RequestDeadline deadline;
-    private final ClientTurns turns;
+    private final LoopShare loopShare;
     private final Promise<Void> ended;
     private final HttpBytes bytes = new HttpBytes(this::read);
     private final HttpInbox inbox;
@@ -72,13 +72,13 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter implement
         this.responses = new HttpResponses(channel, clock);
         this.deadline = new RequestDeadline(config.requestTimeout(), this::refuseSlow);
         this.ended = channel.eventLoop().newPromise();
-        this.turns = ClientTurns.of(channel);
-        this.inbox = new HttpInbox(bytes, turns, memory, this::mayTake, part -> {
+        this.loopShare = LoopShare.of(channel);
+        this.inbox = new HttpInbox(bytes, loopShare, memory, this::mayTake, part -> {
             take(part);
             return current != null && !current.isReceived();
         });
-        turns.onTurn(() -> {
-            turns.runWaiting();
+        loopShare.onTurn(() -> {
+            loopShare.runWaiting();
             takeNext();
         });
     }
@@ -90,7 +90,7 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter implement
 
     /** Represents the client of one request. */
     Client newClient() {
-        return Client.ofRequest(channel, peer, turns);
+        return Client.ofRequest(channel, peer, loopShare);
     }
 
     public RequestDeadline deadline() {
@@ -123,7 +123,7 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter implement
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
         if (closing) {
-            turns.dropped(memory);
+            loopShare.dropped(memory);
         }
     }
 
@@ -415,7 +415,7 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter implement
             return;
         }
         try {
-            channel.eventLoop().execute(() -> turns.run(bytes, task));
+            channel.eventLoop().execute(() -> loopShare.run(bytes, task));
         } catch (RejectedExecutionException e) {
             LOG.debug("The network has ended before an answer to {}", channel.remoteAddress());
         }

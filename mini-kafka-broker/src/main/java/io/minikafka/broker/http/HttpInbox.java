@@ -1,7 +1,7 @@
 package io.minikafka.broker.http;
 
-import io.minikafka.broker.connection.ClientTurns;
 import io.minikafka.broker.connection.ConnectionMemory;
+import io.minikafka.broker.connection.LoopShare;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.util.ReferenceCountUtil;
 import java.util.ArrayDeque;
@@ -20,7 +20,7 @@ final class HttpInbox {
     private static final int BODY_PIECE_BYTES = 16 << 10;
 
     private final HttpBytes bytes;
-    private final ClientTurns turns;
+    private final LoopShare loopShare;
     private final ConnectionMemory memory;
     private final BooleanSupplier mayTake;
     private final Predicate<HttpObject> taker;
@@ -34,12 +34,12 @@ final class HttpInbox {
      */
     HttpInbox(
             HttpBytes bytes,
-            ClientTurns turns,
+            LoopShare loopShare,
             ConnectionMemory memory,
             BooleanSupplier mayTake,
             Predicate<HttpObject> taker) {
         this.bytes = bytes;
-        this.turns = turns;
+        this.loopShare = loopShare;
         this.memory = memory;
         this.mayTake = mayTake;
         this.taker = taker;
@@ -67,12 +67,12 @@ final class HttpInbox {
             return false;
         }
         taking = true;
-        turns.begin();
+        loopShare.begin();
         try {
-            if (bytes.size() > ClientTurns.MAX_QUICK_BYTES) {
-                turns.expectMuch();
+            if (bytes.size() > LoopShare.MAX_QUICK_BYTES) {
+                loopShare.expectMuch();
             }
-            boolean mayGoOn = !isEmpty() && turns.mayBegin();
+            boolean mayGoOn = !isEmpty() && loopShare.mayBegin();
             boolean isReceiving = false;
             while (mayGoOn && mayTake.getAsBoolean() && hasPart(isReceiving)) {
                 HttpObject part = parts.poll();
@@ -82,11 +82,11 @@ final class HttpInbox {
                     ReferenceCountUtil.release(part);
                 }
                 // Finish a request that has begun. Ask for time only if more is left: that could put it in line.
-                mayGoOn = isReceiving || isEmpty() || turns.hasTime();
+                mayGoOn = isReceiving || isEmpty() || loopShare.hasTime();
             }
         } finally {
             taking = false;
-            turns.end();
+            loopShare.end();
             if (isEmpty()) {
                 memory.noneWaits();
             }

@@ -1,6 +1,6 @@
 package io.minikafka.broker.http;
 
-import io.minikafka.broker.overload.SharedAnswer;
+import io.minikafka.broker.overload.SingleFlight;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.acl.AclOperation;
 import io.netty.buffer.Unpooled;
@@ -14,11 +14,11 @@ public final class MetricsRoute implements RouteHandler {
     private static final Logger LOG = LoggerFactory.getLogger(MetricsRoute.class);
 
     private final MetricsSource metrics;
-    private final SharedAnswer<byte[]> text; // thousands of clients may ask together
+    private final SingleFlight<byte[]> text; // thousands of clients may ask together
 
     public MetricsRoute(MetricsSource metrics) {
         this.metrics = metrics;
-        this.text = new SharedAnswer<>(() -> metrics.scrape().thenApply(all -> all.getBytes(StandardCharsets.UTF_8)));
+        this.text = new SingleFlight<>(() -> metrics.scrape().thenApply(all -> all.getBytes(StandardCharsets.UTF_8)));
     }
 
     @Override

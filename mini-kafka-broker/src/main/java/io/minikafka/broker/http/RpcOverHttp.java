@@ -3,7 +3,7 @@ package io.minikafka.broker.http;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Forwarding;
-import io.minikafka.broker.request.LongAnswers;
+import io.minikafka.broker.request.LargeResponses;
 import io.minikafka.broker.rpc.JsonRpc;
 import io.minikafka.common.api.ApiRequest;
 import io.minikafka.common.api.Fetch;
@@ -22,10 +22,10 @@ import java.util.OptionalInt;
 public final class RpcOverHttp implements JsonRpc.Incoming, JsonRpc.Outgoing, Ongoing {
     private final HttpCall call;
     private final Client client;
-    private final LongAnswers answers;
+    private final LargeResponses answers;
     private boolean isFetch;
 
-    public RpcOverHttp(HttpCall call, LongAnswers answers) {
+    public RpcOverHttp(HttpCall call, LargeResponses answers) {
         this.call = call;
         this.answers = answers;
         this.client = call.newClient();
@@ -123,6 +123,6 @@ public final class RpcOverHttp implements JsonRpc.Incoming, JsonRpc.Outgoing, On
 
     @Override
     public void writable() {
-        client.serving().answersRead();
+        client.inFlight().answersRead();
     }
 }

@@ -227,7 +227,7 @@ final class KafkaCall<R> implements Responder<R> {
 
     /** The same if the answer may be long: it is made and written where that does not delay others. */
     <T> void replySlowlyWith(CompletableFuture<T> future, Function<T, R> translation) {
-        connection.dispatcher().slowWork().replyWith(exchange, future, translation.andThen(this::written));
+        connection.dispatcher().offload().replyWith(exchange, future, translation.andThen(this::written));
     }
 
     void fail(BrokerException failure) {
@@ -236,17 +236,17 @@ final class KafkaCall<R> implements Responder<R> {
 
     /** Runs {@code work}, which answers the request, on a thread where it does not delay others. */
     void slowly(Runnable work) {
-        connection.dispatcher().slowWork().run(exchange, work);
+        connection.dispatcher().offload().run(exchange, work);
     }
 
     /** The request has a regular expression, which may take a millisecond for each of thousands of names. */
     void expectLongWork() {
-        connection.dispatcher().slowWork().expectLong(client());
+        connection.dispatcher().offload().expectLong(client());
     }
 
     /** As {@link #slowly}, but only if the request names many topics. */
     void slowlyIfMany(List<?> topics, Runnable work) {
-        connection.dispatcher().slowWork().runIfMany(exchange, topics.size(), work);
+        connection.dispatcher().offload().runIfMany(exchange, topics.size(), work);
     }
 
     /** The same, but only if the request names hundreds of elements, each of which takes a microsecond. */
@@ -260,7 +260,7 @@ final class KafkaCall<R> implements Responder<R> {
 
     /** Runs a search by time, which answers the request, on a thread where it does not delay others. */
     void search(Runnable work) {
-        connection.dispatcher().slowWork().readRecords(exchange, work);
+        connection.dispatcher().offload().readRecords(exchange, work);
     }
 
     /**

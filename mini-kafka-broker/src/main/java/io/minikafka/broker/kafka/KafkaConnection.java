@@ -1,7 +1,7 @@
 package io.minikafka.broker.kafka;
 
 import io.minikafka.broker.connection.ClientName;
-import io.minikafka.broker.connection.ClientTurns;
+import io.minikafka.broker.connection.LoopShare;
 import io.minikafka.broker.health.OncePerMinute;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.request.AnswerWriter;
@@ -90,7 +90,7 @@ final class KafkaConnection implements FrameService<ByteBuf> {
     /** Records take less time than lists of as many bytes, and a short request can ask for the metadata of all topics. */
     @Override
     public boolean needsMuchTime(ByteBuf frame) {
-        return frame.readableBytes() > ClientTurns.MAX_QUICK_BYTES
+        return frame.readableBytes() > LoopShare.MAX_QUICK_BYTES
                 ? !isFor(KafkaApi.PRODUCE, frame)
                 : isFor(KafkaApi.METADATA, frame);
     }
@@ -165,7 +165,7 @@ final class KafkaConnection implements FrameService<ByteBuf> {
     /** Has another thread read the request. */
     private <Q, R> void serveLarge(ApiHandler<Q, R> handler, RequestHead head, AnswerQueue.Turn turn, ByteBuf frame) {
         int leastBytes = handler.api().kind() == RequestKind.LISTING ? LISTING_BYTES : 0;
-        dispatcher().slowWork().read(client, Math.max(frame.readableBytes(), leastBytes), () -> {
+        dispatcher().offload().read(client, Math.max(frame.readableBytes(), leastBytes), () -> {
             if (!client.isOpen() && !outlivesSender(frame)) {
                 return () -> {
                     frame.release();

@@ -5,8 +5,8 @@ import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.records.BatchWriter;
 import io.minikafka.broker.records.PendingWrites;
 import io.minikafka.broker.records.TransactionalWrites;
+import io.minikafka.broker.records.WorkBudget;
 import io.minikafka.broker.records.WriteOrder;
-import io.minikafka.broker.records.WriteTurn;
 import io.minikafka.broker.request.SlowWriteException;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
@@ -181,7 +181,7 @@ final class ProduceApi {
         }
 
         @Override
-        public Runnable write(WriteTurn turn) throws SlowWriteException {
+        public Runnable write(WorkBudget turn) throws SlowWriteException {
             Iterator<PartitionProduceResponse> before = List.copyOf(written).iterator();
             ProduceResponse response = response(request, (topic, data) -> {
                 if (before.hasNext()) {
@@ -206,7 +206,7 @@ final class ProduceApi {
             }
         }
 
-        private PartitionProduceResponse write(TopicProduceData topic, PartitionProduceData data, WriteTurn turn)
+        private PartitionProduceResponse write(TopicProduceData topic, PartitionProduceData data, WorkBudget turn)
                 throws SlowWriteException {
             Partition partition = null;
             try {

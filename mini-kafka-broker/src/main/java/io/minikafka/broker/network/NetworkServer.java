@@ -70,8 +70,8 @@ public final class NetworkServer implements AutoCloseable {
     private final EventLoopGroup acceptor; // the same for a broker with one loop, which is to be small
     private final Function<ConnectionMemory, ChannelHandler> firstTurns;
     private final Map<Channel, ProtocolDetector> connections = new ConcurrentHashMap<>();
-    private final ConnectionPlaces places;
-    private final Newcomers newcomers;
+    private final ConnectionLimiter places;
+    private final AcceptQueue newcomers;
     private final OpenConnections open;
     private final OncePerMinute strangers = new OncePerMinute();
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
@@ -95,9 +95,9 @@ public final class NetworkServer implements AutoCloseable {
                 ? loops
                 : new MultiThreadIoEventLoopGroup(
                         1, new DefaultThreadFactory("mini-kafka-accept"), Transport.BEST.handlers());
-        this.newcomers = new Newcomers(
+        this.newcomers = new AcceptQueue(
                 acceptor.next(), channel -> channel.attr(DOOR).get().letIn(channel));
-        this.places = new ConnectionPlaces(config, files, open, connections);
+        this.places = new ConnectionLimiter(config, files, open, connections);
     }
 
     /** Creates the event loops of a server. Their threads start with their first tasks. */

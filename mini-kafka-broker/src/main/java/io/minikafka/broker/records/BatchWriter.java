@@ -67,7 +67,7 @@ public final class BatchWriter {
      * @throws SlowWriteException if that takes too long for this turn; nothing is written
      */
     public Written write(
-            Client client, Partition partition, ByteBuffer batches, WriteTurn turn, TransactionalWrites transaction)
+            Client client, Partition partition, ByteBuffer batches, WorkBudget turn, TransactionalWrites transaction)
             throws SlowWriteException {
         if (!turn.isOnLoop()) {
             return write(client::onLoop, partition, batches, turn.budget(), transaction);
@@ -84,7 +84,7 @@ public final class BatchWriter {
     }
 
     /** @throws SlowWriteException if the batches have to be compressed, and that takes too long for this turn */
-    void requireQuick(Partition partition, ByteBuffer batches, WriteTurn turn) throws SlowWriteException {
+    void requireQuick(Partition partition, ByteBuffer batches, WorkBudget turn) throws SlowWriteException {
         if (turn.isOnLoop() && recompression.isSlow(partition, batches)) {
             throw new SlowWriteException();
         }

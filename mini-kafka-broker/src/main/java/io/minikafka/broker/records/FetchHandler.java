@@ -4,7 +4,7 @@ import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.Handler;
-import io.minikafka.broker.request.SlowWork;
+import io.minikafka.broker.request.Offload;
 import io.minikafka.broker.request.WaitingFetch;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
@@ -24,7 +24,7 @@ import java.util.function.LongSupplier;
 
 /**
  * {@code fetch}: answers at once if there are enough records or an error. Otherwise the request waits. Making records in
- * JSON takes long, so the event loop only finds the batches, and the rest is {@link SlowWork}.
+ * JSON takes long, so the event loop only finds the batches, and the rest is {@link Offload}.
  */
 final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
     /** How long a client waits at least for JSON records if compaction has left batches without any. */
@@ -32,7 +32,7 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
 
     private final TopicRegistry topics;
     private final JsonRecords jsonRecords;
-    private final SlowWork slowWork;
+    private final Offload offload;
     private final LongSupplier nanos;
     private final Handler<Fetch.Request, Fetch.Result> followers;
 
@@ -40,13 +40,13 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
     FetchHandler(
             TopicRegistry topics,
             JsonRecords jsonRecords,
-            SlowWork slowWork,
+            Offload offload,
             LongSupplier nanos,
             Handler<Fetch.Request, Fetch.Result> followers) {
         this.followers = followers;
         this.topics = topics;
         this.jsonRecords = jsonRecords;
-        this.slowWork = slowWork;
+        this.offload = offload;
         this.nanos = nanos;
     }
 
@@ -86,7 +86,7 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
         fetched.close();
         boolean hasBatches = fetched.isEnough(1); // only this is kept while the request waits
         exchange.holdAnswers();
-        slowWork.readRecords(exchange, fetched.bytes(), () -> {
+        offload.readRecords(exchange, fetched.bytes(), () -> {
             FetchedRecords json = readAsJson(exchange.client(), request);
             if (json.isEnough(1) || !hasBatches) {
                 json.replyTo(exchange);

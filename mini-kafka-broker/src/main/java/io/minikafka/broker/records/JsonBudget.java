@@ -1,7 +1,7 @@
 package io.minikafka.broker.records;
 
 import io.minikafka.broker.request.LongWorkException;
-import io.minikafka.broker.request.SlowWork;
+import io.minikafka.broker.request.Offload;
 import io.minikafka.common.record.InflateBudget;
 import io.minikafka.common.record.RecordBatch;
 
@@ -29,7 +29,7 @@ final class JsonBudget {
 
     /** @param firstJsonBytes what the first record may have, even if it is more than all together */
     JsonBudget(long firstJsonBytes, long jsonBytes, long recordBytes, boolean mayTakeLong) {
-        int inflated = mayTakeLong ? MAX_INFLATED_BYTES : Math.min(MAX_INFLATED_BYTES, SlowWork.QUICK_INFLATED_BYTES);
+        int inflated = mayTakeLong ? MAX_INFLATED_BYTES : Math.min(MAX_INFLATED_BYTES, Offload.QUICK_INFLATED_BYTES);
         this.inflating = new InflateBudget(inflated, inflated, "one answer in JSON");
         this.mayTakeLong = mayTakeLong;
         this.firstAsJson = firstJsonBytes;

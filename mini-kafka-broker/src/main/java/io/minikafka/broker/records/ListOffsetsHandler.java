@@ -3,7 +3,7 @@ package io.minikafka.broker.records;
 import io.minikafka.broker.log.TimestampOffset;
 import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.Handler;
-import io.minikafka.broker.request.SlowWork;
+import io.minikafka.broker.request.Offload;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.IsolationLevel;
@@ -21,20 +21,20 @@ final class ListOffsetsHandler implements Handler<ListOffsets.Request, ListOffse
     private static final int PARTITIONS_PER_CHANGE = 10;
 
     private final OffsetLookup lookup;
-    private final SlowWork slowWork;
+    private final Offload offload;
 
-    ListOffsetsHandler(OffsetLookup lookup, SlowWork slowWork) {
+    ListOffsetsHandler(OffsetLookup lookup, Offload offload) {
         this.lookup = lookup;
-        this.slowWork = slowWork;
+        this.offload = offload;
     }
 
     @Override
     public void handle(ListOffsets.Request request, Exchange<ListOffsets.Result> exchange) {
         OffsetSearch search = new OffsetSearch("listOffsets");
         if (request.partitions.stream().anyMatch(asked -> asked.timestamp >= 0)) {
-            slowWork.readRecords(exchange, () -> find(request, exchange, search));
+            offload.readRecords(exchange, () -> find(request, exchange, search));
         } else {
-            slowWork.runIfMany(
+            offload.runIfMany(
                     exchange, request.partitions.size() / PARTITIONS_PER_CHANGE, () -> find(request, exchange, search));
         }
     }

@@ -2,7 +2,7 @@ package io.minikafka.broker.records;
 
 import io.minikafka.broker.log.TimestampOffset;
 import io.minikafka.broker.request.LongWorkException;
-import io.minikafka.broker.request.SlowWork;
+import io.minikafka.broker.request.Offload;
 import io.minikafka.broker.request.TurnOverException;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.IsolationLevel;
@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 
 /**
  * The searches by time of one request. Each may have to decompress a large batch. So the same one is made only once, and
- * the request is served in several turns of {@link SlowWork}: its handler begins anew in each of them, and gets at once
+ * the request is served in several turns of {@link Offload}: its handler begins anew in each of them, and gets at once
  * what was found before.
  *
  * <p>Threads: the one that serves the request.
@@ -88,7 +88,7 @@ public final class OffsetSearch {
     }
 
     private Supplier<Optional<TimestampOffset>> outcomeInTime(Supplier<Optional<TimestampOffset>> search) {
-        long allowed = mayTakeLong ? leftBytes : Math.min(leftBytes, SlowWork.QUICK_INFLATED_BYTES);
+        long allowed = mayTakeLong ? leftBytes : Math.min(leftBytes, Offload.QUICK_INFLATED_BYTES);
         budget.renew(allowed);
         Supplier<Optional<TimestampOffset>> outcome = outcome(search);
         if (budget.isSpent() && allowed < leftBytes) {

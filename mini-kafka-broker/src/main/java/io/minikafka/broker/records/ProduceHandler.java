@@ -166,7 +166,7 @@ final class ProduceHandler implements Handler<Produce.Request, Produce.Result> {
         }
 
         @Override
-        public Runnable write(WriteTurn turn) throws SlowWriteException {
+        public Runnable write(WorkBudget turn) throws SlowWriteException {
             ByteBuffer attachment = exchange.attachment().nioBuffer();
             while (next < request.partitions.size()) {
                 Produce.Partition element = request.partitions.get(next);
@@ -178,7 +178,7 @@ final class ProduceHandler implements Handler<Produce.Request, Produce.Result> {
             return this::reply;
         }
 
-        private void write(Produce.Partition element, ByteBuffer batches, WriteTurn turn) throws SlowWriteException {
+        private void write(Produce.Partition element, ByteBuffer batches, WorkBudget turn) throws SlowWriteException {
             try {
                 if (notCreated.containsKey(element.topic)) {
                     throw notCreated.get(element.topic);
@@ -200,7 +200,7 @@ final class ProduceHandler implements Handler<Produce.Request, Produce.Result> {
         }
 
         /** Writes the records of one element: all of them in this turn, or none. */
-        private void appendAll(Map<TopicPartition, ByteBuffer> built, Optional<String> topicId, WriteTurn turn)
+        private void appendAll(Map<TopicPartition, ByteBuffer> built, Optional<String> topicId, WorkBudget turn)
                 throws SlowWriteException {
             for (Map.Entry<TopicPartition, ByteBuffer> one : built.entrySet()) {
                 TopicPartition id = one.getKey();
@@ -214,7 +214,7 @@ final class ProduceHandler implements Handler<Produce.Request, Produce.Result> {
             }
         }
 
-        private void append(TopicPartition id, Optional<String> topicId, ByteBuffer batches, WriteTurn turn)
+        private void append(TopicPartition id, Optional<String> topicId, ByteBuffer batches, WorkBudget turn)
                 throws SlowWriteException {
             try {
                 Partition partition = registry.partition(access, AclOperation.WRITE, id, topicId);

@@ -69,10 +69,7 @@ public final class RecordHandlers implements HandlerSet {
                                 limits.autoCreateTopics()))
                 .with(
                         ApiMethod.FETCH,
-                        new FetchHandler(
-                                registry, json, dispatcher.slowWork(), dispatcher.requests()::nanos, followers))
-                .with(
-                        ApiMethod.LIST_OFFSETS,
-                        new ListOffsetsHandler(new OffsetLookup(registry), dispatcher.slowWork()));
+                        new FetchHandler(registry, json, dispatcher.offload(), dispatcher.requests()::nanos, followers))
+                .with(ApiMethod.LIST_OFFSETS, new ListOffsetsHandler(new OffsetLookup(registry), dispatcher.offload()));
     }
 }

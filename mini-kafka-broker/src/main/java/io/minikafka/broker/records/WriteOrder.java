@@ -1,7 +1,7 @@
 package io.minikafka.broker.records;
 
-import io.minikafka.broker.connection.ClientTurns;
-import io.minikafka.broker.connection.SlowTurns;
+import io.minikafka.broker.connection.LoopShare;
+import io.minikafka.broker.connection.OffloadQueue;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.SlowWriteException;
@@ -29,7 +29,7 @@ public final class WriteOrder {
     /** The best compression makes about a megabyte a second. */
     private static final int MAX_NANOS_PER_BYTE = 1000;
 
-    private final SlowTurns slowWriter;
+    private final OffloadQueue slowWriter;
     private final long maxSlowBytes;
     private final AtomicLong slowBytes = new AtomicLong(); // of the requests that wait for the thread for slow writes
     private final Supplier<InflateBudget> budgets;
@@ -47,7 +47,7 @@ public final class WriteOrder {
          *
          * @throws SlowWriteException if it must be called again on the thread for slow writes
          */
-        Runnable write(WriteTurn turn) throws SlowWriteException;
+        Runnable write(WorkBudget turn) throws SlowWriteException;
     }
 
     /**
@@ -57,7 +57,7 @@ public final class WriteOrder {
      * @param budgets limit what the batches of one request may inflate to
      */
     WriteOrder(Executor slowWriter, Executor longWriter, long maxSlowBytes, Supplier<InflateBudget> budgets) {
-        this.slowWriter = new SlowTurns(slowWriter, longWriter, ClientTurns::slowWrites);
+        this.slowWriter = new OffloadQueue(slowWriter, longWriter, LoopShare::slowWrites);
         this.maxSlowBytes = maxSlowBytes;
         this.budgets = budgets;
     }
@@ -93,7 +93,7 @@ public final class WriteOrder {
     }
 
     private CompletableFuture<?> write(Exchange<?> exchange, Writes writes, long bytes) {
-        WriteTurn turn = WriteTurn.onLoop(budgets.get());
+        WorkBudget turn = WorkBudget.onLoop(budgets.get());
         try {
             writes.write(turn).run();
         } catch (SlowWriteException e) {
@@ -104,7 +104,7 @@ public final class WriteOrder {
         return CompletableFuture.completedFuture(null);
     }
 
-    private CompletableFuture<?> writeSlowly(Exchange<?> exchange, Writes writes, WriteTurn turn, long bytes) {
+    private CompletableFuture<?> writeSlowly(Exchange<?> exchange, Writes writes, WorkBudget turn, long bytes) {
         long counted = Math.min(bytes, maxSlowBytes / 2); // very large ones have memory of their own
         long before = slowBytes.getAndAdd(counted);
         CompletableFuture<Void> written = new CompletableFuture<>();
@@ -117,7 +117,7 @@ public final class WriteOrder {
                     null);
             written.complete(null);
         } else {
-            exchange.client().turns().slowWrites().expect(bytes * MAX_NANOS_PER_BYTE);
+            exchange.client().loopShare().slowWrites().expect(bytes * MAX_NANOS_PER_BYTE);
             goOnLater(exchange, writes, turn, written);
         }
         return written.thenRun(() -> slowBytes.addAndGet(-counted));
@@ -132,17 +132,17 @@ public final class WriteOrder {
         return () -> exchange.fail(BrokerException.of(t));
     }
 
-    private void goOnLater(Exchange<?> exchange, Writes writes, WriteTurn turn, CompletableFuture<Void> written) {
+    private void goOnLater(Exchange<?> exchange, Writes writes, WorkBudget turn, CompletableFuture<Void> written) {
         exchange.beginWaiting();
         try {
-            slowWriter.of(exchange.client().turns()).execute(() -> goOn(exchange, writes, turn, written));
+            slowWriter.of(exchange.client().loopShare()).execute(() -> goOn(exchange, writes, turn, written));
         } catch (RejectedExecutionException e) {
             refuse(exchange, "100,000 writes wait already until batches are compressed, or the broker stops", e);
             written.complete(null);
         }
     }
 
-    private void goOn(Exchange<?> exchange, Writes writes, WriteTurn turn, CompletableFuture<Void> written) {
+    private void goOn(Exchange<?> exchange, Writes writes, WorkBudget turn, CompletableFuture<Void> written) {
         Runnable answer;
         try {
             turn.begin();

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * Copies all partitions that this broker follows from one leader broker, on one connection. A request names only partitions whose
  * fetch has changed. While one request waits for records, another one may follow with news, and the leader answers both.
  *
- * <p>Threads: {@code loop} owns everything. {@code slowWork} truncates logs, {@code cleaner} deletes their start. {@link
+ * <p>Threads: {@code loop} owns everything. {@code offload} truncates logs, {@code cleaner} deletes their start. {@link
  * #follow}, {@link #leave}, {@link #synced} and {@link #close} are for any thread.
  */
 final class ReplicaFetcher implements AutoCloseable {
@@ -51,7 +51,7 @@ final class ReplicaFetcher implements AutoCloseable {
     private final InetSocketAddress address;
     private final ReplicaContext context;
     private final EventLoop loop;
-    private final Executor slowWork;
+    private final Executor offload;
     private final Executor cleaner;
     private final Map<TopicPartition, Copy> copies = new HashMap<>();
     private final Set<Copy> changed = new LinkedHashSet<>(); // to be named in the next request
@@ -83,7 +83,7 @@ final class ReplicaFetcher implements AutoCloseable {
         this.address = address;
         this.context = context;
         this.loop = loop;
-        this.slowWork = threads.slowWork();
+        this.offload = threads.offload();
         this.cleaner = threads.cleaner();
     }
 
@@ -317,7 +317,7 @@ final class ReplicaFetcher implements AutoCloseable {
     /** Does what waits for the disk. The other partitions go on, and this one after the pause. */
     private void slowly(Copy copy, Runnable work, int pauseMs) {
         copy.paused = true;
-        slowWork.execute(() -> {
+        offload.execute(() -> {
             try {
                 work.run();
                 loop.schedule(() -> goOn(copy), pauseMs, TimeUnit.MILLISECONDS);

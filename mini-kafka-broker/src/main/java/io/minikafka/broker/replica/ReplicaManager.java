@@ -297,7 +297,7 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
     @Override
     public void close() {
         endCopying();
-        CompletableFuture.runAsync(() -> {}, threads.slowWork()).join(); // the last truncation has ended
+        CompletableFuture.runAsync(() -> {}, threads.offload()).join(); // the last truncation has ended
         checkpoint();
     }
 }

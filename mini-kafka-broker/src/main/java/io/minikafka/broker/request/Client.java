@@ -1,8 +1,8 @@
 package io.minikafka.broker.request;
 
 import io.minikafka.broker.connection.ClientName;
-import io.minikafka.broker.connection.ClientTurns;
 import io.minikafka.broker.connection.ListenerPolicy;
+import io.minikafka.broker.connection.LoopShare;
 import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.group.MemberConnection;
 import io.minikafka.broker.overload.Networks;
@@ -53,12 +53,12 @@ public final class Client implements MemberConnection {
     private final boolean provedBroker;
     private final boolean trustsNames;
     private final Notifier notifier;
-    private final ClientTurns turns;
+    private final LoopShare loopShare;
     private final OrderedTasks writes = new OrderedTasks();
     private final Set<WaitingFetch> waitingFetches = new LinkedHashSet<>();
     private final Queue<Runnable> woken = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean waking = new AtomicBoolean(); // whether a task will look at them
-    private final Serving serving;
+    private final InFlight serving;
     private final List<CompletableFuture<Void>> waits = new ArrayList<>();
     private volatile Access access; // written on the event loop
     private boolean mustLogIn;
@@ -80,15 +80,15 @@ public final class Client implements MemberConnection {
             Consumer<ClientName> named,
             boolean keptOpen,
             Notifier notifier,
-            ClientTurns turns) {
+            LoopShare loopShare) {
         this.channel = channel;
         this.peer = peer;
-        this.serving = new Serving(channel, this::resume);
+        this.serving = new InFlight(channel, this::resume);
         this.access = peer.initialAccess();
         this.mustLogIn = peer.mustLogIn();
         this.provedBroker = access.isBroker();
         this.trustsNames = peer.isTrusted();
-        this.turns = turns;
+        this.loopShare = loopShare;
         this.named = named;
         this.keptOpen = keptOpen;
         this.notifier = notifier;
@@ -96,16 +96,16 @@ public final class Client implements MemberConnection {
 
     /** A client that sends all its requests on this connection. */
     public static Client ofConnection(Channel channel, Peer peer, Notifier notifier) {
-        return ofConnection(channel, peer, notifier, ClientTurns.of(channel));
+        return ofConnection(channel, peer, notifier, LoopShare.of(channel));
     }
 
-    static Client ofConnection(Channel channel, Peer peer, Notifier notifier, ClientTurns turns) {
-        return new Client(channel, peer, peer::named, true, notifier, turns);
+    static Client ofConnection(Channel channel, Peer peer, Notifier notifier, LoopShare loopShare) {
+        return new Client(channel, peer, peer::named, true, notifier, loopShare);
     }
 
     /** A client over HTTP: it may send each request on another connection, and its {@code User-Agent} names it. */
-    public static Client ofRequest(Channel channel, Peer peer, ClientTurns turns) {
-        return new Client(channel, peer, name -> {}, false, Notifier.NONE, turns);
+    public static Client ofRequest(Channel channel, Peer peer, LoopShare loopShare) {
+        return new Client(channel, peer, name -> {}, false, Notifier.NONE, loopShare);
     }
 
     void assertOnLoop() {
@@ -117,8 +117,8 @@ public final class Client implements MemberConnection {
     }
 
     /** Its time on the event loop. */
-    public ClientTurns turns() {
-        return turns;
+    public LoopShare loopShare() {
+        return loopShare;
     }
 
     /**
@@ -126,7 +126,7 @@ public final class Client implements MemberConnection {
      * {@link LongWorkException}. On that thread.
      */
     public boolean mayTakeLong() {
-        return turns.slowReads().isLong();
+        return loopShare.slowReads().isLong();
     }
 
     /** The connection on which the client sends its requests; over HTTP, the one of this request. */
@@ -228,13 +228,13 @@ public final class Client implements MemberConnection {
         if (channel.eventLoop().inEventLoop()) {
             task.run();
         } else {
-            execute(() -> turns.runNow(task));
+            execute(() -> loopShare.runNow(task));
         }
     }
 
     /** Runs {@code task} on the event loop, after the task that runs there now, and when it is this client's turn. */
     public void later(Runnable task) {
-        execute(() -> turns.run(task));
+        execute(() -> loopShare.run(task));
     }
 
     /** The same for what one append wakes. If that is much, it is done together, and the answers leave together. On any thread. */
@@ -243,7 +243,7 @@ public final class Client implements MemberConnection {
         if (!waking.getAndSet(true)) {
             execute(() -> {
                 waking.set(false);
-                turns.runAll(woken);
+                loopShare.runAll(woken);
             });
         }
     }
@@ -294,7 +294,7 @@ public final class Client implements MemberConnection {
 
     /** The same after some time. */
     public Future<?> later(Runnable task, long delayNanos) {
-        return schedule(() -> turns.run(task), delayNanos);
+        return schedule(() -> loopShare.run(task), delayNanos);
     }
 
     /** Runs {@code task} on the event loop after some time, even if it is not the client's turn. On any thread. */
@@ -376,7 +376,7 @@ public final class Client implements MemberConnection {
     }
 
     /** What is being done for it. */
-    public Serving serving() {
+    public InFlight inFlight() {
         assertOnLoop();
         return serving;
     }
@@ -412,7 +412,7 @@ public final class Client implements MemberConnection {
     public void answerWaiting() {
         assertOnLoop();
         new ArrayList<>(waits).forEach(end -> end.complete(null));
-        new ArrayList<>(waitingFetches).forEach(fetch -> turns.run(fetch::answerNow)); // there may be a thousand
+        new ArrayList<>(waitingFetches).forEach(fetch -> loopShare.run(fetch::answerNow)); // there may be a thousand
     }
 
     /** The heap for all requests that wait is used up. */

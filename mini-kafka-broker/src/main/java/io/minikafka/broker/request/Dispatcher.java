@@ -58,11 +58,12 @@ public final class Dispatcher {
             Map.entry(ApiMethod.FIND_TRANSACTION, AclOperation.CLUSTER_ACTION)));
 
     private final RequestStats requests;
-    private final SlowWork slowWork;
+    private final Offload offload;
     private final WaitingRequests waiting;
     private final HandlerFailures failures = new HandlerFailures();
-    private final Listings listings = new Listings();
-    private final Listings forwardedListings = new Listings(); // they may wait for a broker that does not answer
+    private final ListingLimiter listings = new ListingLimiter();
+    private final ListingLimiter forwardedListings =
+            new ListingLimiter(); // they may wait for a broker that does not answer
     private RequestHook hook; // null in production
     private ChangeAudit changes; // null without logins and ACLs
     private volatile Quotas quotas; // null while a broker of a cluster starts
@@ -70,10 +71,10 @@ public final class Dispatcher {
     private final Queue<HandlerSet> features = new ConcurrentLinkedQueue<>(); // whose handlers are not created yet
     private volatile Map<ApiMethod, Handler<?, ?>> handlers = new EnumMap<>(ApiMethod.class); // replaced, never changed
 
-    public Dispatcher(RequestStats requests, SlowWork slowWork, WaitingRequests waiting) {
+    public Dispatcher(RequestStats requests, Offload offload, WaitingRequests waiting) {
         this.requests = requests;
         this.waiting = waiting;
-        this.slowWork = slowWork;
+        this.offload = offload;
     }
 
     /** Has every request pass {@code newHook}. */
@@ -116,8 +117,8 @@ public final class Dispatcher {
     }
 
     /** Where handlers do what takes too long for an event loop. */
-    public SlowWork slowWork() {
-        return slowWork;
+    public Offload offload() {
+        return offload;
     }
 
     /** The next request creates the handlers: a broker that starts has none to load. Those of a later feature win. */
@@ -231,7 +232,7 @@ public final class Dispatcher {
     /** Large requests have their memory already. Requests that another broker forwards have waited in line at that broker. */
     private void serveAs(RequestKind kind, Exchange<?> exchange, Runnable serving) {
         Client client = exchange.client();
-        boolean skipsLine = client.serving().hasLargeRequest() || client.isBroker();
+        boolean skipsLine = client.inFlight().hasLargeRequest() || client.isBroker();
         if (kind != RequestKind.WAITING) {
             exchange.holdRequests();
         }

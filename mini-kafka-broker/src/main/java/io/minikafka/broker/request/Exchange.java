@@ -112,14 +112,14 @@ public final class Exchange<R> {
     /** The next request of the client has to wait until this one is answered. Another broker asks for many clients together. */
     void holdRequests() {
         if (!client.isBroker()) {
-            client.serving().beginRequest();
+            client.inFlight().beginRequest();
             holdsRequests = true;
         }
     }
 
     /** Another thread makes a long answer: until it is there, the client gets no others. */
     public void holdAnswers() {
-        client.serving().beginLongAnswer();
+        client.inFlight().beginLongAnswer();
         holdsAnswers = true;
     }
 
@@ -294,12 +294,12 @@ public final class Exchange<R> {
         try {
             if (holdsAnswers) {
                 holdsAnswers = false;
-                client.serving().endLongAnswer();
+                client.inFlight().endLongAnswer();
             }
         } finally {
             if (holdsRequests) {
                 holdsRequests = false;
-                client.serving().endRequest();
+                client.inFlight().endRequest();
             }
         }
     }

@@ -68,7 +68,7 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
         this.service = service.apply(this);
         this.inbox = new Inbox<>(() -> mayServe() && hasTime(), this::serve, this.service::discard);
         this.ended = channel.eventLoop().newPromise();
-        client.turns().onTurn(this::goOn);
+        client.loopShare().onTurn(this::goOn);
         client.onResume(this::serveNext);
     }
 
@@ -82,7 +82,7 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
         }
         beginTurn();
         if (service.needsMuchTime(frame)) {
-            client.turns().expectMuch();
+            client.loopShare().expectMuch();
         }
         inbox.add(frame);
         if (!inbox.isEmpty() && inFlight + inbox.size() > 1) { // it has not waited for answers
@@ -93,7 +93,7 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
 
     /** Of a client that has gone, only those requests are left that need no answer. */
     private boolean mayServe() {
-        return client.serving().isOver() && (gone || mayRead());
+        return client.inFlight().isOver() && (gone || mayRead());
     }
 
     /** While a request is served, the broker reads on, or it would not notice that the client disconnects. */
@@ -104,7 +104,7 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
     /** Requests that are read together have one turn. So have those of them that are left for later. */
     private void beginTurn() {
         if (!client.isInRead()) {
-            client.turns().begin();
+            client.loopShare().begin();
             client.beginRead();
             servedInTurn = false;
         }
@@ -118,7 +118,7 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
                     flush();
                 }
             } finally {
-                client.turns().end();
+                client.loopShare().end();
             }
         }
     }
@@ -127,7 +127,7 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
     private void goOn() {
         beginTurn();
         try {
-            client.turns().runWaiting();
+            client.loopShare().runWaiting();
             serveNext();
         } finally {
             endTurn();
@@ -136,7 +136,7 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
 
     /** Whether the turn has time for one more request. Does not read the clock for a request that came alone. */
     private boolean hasTime() {
-        return servedInTurn ? client.turns().hasTime() : client.turns().mayBegin();
+        return servedInTurn ? client.loopShare().hasTime() : client.loopShare().mayBegin();
     }
 
     private void serve(F frame) {
@@ -201,7 +201,7 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
     public void serveNext() {
         if (client.isInRead()) {
             inbox.serve();
-        } else if (!inbox.isEmpty() && client.turns().mayGoOn()) {
+        } else if (!inbox.isEmpty() && client.loopShare().mayGoOn()) {
             beginTurn();
             try {
                 inbox.serve();
@@ -242,7 +242,7 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
     public void channelReadComplete(ChannelHandlerContext ctx) {
         endTurn();
         if (broken) {
-            client.turns().dropped(memory);
+            client.loopShare().dropped(memory);
         }
     }
 
@@ -257,7 +257,7 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext ctx) {
-        client.serving().answersRead();
+        client.inFlight().answersRead();
         serveNext();
     }
 

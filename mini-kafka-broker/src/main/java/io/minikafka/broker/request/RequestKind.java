@@ -7,7 +7,7 @@ public enum RequestKind {
     /** It may wait for records, for the disk or for other clients. So the next request is served before it is answered. */
     WAITING,
 
-    /** It lists or describes what the broker has, so its answer can be far longer than the request, see {@link Listings}. */
+    /** It lists or describes what the broker has, so its answer can be far longer than the request, see {@link ListingLimiter}. */
     LISTING,
 
     /** It is served at once, and the next request after it. */

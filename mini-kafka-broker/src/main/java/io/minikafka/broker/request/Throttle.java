@@ -65,8 +65,8 @@ final class Throttle {
     private void serveWaiting() {
         while (!waiting.isEmpty()) {
             Waiting next = waiting.element();
-            if (!ended && !client.serving().isOver()) {
-                goOn(task -> client.serving().end().thenRun(task));
+            if (!ended && !client.inFlight().isOver()) {
+                goOn(task -> client.inFlight().end().thenRun(task));
                 return;
             }
             long waitNanos = ended ? 0 : waitNanos(next.clientId, next.method);
@@ -136,7 +136,7 @@ final class Throttle {
             waitNanos = use(limits.consumed, bytes, now);
         }
         unwritten = method.equals(FETCH) && regions.isEmpty() ? limits.consumed : null;
-        long loopNanos = client.turns().neededNanos(limits.loopNanos);
+        long loopNanos = client.loopShare().neededNanos(limits.loopNanos);
         waitNanos = Math.max(waitNanos, use(limits.loopNanos, loopNanos, now));
         if (waitNanos > 0) {
             quotas.throttled();

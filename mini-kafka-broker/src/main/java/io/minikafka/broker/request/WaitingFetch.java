@@ -92,8 +92,8 @@ public final class WaitingFetch implements Runnable {
         if (done) {
             return;
         }
-        if (!client.serving().hasRoom()) {
-            client.serving().whenRoom(() -> client.turns().run(this::lookAgain)); // there may be a thousand
+        if (!client.inFlight().hasRoom()) {
+            client.inFlight().whenRoom(() -> client.loopShare().run(this::lookAgain)); // there may be a thousand
             return;
         }
         woken.set(false);
@@ -115,8 +115,8 @@ public final class WaitingFetch implements Runnable {
         if (done) {
             return;
         }
-        if (!client.serving().hasRoom()) {
-            client.serving().whenRoom(() -> client.turns().run(this::answerNow));
+        if (!client.inFlight().hasRoom()) {
+            client.inFlight().whenRoom(() -> client.loopShare().run(this::answerNow));
             return;
         }
         end();

@@ -123,7 +123,7 @@ public final class JsonRpc {
      * @param served runs behind it, on the event loop
      */
     public void serveLarge(Client client, int bytes, Incoming incoming, Outgoing outgoing, Runnable served) {
-        dispatcher.slowWork().read(client, bytes, () -> {
+        dispatcher.offload().read(client, bytes, () -> {
             Runnable request = read(client, incoming, outgoing);
             return () -> {
                 try {

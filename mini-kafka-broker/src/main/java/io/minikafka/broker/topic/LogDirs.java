@@ -1,6 +1,6 @@
 package io.minikafka.broker.topic;
 
-import io.minikafka.broker.overload.SharedAnswer;
+import io.minikafka.broker.overload.SingleFlight;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.storage.FileSystem.DiskSpace;
@@ -30,14 +30,14 @@ public final class LogDirs {
     private final TopicRegistry registry;
     private final FileSystem files;
     private final Path folder;
-    private final SharedAnswer<DiskSpace> disk;
+    private final SingleFlight<DiskSpace> disk;
 
     /** @param executor asks the file system, which may block */
     public LogDirs(TopicRegistry registry, FileSystem files, Path folder, Executor executor) {
         this.registry = registry;
         this.files = files;
         this.folder = folder;
-        this.disk = new SharedAnswer<>(() -> readDisk(executor));
+        this.disk = new SingleFlight<>(() -> readDisk(executor));
     }
 
     /**

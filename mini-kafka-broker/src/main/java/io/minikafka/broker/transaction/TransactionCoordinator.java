@@ -4,7 +4,7 @@ import io.minikafka.broker.coordinator.CoordinatorClock;
 import io.minikafka.broker.coordinator.CoordinatorRuntime;
 import io.minikafka.broker.coordinator.InternalTopic;
 import io.minikafka.broker.log.TransactionMarker;
-import io.minikafka.broker.overload.SharedAnswer;
+import io.minikafka.broker.overload.SingleFlight;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.stats.TransactionStats;
 import io.minikafka.broker.transaction.TransactionRules.Moment;
@@ -42,7 +42,7 @@ public final class TransactionCoordinator implements TransactionEntry {
     private final InternalTopic transactionState;
     private final Supplier<CompletableFuture<Void>> creation;
     private final Function<String, TransactionPartition> offsetsOfGroups;
-    private final SharedAnswer<List<TransactionDescription>> descriptions;
+    private final SingleFlight<List<TransactionDescription>> descriptions;
     private CompletableFuture<Void> created; // on the owner only; null until a producer needs the topic
 
     /**
@@ -65,7 +65,7 @@ public final class TransactionCoordinator implements TransactionEntry {
                 transactionState,
                 log -> new TransactionShard(context, rules, stats, log),
                 context.owner());
-        this.descriptions = new SharedAnswer<>(() -> runtime.callEach(runtime::shards, TransactionShard::descriptions)
+        this.descriptions = new SingleFlight<>(() -> runtime.callEach(runtime::shards, TransactionShard::descriptions)
                 .thenApply(shards -> shards.stream()
                         .flatMap(List::stream)
                         .sorted(Comparator.comparing(TransactionDescription::transactionalId))

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.clock.BrokerClock;
-import io.minikafka.broker.connection.TestTurns;
+import io.minikafka.broker.connection.TestShares;
 import io.minikafka.broker.controller.Controller;
 import io.minikafka.broker.controller.ControllerRequest;
 import io.minikafka.broker.controller.ElectionConfig;
@@ -63,7 +63,7 @@ final class ControllerServiceTest {
                 1, log, quorum::image, loop, new PortProbe(connections.loop()), Duration.ofMillis(1), thread);
 
         service.heartbeat(
-                        new ControllerRequest.Heartbeat(2, 1, 1, false, Set.of(), Map.of()), true, TestTurns.channel())
+                        new ControllerRequest.Heartbeat(2, 1, 1, false, Set.of(), Map.of()), true, TestShares.channel())
                 .join();
 
         await().until(() -> quorum.image().brokers().get(2).state() == State.FENCED);

@@ -1,7 +1,7 @@
 package io.minikafka.broker.cluster;
 
 import io.minikafka.broker.clock.BrokerClock;
-import io.minikafka.broker.connection.FirstTurn;
+import io.minikafka.broker.connection.FirstRead;
 import io.minikafka.broker.connection.MemoryBudget;
 import io.minikafka.broker.connection.OpenConnections;
 import io.minikafka.broker.handler.MemberHandlers;
@@ -12,7 +12,7 @@ import io.minikafka.broker.network.NetworkServer;
 import io.minikafka.broker.network.Protocols;
 import io.minikafka.broker.network.TestListener;
 import io.minikafka.broker.request.Dispatcher;
-import io.minikafka.broker.request.SlowWork;
+import io.minikafka.broker.request.Offload;
 import io.minikafka.broker.request.WaitingRequests;
 import io.minikafka.broker.rpc.JsonRpc;
 import io.minikafka.broker.rpc.RpcService;
@@ -56,7 +56,7 @@ final class Member {
                 new ClusterContext(id, config, BrokerClock.system(), cluster.loop(), controller, Optional.empty());
         mode = new ClusterMode(context, folder, quorum, metadata, reason -> {}, () -> {});
         Dispatcher dispatcher = new Dispatcher(
-                new RequestStats(System::nanoTime), new SlowWork(slow, slow), new WaitingRequests(1 << 30));
+                new RequestStats(System::nanoTime), new Offload(slow, slow), new WaitingRequests(1 << 30));
         dispatcher.with(new MemberHandlers(mode.requests()));
         RpcService rpc = new RpcService(new JsonRpc(dispatcher), 100 << 20);
         NetworkConfig network =
@@ -65,7 +65,7 @@ final class Member {
                 network,
                 FileSystem.local().openFiles(),
                 NetworkServer.newLoops(network),
-                FirstTurn::new,
+                FirstRead::new,
                 new OpenConnections(BrokerClock.system(), new MemoryBudget(1 << 30)));
         InetSocketAddress address = server.listen(
                 network.host(), network.port(), TestListener.of(new Protocols(rpc, rpc, rpc, Optional.empty())));

@@ -3,7 +3,7 @@ package io.minikafka.broker.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.minikafka.broker.connection.FirstTurn;
+import io.minikafka.broker.connection.FirstRead;
 import io.minikafka.broker.connection.MemoryBudget;
 import io.minikafka.broker.connection.OpenConnections;
 import io.minikafka.broker.connection.ProtocolService;
@@ -51,7 +51,7 @@ final class RaftRelayTest {
                 config,
                 FileSystem.local().openFiles(),
                 NetworkServer.newLoops(config),
-                FirstTurn::new,
+                FirstRead::new,
                 new OpenConnections(InstantSource.system(), new MemoryBudget(1 << 20)));
         address = server.listen(
                 config.host(),

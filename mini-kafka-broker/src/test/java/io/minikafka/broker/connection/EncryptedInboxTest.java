@@ -35,7 +35,7 @@ final class EncryptedInboxTest {
 
     private final class Connection {
         long nowNanos;
-        final EmbeddedChannel channel = TestTurns.withClock(new EmbeddedChannel(), () -> nowNanos);
+        final EmbeddedChannel channel = TestShares.withClock(new EmbeddedChannel(), () -> nowNanos);
         int decrypted;
         int reads; // of the socket
 

@@ -3,12 +3,12 @@ package io.minikafka.broker.handler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.connection.TestPeer;
-import io.minikafka.broker.connection.TestTurns;
+import io.minikafka.broker.connection.TestShares;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Dispatcher;
+import io.minikafka.broker.request.Offload;
 import io.minikafka.broker.request.Responder;
-import io.minikafka.broker.request.SlowWork;
 import io.minikafka.broker.request.WaitingRequests;
 import io.minikafka.broker.security.QuotaEntity;
 import io.minikafka.broker.security.SecurityImage;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 final class QuotaHandlersTest implements Responder<ApiMessage> {
     private static final Map<String, Double> RATE = Map.of(QuotaEntity.PRODUCER_BYTE_RATE, 1.0);
 
-    private final EmbeddedChannel channel = TestTurns.channel();
+    private final EmbeddedChannel channel = TestShares.channel();
     private final List<CompletableFuture<Void>> writes = new ArrayList<>();
     private SecurityImage image = SecurityImage.EMPTY;
     private AlterQuotas.Result result;
@@ -50,7 +50,7 @@ final class QuotaHandlersTest implements Responder<ApiMessage> {
                 .toList();
         new Dispatcher(
                         new RequestStats(System::nanoTime),
-                        new SlowWork(Runnable::run, Runnable::run),
+                        new Offload(Runnable::run, Runnable::run),
                         new WaitingRequests(Long.MAX_VALUE))
                 .with(handlers)
                 .dispatch(

@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.connection.TestPeer;
-import io.minikafka.broker.connection.TestTurns;
+import io.minikafka.broker.connection.TestShares;
 import io.minikafka.broker.coordinator.CoordinatorClock;
 import io.minikafka.broker.coordinator.InternalTopic;
 import io.minikafka.broker.coordinator.ShardLog;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Dispatcher;
+import io.minikafka.broker.request.Offload;
 import io.minikafka.broker.request.Responder;
-import io.minikafka.broker.request.SlowWork;
 import io.minikafka.broker.request.WaitingRequests;
 import io.minikafka.broker.stats.RequestStats;
 import io.minikafka.broker.transaction.TransactionConfig;
@@ -34,7 +34,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class TransactionHandlersTest {
-    private final EmbeddedChannel channel = TestTurns.channel();
+    private final EmbeddedChannel channel = TestShares.channel();
     private final Client client = Client.ofConnection(channel, TestPeer.of(channel), Client.Notifier.NONE);
     private int answered;
 
@@ -58,7 +58,7 @@ final class TransactionHandlersTest {
         Deque<Runnable> worker = new ArrayDeque<>();
         Dispatcher dispatcher = new Dispatcher(
                         new RequestStats(System::nanoTime),
-                        new SlowWork(worker::add, worker::add),
+                        new Offload(worker::add, worker::add),
                         new WaitingRequests(Long.MAX_VALUE))
                 .with(new TransactionHandlers(unusedCoordinator(), null, null, null, null));
 

@@ -6,7 +6,7 @@ import io.minikafka.broker.connection.ConnectionMemory;
 import io.minikafka.broker.connection.MemoryBudget;
 import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.connection.TestPeer;
-import io.minikafka.broker.connection.TestTurns;
+import io.minikafka.broker.connection.TestShares;
 import io.minikafka.broker.security.Authorizer;
 import io.minikafka.broker.security.LoginPolicy;
 import io.netty.buffer.ByteBuf;
@@ -27,7 +27,7 @@ final class HttpLoginsTest {
     private static final HttpConfig CONFIG =
             new HttpConfig(1 << 14, 1 << 20, Duration.ofSeconds(30), 1, Duration.ofSeconds(15), List.of());
 
-    private final EmbeddedChannel channel = TestTurns.timeless(new EmbeddedChannel() {
+    private final EmbeddedChannel channel = TestShares.timeless(new EmbeddedChannel() {
         @Override
         protected SocketAddress remoteAddress0() {
             return new InetSocketAddress("192.0.2.1", 1234);

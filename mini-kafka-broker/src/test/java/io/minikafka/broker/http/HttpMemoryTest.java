@@ -6,7 +6,7 @@ import io.minikafka.broker.connection.ConnectionMemory;
 import io.minikafka.broker.connection.MemoryBudget;
 import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.connection.TestPeer;
-import io.minikafka.broker.connection.TestTurns;
+import io.minikafka.broker.connection.TestShares;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -30,8 +30,8 @@ final class HttpMemoryTest {
             new HttpConfig(16 * KB, 1 << 20, Duration.ofSeconds(30), 1, Duration.ofSeconds(15), List.of());
 
     private final MemoryBudget budget = new MemoryBudget(1 << 20); // 256 KB for short requests, and a reserve
-    private final EmbeddedChannel channel = TestTurns.channel();
-    private final EmbeddedChannel other = TestTurns.channel();
+    private final EmbeddedChannel channel = TestShares.channel();
+    private final EmbeddedChannel other = TestShares.channel();
     private final StringBuilder sent = new StringBuilder();
 
     @Test
@@ -71,6 +71,6 @@ final class HttpMemoryTest {
     /** For so long that busy clients have to wait. */
     private void useTheLoop() {
         AtomicLong nanos = new AtomicLong();
-        TestTurns.of(other, nanos::get).run(() -> nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(6)));
+        TestShares.of(other, nanos::get).run(() -> nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(6)));
     }
 }

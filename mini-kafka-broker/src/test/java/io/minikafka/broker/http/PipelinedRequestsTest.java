@@ -6,7 +6,7 @@ import io.minikafka.broker.connection.ConnectionMemory;
 import io.minikafka.broker.connection.MemoryBudget;
 import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.connection.TestPeer;
-import io.minikafka.broker.connection.TestTurns;
+import io.minikafka.broker.connection.TestShares;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
@@ -24,7 +24,7 @@ final class PipelinedRequestsTest {
     private static final HttpConfig CONFIG =
             new HttpConfig(1 << 14, 1 << 20, Duration.ofSeconds(30), 1, Duration.ofSeconds(15), List.of());
 
-    private final EmbeddedChannel channel = TestTurns.channel();
+    private final EmbeddedChannel channel = TestShares.channel();
     private int flushes; // that have sent something
 
     /** Sending takes longer than all the rest of a short request. */

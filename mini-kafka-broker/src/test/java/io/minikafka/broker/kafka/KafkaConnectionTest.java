@@ -6,11 +6,11 @@ import io.minikafka.broker.connection.ConnectionMemory;
 import io.minikafka.broker.connection.MemoryBudget;
 import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.connection.TestPeer;
-import io.minikafka.broker.connection.TestTurns;
+import io.minikafka.broker.connection.TestShares;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Dispatcher;
+import io.minikafka.broker.request.Offload;
 import io.minikafka.broker.request.RequestFlow;
-import io.minikafka.broker.request.SlowWork;
 import io.minikafka.broker.request.WaitingRequests;
 import io.minikafka.broker.stats.RequestStats;
 import io.netty.buffer.ByteBuf;
@@ -43,12 +43,12 @@ final class KafkaConnectionTest {
     /** A large request is served later than it comes. */
     @Test
     void aFetchOfAClientThatHasGoneTakesNoRoomForSessions() {
-        EmbeddedChannel channel = TestTurns.channel();
+        EmbeddedChannel channel = TestShares.channel();
         Peer peer = TestPeer.of(channel);
         Client client = Client.ofConnection(channel, peer, Client.Notifier.NONE);
         KafkaHandlers handlers = new KafkaHandlers(new Dispatcher(
                 new RequestStats(System::nanoTime),
-                new SlowWork(Runnable::run, Runnable::run),
+                new Offload(Runnable::run, Runnable::run),
                 new WaitingRequests(Long.MAX_VALUE)));
         new FetchApi(null, System::nanoTime).addTo(handlers);
         SessionBudget sessions = new SessionBudget(1);

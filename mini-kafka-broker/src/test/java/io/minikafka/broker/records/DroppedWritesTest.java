@@ -3,7 +3,7 @@ package io.minikafka.broker.records;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.connection.TestPeer;
-import io.minikafka.broker.connection.TestTurns;
+import io.minikafka.broker.connection.TestShares;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Exchange;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class DroppedWritesTest {
-    private final EmbeddedChannel channel = TestTurns.channel();
+    private final EmbeddedChannel channel = TestShares.channel();
     private final Client client = Client.ofConnection(channel, TestPeer.of(channel), Client.Notifier.NONE);
     private final RequestStats stats = new RequestStats(System::nanoTime);
     private final Deque<Runnable> slowWriter = new ArrayDeque<>();
@@ -65,7 +65,7 @@ final class DroppedWritesTest {
             }
 
             @Override
-            public Runnable write(WriteTurn turn) throws SlowWriteException {
+            public Runnable write(WorkBudget turn) throws SlowWriteException {
                 if (turn.isOnLoop()) {
                     throw new SlowWriteException();
                 }

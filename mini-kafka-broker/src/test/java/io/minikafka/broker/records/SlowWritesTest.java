@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.connection.TestPeer;
-import io.minikafka.broker.connection.TestTurns;
+import io.minikafka.broker.connection.TestShares;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Exchange;
@@ -37,7 +37,7 @@ final class SlowWritesTest {
     private final List<Object> answers = new ArrayList<>();
 
     private EmbeddedChannel writeSlowly(int bytes) {
-        EmbeddedChannel channel = TestTurns.channel();
+        EmbeddedChannel channel = TestShares.channel();
         return writeSlowly(channel, TestPeer.of(channel), bytes);
     }
 
@@ -60,7 +60,7 @@ final class SlowWritesTest {
             }
 
             @Override
-            public Runnable write(WriteTurn turn) throws SlowWriteException {
+            public Runnable write(WorkBudget turn) throws SlowWriteException {
                 if (turn.isOnLoop()) {
                     throw new SlowWriteException();
                 }
@@ -103,7 +103,7 @@ final class SlowWritesTest {
     /** The broker would not notice if the client of the first one had gone. */
     @Test
     void aWriteThatHasWaitedForLongIsDroppedWithItsConnectionIfTheClientIsNotRead() {
-        EmbeddedChannel ahead = TestTurns.channel();
+        EmbeddedChannel ahead = TestShares.channel();
         writeSlowly(ahead, TestPeer.ahead(ahead), 1).advanceTimeBy(6, TimeUnit.SECONDS);
         writeSlowly(1).advanceTimeBy(6, TimeUnit.SECONDS);
 

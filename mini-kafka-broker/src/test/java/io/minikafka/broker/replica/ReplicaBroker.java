@@ -1,7 +1,7 @@
 package io.minikafka.broker.replica;
 
 import io.minikafka.broker.clock.BrokerClock;
-import io.minikafka.broker.connection.FirstTurn;
+import io.minikafka.broker.connection.FirstRead;
 import io.minikafka.broker.connection.MemoryBudget;
 import io.minikafka.broker.connection.OpenConnections;
 import io.minikafka.broker.disk.FaultyDisk;
@@ -18,7 +18,7 @@ import io.minikafka.broker.records.BatchWriter;
 import io.minikafka.broker.records.FollowerFetches;
 import io.minikafka.broker.records.RecordHandlers;
 import io.minikafka.broker.request.Dispatcher;
-import io.minikafka.broker.request.SlowWork;
+import io.minikafka.broker.request.Offload;
 import io.minikafka.broker.request.WaitingRequests;
 import io.minikafka.broker.rpc.JsonRpc;
 import io.minikafka.broker.rpc.RpcService;
@@ -93,7 +93,7 @@ final class ReplicaBroker {
         metadata.submit(() -> registry.open(first)).syncUninterruptibly();
         copying.next().scheduleAtFixedRate(replicas::check, 50, 50, TimeUnit.MILLISECONDS);
         Dispatcher dispatcher = new Dispatcher(
-                new RequestStats(System::nanoTime), new SlowWork(slow, slow), new WaitingRequests(1 << 30));
+                new RequestStats(System::nanoTime), new Offload(slow, slow), new WaitingRequests(1 << 30));
         BatchWriter writer = new BatchWriter(100 << 20, BrokerClock.system(), slow, slow, Long.MAX_VALUE);
         dispatcher.with(new RecordHandlers(
                         null, // creates topics, but the test does that
@@ -108,7 +108,7 @@ final class ReplicaBroker {
                 network,
                 FileSystem.local().openFiles(),
                 loops,
-                FirstTurn::new,
+                FirstRead::new,
                 new OpenConnections(BrokerClock.system(), new MemoryBudget(1 << 30)));
         port = server.listen(
                         network.host(), network.port(), TestListener.of(new Protocols(rpc, rpc, rpc, Optional.empty())))

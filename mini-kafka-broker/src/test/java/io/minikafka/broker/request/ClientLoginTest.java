@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.connection.TestPeer;
-import io.minikafka.broker.connection.TestTurns;
+import io.minikafka.broker.connection.TestShares;
 import io.minikafka.broker.security.Audit;
 import io.minikafka.broker.security.Authorizer;
 import io.minikafka.broker.security.LoginPolicy;
@@ -18,7 +18,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 final class ClientLoginTest {
-    private final EmbeddedChannel channel = TestTurns.timeless(new EmbeddedChannel() {
+    private final EmbeddedChannel channel = TestShares.timeless(new EmbeddedChannel() {
         @Override
         protected SocketAddress remoteAddress0() {
             return new InetSocketAddress(InetAddress.getLoopbackAddress(), 1234);

@@ -3,7 +3,7 @@ package io.minikafka.broker.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.connection.TestPeer;
-import io.minikafka.broker.connection.TestTurns;
+import io.minikafka.broker.connection.TestShares;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ final class EachElementTest {
     /** A client could otherwise leave behind work for seconds. */
     @Test
     void whatIsLeftForAClientThatHasGoneIsDropped() {
-        EmbeddedChannel channel = TestTurns.channel();
+        EmbeddedChannel channel = TestShares.channel();
         Client client = Client.ofConnection(channel, TestPeer.of(channel), Client.Notifier.NONE);
         List<CompletableFuture<Integer>> begun = new ArrayList<>();
 

@@ -3,10 +3,10 @@ package io.minikafka.broker.request;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.minikafka.broker.connection.ClientTurns;
+import io.minikafka.broker.connection.LoopShare;
 import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.connection.TestPeer;
-import io.minikafka.broker.connection.TestTurns;
+import io.minikafka.broker.connection.TestShares;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.stats.RequestStats;
 import io.minikafka.common.error.BrokerException;
@@ -19,7 +19,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class ExchangeTest {
-    private final Client client = client(TestTurns.channel());
+    private final Client client = client(TestShares.channel());
     private final RequestStats stats = new RequestStats(System::nanoTime);
     private final List<ErrorCode> errors = new ArrayList<>();
 
@@ -62,7 +62,7 @@ final class ExchangeTest {
 
         assertThatThrownBy(exchange::abandon).hasMessage("test");
 
-        assertThat(client.serving().isOver()).isTrue();
+        assertThat(client.inFlight().isOver()).isTrue();
     }
 
     @Test
@@ -72,9 +72,9 @@ final class ExchangeTest {
         List<Runnable> worker = new ArrayList<>();
         List<Integer> served = new ArrayList<>();
 
-        SlowWork slowWork = new SlowWork(worker::add, worker::add);
-        slowWork.runIfMany(exchange, 1000, () -> served.add(1000));
-        slowWork.runIfMany(exchange, 10, () -> served.add(10));
+        Offload offload = new Offload(worker::add, worker::add);
+        offload.runIfMany(exchange, 1000, () -> served.add(1000));
+        offload.runIfMany(exchange, 10, () -> served.add(10));
 
         assertThat(served).containsExactly(10);
         worker.forEach(Runnable::run);
@@ -83,6 +83,6 @@ final class ExchangeTest {
 
     private static Client client(EmbeddedChannel channel) {
         Peer peer = TestPeer.of(channel);
-        return Client.ofRequest(channel, peer, ClientTurns.of(channel));
+        return Client.ofRequest(channel, peer, LoopShare.of(channel));
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minikafka.broker.connection.ClientName;
 import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.connection.TestPeer;
-import io.minikafka.broker.connection.TestTurns;
+import io.minikafka.broker.connection.TestShares;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.security.QuotaEntity;
 import io.minikafka.broker.security.Quotas;
@@ -28,14 +28,14 @@ import org.junit.jupiter.api.Test;
 
 /** Requests that other brokers of the cluster serve. */
 final class ForwardedQuotasTest {
-    private final EmbeddedChannel channel = TestTurns.channel();
+    private final EmbeddedChannel channel = TestShares.channel();
     private final Peer peer = TestPeer.of(channel);
     private final Client client = Client.ofConnection(channel, peer, Client.Notifier.NONE);
     private long nowNanos;
     private final Quotas quotas = new Quotas(() -> nowNanos);
     private final Dispatcher dispatcher = new Dispatcher(
                     new RequestStats(() -> nowNanos),
-                    new SlowWork(Runnable::run, Runnable::run),
+                    new Offload(Runnable::run, Runnable::run),
                     new WaitingRequests(Long.MAX_VALUE))
             .with(quotas);
     private int served;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.connection.ClientName;
 import io.minikafka.broker.connection.TestPeer;
-import io.minikafka.broker.connection.TestTurns;
+import io.minikafka.broker.connection.TestShares;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.stats.RequestStats;
 import io.minikafka.common.IsolationLevel;
@@ -26,11 +26,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Otherwise one client could fill the queues of the threads that serve all others. */
 final class OneRequestAtATimeTest {
-    private final EmbeddedChannel channel = TestTurns.channel();
+    private final EmbeddedChannel channel = TestShares.channel();
     private final Client client = Client.ofConnection(channel, TestPeer.of(channel), Client.Notifier.NONE);
     private final Dispatcher dispatcher = new Dispatcher(
             new RequestStats(System::nanoTime),
-            new SlowWork(Runnable::run, Runnable::run),
+            new Offload(Runnable::run, Runnable::run),
             new WaitingRequests(Long.MAX_VALUE));
     private final CompletableFuture<ListGroups.Result> groups = new CompletableFuture<>();
 
@@ -66,11 +66,11 @@ final class OneRequestAtATimeTest {
     @Test
     void theNextOneIsServedWhenTheLastOneIsAnswered() {
         listGroups();
-        assertThat(client.serving().isOver()).isFalse();
+        assertThat(client.inFlight().isOver()).isFalse();
 
         groups.completeExceptionally(new BrokerException(ErrorCode.COORDINATOR_NOT_AVAILABLE, "test"));
 
-        assertThat(client.serving().isOver()).isTrue();
+        assertThat(client.inFlight().isOver()).isTrue();
     }
 
     @ParameterizedTest
@@ -78,11 +78,11 @@ final class OneRequestAtATimeTest {
     void theSameIfOtherBrokersServeThem(ApiMethod method) {
         dispatcher.forward(client, method, (of, waits) -> groups, Unpooled.EMPTY_BUFFER, responder);
         channel.runPendingTasks();
-        assertThat(client.serving().isOver()).isFalse();
+        assertThat(client.inFlight().isOver()).isFalse();
 
         groups.complete(new ListGroups.Result(List.of()));
 
-        assertThat(client.serving().isOver()).isTrue();
+        assertThat(client.inFlight().isOver()).isTrue();
     }
 
     @Test
@@ -93,11 +93,11 @@ final class OneRequestAtATimeTest {
         };
         dispatcher.forward(client, ApiMethod.FETCH, empty, Unpooled.EMPTY_BUFFER, responder);
         channel.runPendingTasks();
-        assertThat(client.serving().isOver()).isTrue();
+        assertThat(client.inFlight().isOver()).isTrue();
 
         groups.complete(new ListGroups.Result(List.of()));
 
-        assertThat(client.serving().isOver()).isTrue();
+        assertThat(client.inFlight().isOver()).isTrue();
     }
 
     @Test
@@ -105,7 +105,7 @@ final class OneRequestAtATimeTest {
         Fetch.Request fetch = new Fetch.Request(1000, 1, 1, IsolationLevel.READ_UNCOMMITTED, false, List.of());
         dispatcher.dispatch(client, ApiMethod.FETCH, fetch, Unpooled.EMPTY_BUFFER, responder);
 
-        assertThat(client.serving().isOver()).isTrue();
+        assertThat(client.inFlight().isOver()).isTrue();
     }
 
     /** It sends requests of many clients. */
@@ -115,7 +115,7 @@ final class OneRequestAtATimeTest {
 
         listGroups();
 
-        assertThat(client.serving().isOver()).isTrue();
+        assertThat(client.inFlight().isOver()).isTrue();
     }
 
     @Test
@@ -124,6 +124,6 @@ final class OneRequestAtATimeTest {
 
         groups.completeExceptionally(new BrokerException(ErrorCode.UNKNOWN_SERVER_ERROR, "test"));
 
-        assertThat(client.serving().isOver()).isTrue();
+        assertThat(client.inFlight().isOver()).isTrue();
     }
 }

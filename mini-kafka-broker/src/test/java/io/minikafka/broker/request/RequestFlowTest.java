@@ -2,12 +2,12 @@ package io.minikafka.broker.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minikafka.broker.connection.ClientTurns;
 import io.minikafka.broker.connection.ConnectionMemory;
+import io.minikafka.broker.connection.LoopShare;
 import io.minikafka.broker.connection.MemoryBudget;
 import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.connection.TestPeer;
-import io.minikafka.broker.connection.TestTurns;
+import io.minikafka.broker.connection.TestShares;
 import io.minikafka.common.error.BrokerException;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
@@ -27,8 +27,8 @@ final class RequestFlowTest {
     private long nowNanos;
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private final Peer peer = TestPeer.of(channel);
-    private final ClientTurns turns = TestTurns.of(channel, () -> nowNanos);
-    private final Client client = Client.ofConnection(channel, peer, Client.Notifier.NONE, turns);
+    private final LoopShare loopShare = TestShares.of(channel, () -> nowNanos);
+    private final Client client = Client.ofConnection(channel, peer, Client.Notifier.NONE, loopShare);
     private final ConnectionMemory memory = new ConnectionMemory(channel, peer, new MemoryBudget(-1));
     private final RequestFlow<Integer> flow = new RequestFlow<>(channel, peer, memory, client, Service::new);
 
@@ -171,7 +171,7 @@ final class RequestFlowTest {
             @Override
             public void serve(Integer request) {
                 served.add(request);
-                client.serving().beginRequest();
+                client.inFlight().beginRequest();
             }
 
             @Override
@@ -186,7 +186,7 @@ final class RequestFlowTest {
         assertThat(served).containsExactly(1);
         assertThat(slow.ended().isDone()).isFalse();
         for (int answered = 0; answered < 3; answered++) {
-            client.serving().endRequest();
+            client.inFlight().endRequest();
             slow.finished();
         }
 
@@ -205,7 +205,7 @@ final class RequestFlowTest {
         RequestFlow<Integer> slow = new RequestFlow<>(channel, peer, small, client, all -> new Service(all) {
             @Override
             public void serve(Integer request) {
-                client.serving().beginRequest();
+                client.inFlight().beginRequest();
             }
 
             @Override

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.connection.TestPeer;
-import io.minikafka.broker.connection.TestTurns;
+import io.minikafka.broker.connection.TestShares;
 import io.minikafka.broker.security.QuotaEntity;
 import io.minikafka.broker.security.Quotas;
 import io.minikafka.broker.security.SecurityImage;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** On one connection, each request may have another client id. */
 final class ThrottleTest {
     private long nowNanos;
-    private final EmbeddedChannel channel = TestTurns.channel();
+    private final EmbeddedChannel channel = TestShares.channel();
     private final Peer peer = TestPeer.of(channel);
     private final Client client = Client.ofConnection(channel, peer, Client.Notifier.NONE);
     private final Quotas quotas = new Quotas(() -> nowNanos);
@@ -57,7 +57,7 @@ final class ThrottleTest {
         throttle.serve("ann", "fetch", 10, () -> served.add("fetch"));
         throttle.serve("ann", "offsetCommit", 10, () -> {
             served.add("offsetCommit");
-            client.serving().beginRequest();
+            client.inFlight().beginRequest();
         });
         throttle.serve("ann", "leaveGroup", 10, () -> served.add("leaveGroup"));
         assertThat(served).isEmpty();
@@ -66,7 +66,7 @@ final class ThrottleTest {
         channel.advanceTimeBy(10, TimeUnit.SECONDS);
         channel.runPendingTasks();
         assertThat(served).containsExactly("fetch", "offsetCommit");
-        client.serving().endRequest();
+        client.inFlight().endRequest();
 
         assertThat(served).containsExactly("fetch", "offsetCommit", "leaveGroup");
     }

@@ -3,7 +3,7 @@ package io.minikafka.broker.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.connection.TestPeer;
-import io.minikafka.broker.connection.TestTurns;
+import io.minikafka.broker.connection.TestShares;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.stats.RequestStats;
 import io.minikafka.common.error.BrokerException;
@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class WaitingFetchTest {
-    private final EmbeddedChannel channel = TestTurns.channel();
+    private final EmbeddedChannel channel = TestShares.channel();
     private final Client client = Client.ofConnection(channel, TestPeer.of(channel), Client.Notifier.NONE);
     private final RequestStats stats = new RequestStats(System::nanoTime);
     private final List<String> ends = new ArrayList<>();
@@ -79,9 +79,9 @@ final class WaitingFetchTest {
     /** Thousands of tasks would hold up what other threads have for the event loop, and each answer would be sent alone. */
     @Test
     void whatOneAppendWakesIsDoneTogether() {
-        client.turns().onTurn(() -> {
+        client.loopShare().onTurn(() -> {
             ends.add("turn");
-            client.turns().runWaiting();
+            client.loopShare().runWaiting();
         });
 
         for (int i = 0; i < 3; i++) {

@@ -2,7 +2,7 @@ package io.minikafka.broker.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minikafka.broker.connection.TestTurns;
+import io.minikafka.broker.connection.TestShares;
 import io.minikafka.common.rpc.Frame;
 import io.minikafka.common.rpc.FrameDecoder;
 import io.netty.buffer.Unpooled;
@@ -17,7 +17,7 @@ final class RpcConnectionTest {
     @ParameterizedTest
     @CsvSource({"100, 10000, false", "10000, 0, true"})
     void longRequestsNeedMuchTimeButNotRecords(int envelopeBytes, int attachmentBytes, boolean muchTime) {
-        EmbeddedChannel channel = TestTurns.timeless(new EmbeddedChannel(new FrameDecoder(1 << 20, 1 << 20)));
+        EmbeddedChannel channel = TestShares.timeless(new EmbeddedChannel(new FrameDecoder(1 << 20, 1 << 20)));
         channel.writeInbound(Unpooled.buffer()
                 .writeInt(4 + envelopeBytes + attachmentBytes)
                 .writeInt(envelopeBytes)

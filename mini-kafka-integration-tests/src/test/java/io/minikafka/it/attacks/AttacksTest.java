@@ -184,7 +184,7 @@ final class AttacksTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "minikafka.quiet", matches = "true", disabledReason = "TurnLineTest is quicker")
+    @EnabledIfSystemProperty(named = "minikafka.quiet", matches = "true", disabledReason = "FairQueueTest is quicker")
     void thousandsOfClientsOfAnotherHostThatComeAgain() throws Exception {
         byte[] request;
         try (RawHttp http = new RawHttp(broker.address())) {
@@ -212,7 +212,7 @@ final class AttacksTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "minikafka.quiet", matches = "true", disabledReason = "ClientTurnsTest is quicker")
+    @EnabledIfSystemProperty(named = "minikafka.quiet", matches = "true", disabledReason = "LoopShareTest is quicker")
     void largeRequestsThatWaitOnThousandsOfConnections() throws Exception {
         String many = String.join(",", Collections.nCopies(300, "{topic:'long',partition:0,offset:1000000}"));
         byte[] fetch = rpc("fetch", "{maxWaitMs:2000000000,minBytes:2000000000,partitions:[" + many + "]}");

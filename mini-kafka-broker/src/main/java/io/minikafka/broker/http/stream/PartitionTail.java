@@ -4,7 +4,7 @@ import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.log.RegionTransactions;
 import io.minikafka.broker.log.RegionTransactions.Outcome;
 import io.minikafka.broker.request.LongWorkException;
-import io.minikafka.broker.request.SlowWork;
+import io.minikafka.broker.request.Offload;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
@@ -190,7 +190,7 @@ final class PartitionTail implements Runnable {
     }
 
     private boolean nextRecord(boolean mayTakeLong) {
-        inflating.renew(mayTakeLong ? Long.MAX_VALUE : SlowWork.QUICK_INFLATED_BYTES);
+        inflating.renew(mayTakeLong ? Long.MAX_VALUE : Offload.QUICK_INFLATED_BYTES);
         try {
             return cursor.next();
         } catch (BrokerException e) {

@@ -5,7 +5,7 @@ import io.minikafka.broker.http.HttpAnswer;
 import io.minikafka.broker.http.HttpCall;
 import io.minikafka.broker.http.Ongoing;
 import io.minikafka.broker.request.Client;
-import io.minikafka.broker.request.SlowWork;
+import io.minikafka.broker.request.Offload;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -26,7 +26,7 @@ final class RecordStream implements Ongoing {
     private final HttpCall call;
     private final Client client;
     private final StreamRequest request;
-    private final SlowWork slowWork;
+    private final Offload offload;
     private final Duration heartbeat;
     private final LongSupplier nanoTime;
     private final LongUnaryOperator quota;
@@ -47,7 +47,7 @@ final class RecordStream implements Ongoing {
             HttpCall call,
             Client client,
             StreamRequest request,
-            SlowWork slowWork,
+            Offload offload,
             Duration heartbeat,
             LongSupplier nanoTime,
             LongUnaryOperator quota,
@@ -55,7 +55,7 @@ final class RecordStream implements Ongoing {
         this.call = call;
         this.client = client;
         this.request = request;
-        this.slowWork = slowWork;
+        this.offload = offload;
         this.heartbeat = heartbeat;
         this.nanoTime = nanoTime;
         this.quota = quota;
@@ -105,7 +105,7 @@ final class RecordStream implements Ongoing {
 
     private void read() {
         if (!over && !endsWithLogin()) {
-            slowWork.readRecords(client, () -> {
+            offload.readRecords(client, () -> {
                 StreamReader.Part part = reader.read(client.mayTakeLong());
                 client.later(() -> send(part));
             });

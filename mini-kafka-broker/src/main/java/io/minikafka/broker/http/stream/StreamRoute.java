@@ -43,7 +43,7 @@ public final class StreamRoute implements RouteHandler {
     private final TopicRegistry topics;
     private final HttpConfig config;
     private final LongSupplier nanoTime;
-    private final StreamPlaces places;
+    private final StreamLimiter places;
     private final StreamHeap heap = new StreamHeap(Runtime.getRuntime().maxMemory() / 4);
 
     /** Every request for a stream passes {@code dispatcher}, as all other requests for records do. */
@@ -52,7 +52,7 @@ public final class StreamRoute implements RouteHandler {
         this.topics = topics;
         this.config = config;
         this.nanoTime = nanoTime;
-        this.places = new StreamPlaces(config.maxStreams());
+        this.places = new StreamLimiter(config.maxStreams());
     }
 
     /**
@@ -95,7 +95,7 @@ public final class StreamRoute implements RouteHandler {
                 exchange.reply(answer(call, exchange.client(), request, search));
             };
             if (request.searchesByTime()) {
-                dispatcher.slowWork().readRecords(exchange, finding);
+                dispatcher.offload().readRecords(exchange, finding);
             } else {
                 finding.run();
             }
@@ -138,7 +138,7 @@ public final class StreamRoute implements RouteHandler {
                     .map(partition -> range(partition, request, search))
                     .toList();
             String host = client.host();
-            StreamPlaces.Place place = places.take(host, request.forwardedFor().orElse(host));
+            StreamLimiter.Place place = places.take(host, request.forwardedFor().orElse(host));
             return in(place, call, client, request, ranges);
         } catch (HttpRefusal e) {
             return () -> call.answer(e.answer());
@@ -155,14 +155,14 @@ public final class StreamRoute implements RouteHandler {
 
     /** A stream that starts frees its place when it ends; any other answer does so at once. */
     private Runnable in(
-            StreamPlaces.Place place, HttpCall call, Client client, StreamRequest request, List<Range> ranges) {
+            StreamLimiter.Place place, HttpCall call, Client client, StreamRequest request, List<Range> ranges) {
         boolean starts = false;
         try {
             RecordStream stream = new RecordStream(
                     call,
                     client,
                     request,
-                    dispatcher.slowWork(),
+                    dispatcher.offload(),
                     config.heartbeat(),
                     nanoTime,
                     bytes -> dispatcher.sent(client, bytes),

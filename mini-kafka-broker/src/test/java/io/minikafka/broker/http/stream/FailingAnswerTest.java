@@ -6,7 +6,7 @@ import io.minikafka.broker.connection.ConnectionMemory;
 import io.minikafka.broker.connection.MemoryBudget;
 import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.connection.TestPeer;
-import io.minikafka.broker.connection.TestTurns;
+import io.minikafka.broker.connection.TestShares;
 import io.minikafka.broker.http.HttpAnswer;
 import io.minikafka.broker.http.HttpConfig;
 import io.minikafka.broker.http.HttpConnection;
@@ -18,7 +18,7 @@ import io.minikafka.broker.http.Router;
 import io.minikafka.broker.http.RpcOverHttp;
 import io.minikafka.broker.http.SameOrigin;
 import io.minikafka.broker.http.Sender;
-import io.minikafka.broker.request.SlowWork;
+import io.minikafka.broker.request.Offload;
 import io.minikafka.broker.security.LoginPolicy;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -42,7 +42,7 @@ final class FailingAnswerTest {
     private static final HttpConfig CONFIG =
             new HttpConfig(1 << 14, 1 << 20, Duration.ofSeconds(30), 1, Duration.ofSeconds(15), List.of());
 
-    private final EmbeddedChannel channel = TestTurns.channel();
+    private final EmbeddedChannel channel = TestShares.channel();
 
     /** What came back for one request. */
     private String answerOf(RouteHandler handler) {
@@ -68,7 +68,7 @@ final class FailingAnswerTest {
     @Test
     void anAnswerOfTheProtocolThatCannotBeWrittenIsAnError() {
         String answer = answerOf(call -> channel.eventLoop()
-                .execute(() -> new RpcOverHttp(call, new SlowWork(Runnable::run, Runnable::run).longAnswers())
+                .execute(() -> new RpcOverHttp(call, new Offload(Runnable::run, Runnable::run).longAnswers())
                         .reply(
                                 out -> {
                                     throw new OutOfMemoryError("too long");

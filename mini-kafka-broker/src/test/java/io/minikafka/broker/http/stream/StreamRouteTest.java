@@ -6,14 +6,14 @@ import io.minikafka.broker.connection.ConnectionMemory;
 import io.minikafka.broker.connection.MemoryBudget;
 import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.connection.TestPeer;
-import io.minikafka.broker.connection.TestTurns;
+import io.minikafka.broker.connection.TestShares;
 import io.minikafka.broker.http.HttpConfig;
 import io.minikafka.broker.http.HttpConnection;
 import io.minikafka.broker.http.Route;
 import io.minikafka.broker.http.Router;
 import io.minikafka.broker.http.SameOrigin;
 import io.minikafka.broker.request.Dispatcher;
-import io.minikafka.broker.request.SlowWork;
+import io.minikafka.broker.request.Offload;
 import io.minikafka.broker.request.WaitingRequests;
 import io.minikafka.broker.stats.RequestStats;
 import io.netty.buffer.Unpooled;
@@ -39,10 +39,10 @@ final class StreamRouteTest {
         List<Runnable> worker = new ArrayList<>();
         Dispatcher dispatcher = new Dispatcher(
                 new RequestStats(System::nanoTime),
-                new SlowWork(worker::add, worker::add),
+                new Offload(worker::add, worker::add),
                 new WaitingRequests(Long.MAX_VALUE));
         StreamRoute route = new StreamRoute(dispatcher, null, CONFIG, System::nanoTime);
-        EmbeddedChannel channel = TestTurns.channel();
+        EmbeddedChannel channel = TestShares.channel();
         Peer peer = TestPeer.of(channel);
         ConnectionMemory memory = new ConnectionMemory(channel, peer, new MemoryBudget(-1));
         Router router = new Router(

@@ -1,0 +1,71 @@
+package io.minikafka.broker.connection;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.ByteToMessageDecoder;
+
+/**
+ * Has the first bytes of a client wait until it is its turn: to find out its protocol, and to prepare for it, takes longer than a short
+ * request, and thousands may connect at the same time. The first handler that gets them, on the event loop.
+ */
+public final class FirstRead extends ChannelInboundHandlerAdapter {
+    private final ConnectionMemory memory;
+    private ByteBuf bytes = Unpooled.EMPTY_BUFFER;
+    private boolean inLine;
+
+    public FirstRead(ConnectionMemory memory) {
+        this.memory = memory;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object more) {
+        if (inLine) {
+            // The client has hung up: then all is read that it has sent, and here that would not count as memory.
+            ctx.pipeline().remove(this);
+            ctx.fireChannelRead(more);
+            return;
+        }
+        bytes = ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(ctx.alloc(), bytes, (ByteBuf) more);
+        LoopShare loopShare = LoopShare.of(ctx.channel());
+        loopShare.begin();
+        try {
+            if (loopShare.mayBegin()) {
+                ctx.pipeline().remove(this);
+            } else {
+                inLine = true;
+                memory.mayRead(false);
+                loopShare.run(() -> goOn(ctx));
+            }
+        } finally {
+            loopShare.end();
+        }
+    }
+
+    private void goOn(ChannelHandlerContext ctx) {
+        memory.mayRead(true);
+        if (!ctx.isRemoved()) {
+            ctx.pipeline().remove(this);
+            ctx.pipeline().fireChannelReadComplete();
+        }
+    }
+
+    /** What a client has sent before it hung up still counts. */
+    @Override
+    public void channelInactive(ChannelHandlerContext ctx) {
+        ctx.pipeline().remove(this);
+        ctx.fireChannelInactive();
+    }
+
+    @Override
+    public void handlerRemoved(ChannelHandlerContext ctx) {
+        ByteBuf all = bytes; // a few KB at most, see ReadBuffers
+        bytes = Unpooled.EMPTY_BUFFER;
+        if (all.isReadable()) {
+            ctx.fireChannelRead(all);
+        } else {
+            all.release();
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package io.minikafka.broker.records;
+
+import io.minikafka.broker.request.SlowWriteException;
+import io.minikafka.common.record.InflateBudget;
+import io.minikafka.common.record.RecordBatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Limits the work that a request with records may do at once. On the event loop this is little. If the request needs
+ * more, it continues on the thread for slow writes, in turns of some milliseconds.
+ *
+ * <p>Threads: the one that writes now.
+ */
+public final class WorkBudget {
+    /** The event loop decompresses this much at most to check records, which takes some milliseconds. */
+    private static final int QUICK_BYTES = 4 << 20;
+
+    /** The event loop writes this much at most. That takes some milliseconds, too. */
+    private static final int QUICK_WRITTEN_BYTES = 4 << 20;
+
+    /** An element takes as long as so many bytes. */
+    private static final int ELEMENT_BYTES = 4 << 10;
+
+    private static final int FEW_ELEMENTS = 16;
+
+    /** An event loop writes for so long, and a few elements more. */
+    private static final long LOOP_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+
+    private static final long NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    private final LongSupplier nanoTime;
+    private final boolean onLoop;
+    private final InflateBudget budget;
+    private final InflateBudget ofRequest;
+    private long begunNanos;
+    private long onLoopBytes;
+    private int elements; // on the event loop
+
+    private WorkBudget(boolean onLoop, InflateBudget budget, InflateBudget ofRequest, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        this.onLoop = onLoop;
+        this.budget = budget;
+        this.ofRequest = ofRequest;
+    }
+
+    /** @param ofRequest limits the whole request */
+    static WorkBudget onLoop(InflateBudget ofRequest) {
+        return onLoop(ofRequest, System::nanoTime);
+    }
+
+    static WorkBudget onLoop(InflateBudget ofRequest, LongSupplier nanoTime) {
+        boolean isSmall = ofRequest.totalBytes() <= QUICK_BYTES;
+        InflateBudget quick = new InflateBudget(RecordBatch.DEFAULT_MAX_INFLATED_BYTES, QUICK_BYTES, "an event loop");
+        return new WorkBudget(true, isSmall ? ofRequest : quick, ofRequest, nanoTime);
+    }
+
+    /** The turns on the thread for slow writes. */
+    WorkBudget elsewhere() {
+        return new WorkBudget(false, ofRequest, ofRequest, nanoTime);
+    }
+
+    /** Whether the event loop has decompressed its part, so that the thread for slow writes has to do the rest. */
+    boolean isLoopBudgetSpent() {
+        return budget != ofRequest && budget.isSpent();
+    }
+
+    boolean isOnLoop() {
+        return onLoop;
+    }
+
+    InflateBudget budget() {
+        return budget;
+    }
+
+    void begin() {
+        begunNanos = nanoTime.getAsLong();
+    }
+
+    /**
+     * To be called before each element of a request.
+     *
+     * @param bytes of its batches
+     * @throws SlowWriteException if it is the turn of others
+     */
+    public void requireTime(int bytes) throws SlowWriteException {
+        if (onLoop ? isLongOnLoop(bytes) : nanoTime.getAsLong() - begunNanos > NANOS) {
+            throw new SlowWriteException();
+        }
+    }
+
+    /** Each element may need new files, so many of them can take long. Does not read the clock for a few. */
+    private boolean isLongOnLoop(int bytes) {
+        onLoopBytes += ELEMENT_BYTES + bytes;
+        if (++elements % FEW_ELEMENTS != 0) {
+            return onLoopBytes > QUICK_WRITTEN_BYTES;
+        }
+        long now = nanoTime.getAsLong();
+        begunNanos = elements == FEW_ELEMENTS ? now : begunNanos;
+        return onLoopBytes > QUICK_WRITTEN_BYTES || now - begunNanos > LOOP_NANOS;
+    }
+}

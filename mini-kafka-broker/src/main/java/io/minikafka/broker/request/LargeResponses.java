@@ -1,0 +1,73 @@
+package io.minikafka.broker.request;
+
+import io.minikafka.broker.connection.OffloadQueue;
+import io.minikafka.common.rpc.LongJsonException;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+
+/**
+ * Writes answers in JSON. How long one gets is known only when it is written: the event loop begins, and if the answer gets long,
+ * the worker's thread writes it from the start.
+ *
+ * <p>Threads: the client's event loop.
+ */
+public final class LargeResponses {
+    /** An event loop writes so much in a fraction of a millisecond. */
+    private static final int MAX_BYTES_ON_LOOP = 64 << 10;
+
+    private final OffloadQueue worker;
+
+    LargeResponses(OffloadQueue worker) {
+        this.worker = worker;
+    }
+
+    /**
+     * Has {@code writing} write an answer, and {@code sending} send it, on the event loop. Until a long one is sent, the client
+     * gets no further ones. Other brokers need no such limit: they ask for many clients, which would wait for each other.
+     *
+     * @param writing is called with the number of bytes that it may write, and throws a {@link LongJsonException} if there are more
+     * @param sending gets what {@code writing} returns or throws; no bytes if the client has gone
+     */
+    public void write(Client client, IntFunction<ByteBuf> writing, Consumer<Supplier<ByteBuf>> sending) {
+        Supplier<ByteBuf> written;
+        try {
+            written = written(writing, client.isBroker() ? Integer.MAX_VALUE : MAX_BYTES_ON_LOOP);
+        } catch (LongJsonException e) {
+            writeLong(client, writing, sending);
+            return;
+        }
+        sending.accept(written);
+    }
+
+    private void writeLong(Client client, IntFunction<ByteBuf> writing, Consumer<Supplier<ByteBuf>> sending) {
+        client.inFlight().beginLongAnswer();
+        Runnable task = () -> {
+            Supplier<ByteBuf> written =
+                    client.isOpen() ? written(writing, Integer.MAX_VALUE) : () -> Unpooled.EMPTY_BUFFER;
+            client.onLoopNow(() -> {
+                try {
+                    sending.accept(written);
+                } finally {
+                    client.inFlight().endLongAnswer();
+                }
+            });
+        };
+        worker.writing(client.loopShare()).execute(task);
+    }
+
+    private static Supplier<ByteBuf> written(IntFunction<ByteBuf> writing, int maxBytes) {
+        try {
+            ByteBuf answer = writing.apply(maxBytes);
+            return () -> answer;
+        } catch (LongJsonException e) {
+            throw e;
+        } catch (RuntimeException | Error e) { // errors too: memory that ran out for one answer is there for the next
+            return () -> {
+                throw e;
+            };
+        }
+    }
+}

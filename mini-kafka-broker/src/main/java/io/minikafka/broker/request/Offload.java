@@ -1,0 +1,208 @@
+package io.minikafka.broker.request;
+
+import io.minikafka.broker.connection.LoopShare;
+import io.minikafka.broker.connection.OffloadQueue;
+import io.minikafka.broker.overload.LargeRequestLimiter;
+import io.minikafka.common.api.ApiMessage;
+import io.minikafka.common.api.ApiRequest;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+
+/**
+ * Does on the worker's thread what would hold up an event loop, and with it other clients: searches by time, records in JSON and
+ * in streams, large requests and long answers. Work for disconnected clients is dropped.
+ *
+ * <p>How much work it is to read records shows only when they are decompressed. So that begins on the worker's thread, which
+ * others need, too, and what turns out to be long begins anew on another one ({@link LongWorkException}).
+ *
+ * <p>Threads: the client's event loop; the methods that look for it are also for the worker's thread.
+ */
+public final class Offload {
+    /** To decompress so much takes some milliseconds. The batches of most producers have a megabyte at most. */
+    public static final int QUICK_INFLATED_BYTES = 3 << 19;
+
+    /** An event loop changes or describes so many topics in a millisecond or two. */
+    private static final int MAX_TOPICS_ON_LOOP = 100;
+
+    /** The smallest element of a list is a name of one letter. */
+    private static final int BYTES_PER_ELEMENT = 3;
+
+    /** What an element, its error and its part of the answer take in the heap. */
+    private static final int HEAP_BYTES_PER_ELEMENT = 300;
+
+    private static final int MAX_ELEMENTS = 25_000;
+
+    private static final int FEW_RECORDS_BYTES = 10 << 10;
+
+    private final OffloadQueue worker;
+    private final LargeResponses longAnswers;
+    private final LargeRequestLimiter largeReads =
+            new LargeRequestLimiter(Runtime.getRuntime().maxMemory() / 8);
+    private final HandlerFailures failures = new HandlerFailures();
+
+    /**
+     * @param worker has one thread
+     * @param longWorker has another one, for clients whose work takes very long
+     */
+    public Offload(Executor worker, Executor longWorker) {
+        this.worker = new OffloadQueue(worker, longWorker, LoopShare::slowReads);
+        this.longAnswers = new LargeResponses(this.worker);
+    }
+
+    /** Writes answers in JSON. */
+    public LargeResponses longAnswers() {
+        return longAnswers;
+    }
+
+    /**
+     * Runs {@code work} on the worker's thread, at once if that is the calling one. The work answers the request. If it throws, the
+     * exception is the answer; but with a {@link TurnOverException} or {@link LongWorkException}, the work is called again.
+     */
+    public void run(Exchange<?> exchange, Runnable work) {
+        if (exchange.client().loop().inEventLoop()) {
+            submit(exchange, work);
+        } else {
+            work.run();
+        }
+    }
+
+    /** The next work of this client may take a second, so it has to run on the thread for long work. */
+    public void expectLong(Client client) {
+        client.loopShare().slowReads().becameLong();
+    }
+
+    /** As {@link #run} if the work is for many topics; otherwise runs it at once. */
+    public void runIfMany(Exchange<?> exchange, int topics, Runnable work) {
+        if (topics > MAX_TOPICS_ON_LOOP) {
+            run(exchange, work);
+        } else {
+            work.run();
+        }
+    }
+
+    /**
+     * Has {@code handler} serve its requests with {@link #runIfMany}.
+     *
+     * @param topics how many topics a request is for
+     */
+    public <Q extends ApiRequest<R>, R extends ApiMessage> Handler<Q, R> ifMany(
+            ToIntFunction<Q> topics, Handler<Q, R> handler) {
+        return (request, exchange) ->
+                runIfMany(exchange, topics.applyAsInt(request), () -> handler.handle(request, exchange));
+    }
+
+    /** Runs work that looks for a few records, as {@link #run} does. */
+    public void readRecords(Exchange<?> exchange, Runnable work) {
+        readRecords(exchange, FEW_RECORDS_BYTES, work);
+    }
+
+    /** Runs work that reads so many bytes of batches. */
+    public void readRecords(Exchange<?> exchange, long bytes, Runnable work) {
+        exchange.client().loopShare().slowReads().expectRecords(bytes);
+        run(exchange, work);
+    }
+
+    /** The same for a client that gets them part by part. Calls {@code part} even if the client has gone. */
+    public void readRecords(Client client, Runnable part) {
+        client.loopShare().slowReads().expectRecords(FEW_RECORDS_BYTES);
+        worker.orHere(client.loopShare()).execute(() -> {
+            try {
+                part.run();
+            } catch (LongWorkException e) {
+                client.loopShare().slowReads().becameLong();
+                readRecords(client, part);
+            }
+        });
+    }
+
+    private void submit(Exchange<?> exchange, Runnable work) {
+        exchange.beginWaiting();
+        try {
+            worker.of(exchange.client().loopShare()).execute(() -> serve(exchange, work));
+        } catch (RejectedExecutionException e) {
+            exchange.fail(new BrokerException(
+                    ErrorCode.COORDINATOR_NOT_AVAILABLE,
+                    "too many slow requests wait already, or the broker stops",
+                    e));
+        }
+    }
+
+    private void serve(Exchange<?> exchange, Runnable work) {
+        if (!exchange.endWaiting()) {
+            return;
+        }
+        exchange.servedElsewhere();
+        try {
+            work.run();
+        } catch (TurnOverException e) {
+            submit(exchange, work);
+        } catch (LongWorkException e) {
+            exchange.client().loopShare().slowReads().becameLong();
+            submit(exchange, work);
+        } catch (Throwable t) { // errors too: memory that ran out for one request is there for the next
+            failures.answer(exchange, t);
+        }
+    }
+
+    /** Answers with what {@code making} makes of the result, on the worker's thread. */
+    public <T, R> void replyWith(Exchange<R> exchange, CompletableFuture<T> result, Function<T, R> making) {
+        Client client = exchange.client();
+        exchange.replyWith(result.thenApplyAsync(
+                found -> {
+                    if (!client.isOpen()) {
+                        throw new BrokerException(ErrorCode.COORDINATOR_NOT_AVAILABLE, "the client has gone");
+                    }
+                    return making.apply(found);
+                },
+                worker.orHere(client.loopShare())));
+    }
+
+    /**
+     * Reads a large request on the worker's thread, and then runs what {@code reading} returns, on the client's event loop. Until
+     * then, the next request of the client is not served.
+     *
+     * @param bytes as it came
+     * @param reading does not throw: what is wrong with a request is answered by what it returns
+     */
+    public void read(Client client, int bytes, Supplier<Runnable> reading) {
+        // The clients of another broker have waited there. Waiting here, too, two brokers could wait for each other.
+        long heapBytes = client.isBroker() ? 0 : heapBytesOf(bytes);
+        client.loopShare().slowReads().expectJson(bytes);
+        client.inFlight().beginRequest();
+        AtomicLong startNanos = new AtomicLong();
+        LargeRequestLimiter.Read read = largeReads.begin(
+                client.loopShare().address(), heapBytes, client.loopShare().isSlowWithLargeRequests());
+        read.begun()
+                .thenApplyAsync(
+                        begun -> {
+                            startNanos.set(System.nanoTime());
+                            return reading.get();
+                        },
+                        worker.orHere(client.loopShare()))
+                .thenAccept(request -> client.onLoop(() -> {
+                    try {
+                        client.inFlight().beginLarge(request);
+                    } finally {
+                        CompletableFuture<Void> end = client.inFlight().end();
+                        client.inFlight().endRequest();
+                        end.thenRun(
+                                () -> { // when the answer is written
+                                    client.loopShare().largeRequestTook(System.nanoTime() - startNanos.get());
+                                    largeReads.end(read);
+                                });
+                    }
+                }));
+    }
+
+    private static long heapBytesOf(int bytes) {
+        long elements = Math.min(bytes / BYTES_PER_ELEMENT, MAX_ELEMENTS);
+        return WaitingRequests.heapBytesOf(bytes) + elements * HEAP_BYTES_PER_ELEMENT;
+    }
+}

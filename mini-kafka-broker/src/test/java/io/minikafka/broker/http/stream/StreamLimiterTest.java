@@ -1,0 +1,64 @@
+package io.minikafka.broker.http.stream;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.minikafka.broker.http.HttpRefusal;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class StreamLimiterTest {
+    private final StreamLimiter places = new StreamLimiter(4);
+    private final List<String> ended = new ArrayList<>();
+
+    private StreamLimiter.Place begin(String host, String stream) {
+        return begin(host, host, stream);
+    }
+
+    private StreamLimiter.Place begin(String host, String client, String stream) {
+        StreamLimiter.Place place = places.take(host, client);
+        place.begun(() -> ended.add(stream));
+        return place;
+    }
+
+    @Test
+    void whoHasAllPlacesLosesSomeToOthers() {
+        begin("a", "first");
+        begin("a", "second");
+        begin("a", "third");
+        begin("a", "fourth");
+
+        begin("b", "of another");
+        begin("b", "of another, too");
+
+        assertThat(ended).containsExactly("first", "second");
+        assertThatThrownBy(() -> places.take("b", "b")).hasMessageContaining("4 streams already");
+        assertThatThrownBy(() -> places.take("a", "a")).isInstanceOf(HttpRefusal.class);
+    }
+
+    @Test
+    void aPlaceIsFreeWhenItsStreamHasEnded() {
+        StreamLimiter.Place first = begin("a", "first");
+        for (int i = 0; i < 3; i++) {
+            begin("a", "other");
+        }
+
+        first.free();
+        begin("a", "next");
+
+        assertThat(ended).isEmpty();
+    }
+
+    @Test
+    void theClientsOfAnotherBrokerTakePlacesFromEachOther() {
+        for (int i = 0; i < 4; i++) {
+            begin("broker", "a", "of a " + i);
+        }
+
+        begin("broker", "b", "of b");
+
+        assertThat(ended).containsExactly("of a 0");
+        assertThatThrownBy(() -> places.take("broker", "a")).isInstanceOf(HttpRefusal.class);
+    }
+}

@@ -1,0 +1,59 @@
+package io.minikafka.broker.request;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+final class InFlightTest {
+    private final AtomicInteger next = new AtomicInteger();
+    private final InFlight serving = new InFlight(new EmbeddedChannel(), next::incrementAndGet);
+
+    @Test
+    void theNextRequestWaitsUntilTheLongAnswerToTheLastOneIsWritten() {
+        serving.beginRequest();
+        CompletableFuture<Void> end = serving.end();
+
+        serving.beginLongAnswer();
+        serving.endRequest();
+        assertThat(serving.isOver()).isFalse();
+        assertThat(end).isNotDone();
+        assertThat(next).hasValue(0);
+        serving.endLongAnswer();
+
+        assertThat(serving.isOver()).isTrue();
+        assertThat(end).isDone();
+        assertThat(next).hasValue(1);
+    }
+
+    @Test
+    void fetchesWaitForTheEndOfALongAnswerButNotOfARequest() {
+        AtomicInteger answered = new AtomicInteger();
+        serving.beginRequest();
+        assertThat(serving.hasRoom()).isTrue();
+
+        serving.beginLongAnswer();
+        assertThat(serving.hasRoom()).isFalse();
+        serving.whenRoom(answered::incrementAndGet);
+        serving.endLongAnswer();
+
+        assertThat(answered).hasValue(1);
+    }
+
+    /** All clients wait for the memory of a large request until this end. */
+    @Test
+    void fetchesThatHaveWaitedDoNotDelayTheEndOfARequest() {
+        serving.beginRequest();
+        CompletableFuture<Void> end = serving.end();
+        serving.beginLongAnswer();
+        serving.whenRoom(serving::beginLongAnswer);
+        serving.endRequest();
+
+        serving.endLongAnswer();
+
+        assertThat(end).isDone();
+        assertThat(serving.isOver()).isFalse();
+    }
+}
