@@ -2,13 +2,17 @@ package io.minikafka.broker;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.AccessTarget;
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.group.GroupLag;
 import io.minikafka.broker.group.MemberConnection;
@@ -23,7 +27,10 @@ import io.minikafka.broker.topic.Topics;
 import io.minikafka.broker.transaction.TransactionCoordinator;
 import io.minikafka.broker.transaction.TransactionalOffsets;
 import io.minikafka.common.error.BrokerException;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class ArchitectureTest {
@@ -32,8 +39,30 @@ final class ArchitectureTest {
             .importPackages("io.minikafka");
 
     private static final String[] PROTOCOLS = {
-        "..broker.rpc..", "..broker.http..", "..broker.kafka..", "..broker.request.."
+        "..broker.rpc..",
+        "..broker.http..",
+        "..broker.kafka..",
+        "..broker.request..",
+        "..broker.records..",
+        "..broker.handler..",
+        "..broker.connection.."
     };
+
+    /** The broker's packages, from the bottom up to the root. A package may use only those on earlier lines. */
+    private static final List<List<String>> LAYERS = List.of(
+            List.of("overload", "clock", "config", "storage", "stats", "group.classic"),
+            List.of("health"),
+            List.of("log", "security"),
+            List.of("connection", "tls"),
+            List.of("network", "metadata"),
+            List.of("topic", "dump"),
+            List.of("coordinator", "replica"),
+            List.of("group", "controller"),
+            List.of("request", "transaction"),
+            List.of("records", "cluster", "rpc"),
+            List.of("handler", "http"),
+            List.of("kafka", "http.stream", "forward", "metrics"),
+            List.of(""));
 
     private static final Set<Class<?>> DOORS = Set.of(
             ConfigViews.class,
@@ -74,13 +103,58 @@ final class ArchitectureTest {
     }
 
     @Test
+    void eachPackageOfTheBrokerHasALayer() {
+        assertThat(brokerClasses().map(ArchitectureTest::packageOf).distinct())
+                .containsExactlyInAnyOrderElementsOf(
+                        LAYERS.stream().flatMap(List::stream).toList());
+    }
+
+    @Test
+    void aPackageUsesOnlyLowerLayers() {
+        assertThat(brokerClasses()
+                        .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                        .filter(use -> isOfBroker(use.getTargetClass()))
+                        .filter(use -> !packageOf(use.getOriginClass()).equals(packageOf(use.getTargetClass())))
+                        .filter(use -> layerOf(use.getTargetClass()) >= layerOf(use.getOriginClass()))
+                        .map(Dependency::getDescription))
+                .isEmpty();
+    }
+
+    private static Stream<JavaClass> brokerClasses() {
+        return CLASSES.stream().filter(ArchitectureTest::isOfBroker);
+    }
+
+    private static boolean isOfBroker(JavaClass type) {
+        return type.getPackageName().startsWith(Broker.class.getPackageName());
+    }
+
+    private static String packageOf(JavaClass type) {
+        return type.getPackageName()
+                .substring(Broker.class.getPackageName().length())
+                .replaceFirst("^\\.", "");
+    }
+
+    /** Returns -1 for a package without a layer. */
+    private static int layerOf(JavaClass type) {
+        return IntStream.range(0, LAYERS.size())
+                .filter(layer -> LAYERS.get(layer).contains(packageOf(type)))
+                .findAny()
+                .orElse(-1);
+    }
+
+    @Test
     void theLogKnowsNothingOfTheNetwork() {
         noClasses()
                 .that()
                 .resideInAPackage("..broker.log..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage("io.netty.channel..", "io.netty.buffer..", "..common.api..", "..broker.network..")
+                .resideInAnyPackage(
+                        "io.netty.channel..",
+                        "io.netty.buffer..",
+                        "..common.api..",
+                        "..broker.network..",
+                        "..broker.connection..")
                 .check(CLASSES);
     }
 
@@ -91,7 +165,8 @@ final class ArchitectureTest {
                 .resideInAnyPackage("..broker.group..", "..broker.metadata..", "..broker.topic..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage("io.netty.channel..", "io.netty.buffer..", "..broker.network..")
+                .resideInAnyPackage(
+                        "io.netty.channel..", "io.netty.buffer..", "..broker.network..", "..broker.connection..")
                 .check(CLASSES);
     }
 
@@ -110,7 +185,12 @@ final class ArchitectureTest {
     void requestsAndConnectionsKnowNoProtocol() {
         noClasses()
                 .that()
-                .resideInAnyPackage("..broker.network..", "..broker.request..")
+                .resideInAnyPackage(
+                        "..broker.network..",
+                        "..broker.connection..",
+                        "..broker.request..",
+                        "..broker.records..",
+                        "..broker.handler..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("..broker.rpc..", "..broker.http..", "..broker.kafka..", "io.minikafka.wire..")
@@ -148,6 +228,8 @@ final class ArchitectureTest {
         noClasses()
                 .that()
                 .resideInAnyPackage(PROTOCOLS)
+                .and()
+                .doNotBelongToAnyOf(Peer.class) // another broker that has shown the key of the cluster
                 .should()
                 .accessField(Access.class, "BROKER")
                 .check(CLASSES);

@@ -6,11 +6,14 @@ import io.minikafka.common.record.Compression;
 import io.minikafka.doubles.BrokerProcess;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.doubles.RawHttp;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -82,6 +85,33 @@ final class LazyLoadingTest {
                         .at("/partitions/0")
                         .has("error"))
                 .isFalse();
+    }
+
+    /** A class that has moved would never be found in the log, and the other tests would pass. */
+    @Test
+    void theNamesInTheseListsExist() throws IOException {
+        List<String> classes = new ArrayList<>();
+        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+            addClasses(Path.of(entry), classes);
+        }
+
+        assertThat(Stream.of(HTTP, CODECS, CLUSTER, SECURITY).flatMap(List::stream))
+                .allSatisfy(name -> assertThat(classes.stream().anyMatch(found -> found.startsWith(name)))
+                        .as(name)
+                        .isTrue());
+    }
+
+    private static void addClasses(Path entry, List<String> classes) throws IOException {
+        if (Files.isDirectory(entry)) {
+            try (Stream<Path> files = Files.walk(entry)) {
+                files.forEach(
+                        file -> classes.add(entry.relativize(file).toString().replace(File.separatorChar, '.')));
+            }
+        } else if (entry.toString().endsWith(".jar")) {
+            try (ZipFile jar = new ZipFile(entry.toFile())) {
+                jar.stream().forEach(file -> classes.add(file.getName().replace('/', '.')));
+            }
+        }
     }
 
     @Test
