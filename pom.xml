@@ -65,6 +65,26 @@
             </build>
         </profile>
         <profile>
+            <!-- All tests, also the slow ones. CI runs it. -->
+            <id>full</id>
+            <properties>
+                <excludedGroups/>
+                <minikafka.slowPackages>none</minikafka.slowPackages>
+            </properties>
+        </profile>
+        <profile>
+            <!-- A test that -Dtest names runs, also a slow one. -->
+            <id>named-tests</id>
+            <activation>
+                <property>
+                    <name>test</name>
+                </property>
+            </activation>
+            <properties>
+                <excludedGroups/>
+            </properties>
+        </profile>
+        <profile>
             <!-- Measures beside Apache Kafka, which is 50 MB of jars: no part of what every build makes and tests. -->
             <id>benchmarks</id>
             <modules>
@@ -95,6 +115,9 @@
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
         <javadoc.phase>install</javadoc.phase>
+        <!-- Only the profile "full" runs tests with @Tag("slow"), and the tests of these packages. -->
+        <excludedGroups>slow</excludedGroups>
+        <minikafka.slowPackages>**/it/attacks/**,**/it/containers/**,**/it/soak/**</minikafka.slowPackages>
         <!-- Broker, command line and tests; the modules that applications embed set 11. -->
         <maven.compiler.release>17</maven.compiler.release>
         <maven.compiler.testRelease>17</maven.compiler.testRelease>

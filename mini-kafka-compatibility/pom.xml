@@ -19,6 +19,8 @@
         <spring-boot.version>4.1.1</spring-boot.version>
         <!-- Not skipTests: with that one, a run of these tests skips those of the modules that it needs. -->
         <skipCompatibilityTests>false</skipCompatibilityTests>
+        <!-- Apache Kafka has to pass the slow tests too. -->
+        <excludedGroups/>
     </properties>
 
     <dependencyManagement>

@@ -323,6 +323,10 @@
                 <configuration>
                     <!-- They wait more than others, for processes of their own. -->
                     <forkCount>${minikafka.forks}</forkCount>
+                    <excludes>
+                        <exclude>**/*$*</exclude> <!-- Surefire's default -->
+                        <exclude>${minikafka.slowPackages}</exclude>
+                    </excludes>
                 </configuration>
             </plugin>
             <plugin>

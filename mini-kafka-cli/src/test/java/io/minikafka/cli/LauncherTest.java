@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -356,6 +357,7 @@ final class LauncherTest {
     }
 
     @Test
+    @Tag("slow")
     void aFileInPlaceOfTheLockIsNamed() throws Exception {
         Path home = project(BUILDS);
         Files.createDirectory(home.resolve(".build"));

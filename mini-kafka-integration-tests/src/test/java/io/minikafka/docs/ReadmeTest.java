@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,6 +84,7 @@ final class ReadmeTest {
     }
 
     @Test
+    @Tag("slow")
     void theCommandsWorkFromTopToBottom() throws Exception {
         assumeTrue(runs("curl", "--version"), "curl is not installed");
         try (Broker broker = TestBroker.start(folder.resolve("data/broker-1"))) {
@@ -99,6 +101,7 @@ final class ReadmeTest {
     }
 
     @Test
+    @Tag("slow")
     void thePythonProgramTalksToABroker() throws IOException, InterruptedException {
         assumeTrue(runs("python3", "-c", "pass"), "python3 is not installed");
         List<String> blocks = Papers.blocks(TOUR, "python");

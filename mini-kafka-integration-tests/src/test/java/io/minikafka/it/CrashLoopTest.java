@@ -22,12 +22,14 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The broker is killed again and again while several write, and keeps every promise that it made. */
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
+@Tag("slow")
 final class CrashLoopTest {
     private static final int ROUNDS = 6;
     private static final int PARTITIONS = 3;

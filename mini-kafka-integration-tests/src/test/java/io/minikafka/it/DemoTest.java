@@ -15,6 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +58,7 @@ final class DemoTest {
     }
 
     @Test
+    @Tag("slow")
     void aClusterLosesNothingWithABrokerWhateverTheText() throws Exception {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < 2000; i++) {
@@ -84,6 +86,7 @@ final class DemoTest {
     }
 
     @Test
+    @Tag("slow")
     void whoEndsItFindsNothingLeft() throws Exception {
         start();
         awaitTraffic();
@@ -96,6 +99,7 @@ final class DemoTest {
     }
 
     @Test
+    @Tag("slow")
     void aProcessThatDiesUnaskedIsNamedWithItsLastWords() throws Exception {
         start();
         awaitTraffic();

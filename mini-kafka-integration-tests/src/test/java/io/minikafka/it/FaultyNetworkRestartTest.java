@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** As {@link FaultyNetworkTest}, while the broker, a process of its own, is killed and stopped and started again. */
 @Timeout(300)
+@Tag("slow")
 final class FaultyNetworkRestartTest {
     private static final int RESTARTS = 3;
     private static final int COLLECTORS = 3;

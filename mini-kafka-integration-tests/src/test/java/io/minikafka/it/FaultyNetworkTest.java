@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * with {@code -Dminikafka.seeds=500}, from a given one on with {@code -Dminikafka.seed=N}.
  */
 @Timeout(300)
+@Tag("slow")
 final class FaultyNetworkTest {
     private static final int RECORDS = 40;
     private static final int REQUEST_TIMEOUT_MS = SendingProducers.REQUEST_TIMEOUT_MS;

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -271,6 +272,7 @@ final class HttpLoginTest {
     }
 
     @Test
+    @Tag("slow")
     void onlyWhoLogsInCanKeepAConnection() throws IOException {
         assertThat(http.get("/session", ADMIN).status()).isEqualTo(200);
         try (RawHttp stranger = new RawHttp(broker.address())) {

@@ -32,6 +32,7 @@ import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.security.scram.ScramLoginModule;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -115,6 +116,7 @@ final class OlderFoldersTest extends BrokerTestBase {
 
     /** Written by commit 26a612fe, whose brokers were stopped one after the other. */
     @Test
+    @Tag("slow")
     void aClusterGoesOnAndKeepsItsFormatUntilItStoresSomethingNewer() throws Exception {
         unpack("cluster-of-three.zip");
         await().atMost(LIMIT).ignoreExceptions().untilAsserted(OlderFoldersTest::requireFreePorts); // of another build

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a broker with {@code --secure} agrees to, asked in bytes, because Java's own client refuses to ask for what is weak. */
 @Timeout(90)
+@Tag("slow")
 final class TlsOffersTest {
     private static final int TLS_1_0 = 0x301;
     private static final int TLS_1_1 = 0x302;

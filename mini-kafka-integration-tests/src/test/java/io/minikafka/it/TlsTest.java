@@ -53,6 +53,7 @@ import javax.net.ssl.SSLSocket;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -203,6 +204,7 @@ final class TlsTest {
 
     /** With TLS 1.2, a client could otherwise have the broker compute for one after the other on the same connection. */
     @Test
+    @Tag("slow")
     void aConnectionHasOneHandshake() throws IOException, GeneralSecurityException {
         start();
         try (SSLSocket socket = (SSLSocket) trusting(null)
@@ -343,6 +345,7 @@ final class TlsTest {
     }
 
     @Test
+    @Tag("slow")
     void aBrokerMayWantCertificatesOfClients() throws IOException, GeneralSecurityException {
         start("ssl.client.auth=required", "ssl.truststore.location=" + certificate());
 
@@ -370,6 +373,7 @@ final class TlsTest {
     }
 
     @Test
+    @Tag("slow")
     void aLoginCountsMoreThanACertificate() throws IOException, GeneralSecurityException, InterruptedException {
         start(
                 "authentication=required",

@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A broker that fails elements, cuts connections before and after writing, delays answers and never gives some, by chance
  * under a seed: every acknowledged record is there once, at its offset and in order, and none that was refused is.
  */
+@Tag("slow")
 final class RandomFailureTest extends ProducerTestBase {
     private static final int PARTITIONS = 3;
     private static final int RECORDS = 400;

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Requests and answers get lost, and batches are refused, by chance under a seed: the log has each record of each committed
  * transaction once, in order, under the epoch of its transaction.
  */
+@Tag("slow")
 final class RandomTransactionTest extends ProducerTestBase {
     private static final int PARTITIONS = 3;
     private static final int TRANSACTIONS = 40;

@@ -18,12 +18,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What one voter keeps on its disk. */
 @Timeout(120)
+@Tag("slow")
 final class RatisFilesTest {
     private RelayedMachines machines;
     private Voter voter = new Voter(1);

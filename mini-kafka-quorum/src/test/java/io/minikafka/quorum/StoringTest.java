@@ -15,12 +15,14 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A broker raises the format of its folder when it hears of an entry, so it must hear before the entry is in a file. */
 @Timeout(120)
+@Tag("slow")
 final class StoringTest {
     private static final String TEXT = "only in the entry";
 

@@ -19,12 +19,14 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whether the voters could do without the controller at any time. */
 @Timeout(120)
+@Tag("slow")
 final class VoterChangeTest {
     private static final String RECEIVED = "RaftServerImpl.appendEntries";
 

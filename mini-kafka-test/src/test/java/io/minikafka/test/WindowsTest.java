@@ -11,12 +11,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The kit and its broker in a process whose files follow the rules of Windows. */
 @Timeout(400)
+@Tag("slow")
 final class WindowsTest {
     @TempDir
     private Path folder;

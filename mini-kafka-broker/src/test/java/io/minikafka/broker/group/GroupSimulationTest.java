@@ -2,8 +2,10 @@ package io.minikafka.broker.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class GroupSimulationTest {
     private static final int STEPS = 3_000;
     private static final int CLASSIC_STEPS = 10_000; // a rebalance takes many of them

@@ -15,10 +15,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A compaction of many segments into a few, stopped between any two changes to files. */
+@Tag("slow")
 final class CompactionCrashTest {
     private static final LogConfig FILLED = new LogConfig(1500, 60_000, 200, 1 << 20, TimestampType.CREATE_TIME);
     private static final LogConfig CONFIG = new LogConfig(2800, 60_000, 200, 1 << 20, TimestampType.CREATE_TIME)

@@ -22,11 +22,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random operations on a log, each compared with a list in memory. */
+@Tag("slow")
 final class LogModelTest {
     /** A batch of the model: where it begins, what it takes, and its records. */
     private record Batch(RecordBatch stored, List<Read> records) {

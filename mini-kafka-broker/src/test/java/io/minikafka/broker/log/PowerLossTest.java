@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * random change, also during recovery. Records that the flush policy has promised must be there, byte for byte. Any
  * further records must be those that were appended next.
  */
+@Tag("slow")
 final class PowerLossTest {
     private static final int SEEDS = 40;
     private static final int LIVES = 4;

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Each build runs the same seeds. {@code -Dcluster.simulation.seeds=1000000} runs as many others, {@code
  * -Dcluster.simulation.seed=N} runs one and traces it.
  */
+@Tag("slow")
 final class ClusterSimulationTest {
     private static final int SEEDS = 200;
 

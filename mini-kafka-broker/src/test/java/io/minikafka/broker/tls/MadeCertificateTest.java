@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -98,6 +99,7 @@ final class MadeCertificateTest {
     }
 
     @Test
+    @Tag("slow")
     void itFollowsTheKeyOfTheCluster() throws Exception {
         start();
         ClusterKey.make(folder.resolve("k.p12"), folder.resolve("k.pem"));

@@ -8,10 +8,12 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Breaks one rule of transactions at a time. The simulation must find each. */
+@Tag("slow")
 final class TransactionMutantsTest {
     private static final int SEEDS = 2_000;
     private static final String COORDINATOR = "transaction/";

@@ -1,8 +1,10 @@
 package io.minikafka.broker.transaction;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code -Dtransaction.simulation.seeds=1000000} runs as many, {@code -Dtransaction.simulation.seed=N} runs one. */
+@Tag("slow")
 final class TransactionSimulationTest {
     private static final int SEEDS = 500;
 

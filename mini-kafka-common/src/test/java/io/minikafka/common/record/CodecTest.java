@@ -27,6 +27,7 @@ import org.apache.kafka.common.compress.Lz4Compression;
 import org.apache.kafka.common.compress.ZstdCompression;
 import org.apache.kafka.common.utils.BufferSupplier;
 import org.apache.kafka.common.utils.ByteBufferOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -70,6 +71,7 @@ final class CodecTest {
 
     /** Otherwise, a client that writes a large batch could stop the whole broker. */
     @Test
+    @Tag("slow")
     void garbageIsCollectedWhileALargeBatchIsCompressed() throws InterruptedException {
         byte[] content = text(3_000_000);
         CountDownLatch begun = new CountDownLatch(1);

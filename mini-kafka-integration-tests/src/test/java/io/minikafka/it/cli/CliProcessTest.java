@@ -19,9 +19,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What only a process shows: real pipes, real signals, the exit status. */
+@Tag("slow")
 final class CliProcessTest extends CliTestBase {
     private final List<Process> started = new ArrayList<>();
     private final List<Path> errorFiles = new ArrayList<>(); // one for each of them

@@ -13,8 +13,10 @@ import java.nio.file.Files;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class FullDiskCommandsTest extends CliTestBase {
     private static final int TIMEOUT_SECONDS = 4;
 

@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Applications on Java 11 that have nothing but one of the clients and what it brings along. */
 @Timeout(120)
+@Tag("slow")
 final class EmbeddingTest {
     private static final int JAVA_11 = 55;
     private static final String LIBRARIES = "netty-.*|jackson-.*|slf4j-api-.*";

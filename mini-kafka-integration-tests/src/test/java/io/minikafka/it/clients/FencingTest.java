@@ -29,12 +29,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members that are killed, paused and resumed, that join and leave in random order, as processes of their own. */
 @Timeout(180)
+@Tag("slow")
 final class FencingTest {
     private static final String GROUP = "workers";
     private static final String TOPIC = "work";

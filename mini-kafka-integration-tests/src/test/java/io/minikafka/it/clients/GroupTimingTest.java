@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * heartbeat. That comes very late here, so that a busy machine does not matter.
  */
 @Timeout(120)
+@Tag("slow")
 final class GroupTimingTest {
     private static final Duration WELL_BELOW_A_HEARTBEAT = Duration.ofSeconds(10);
     private static final int PARTITIONS = 6;

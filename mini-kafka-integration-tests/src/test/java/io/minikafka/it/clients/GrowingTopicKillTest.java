@@ -18,12 +18,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The broker is killed at any moment while it lets a topic grow. */
 @Timeout(120)
+@Tag("slow")
 final class GrowingTopicKillTest {
     private static final int ROUNDS = 4;
     private static final int STEP = 40; // partitions, so that it takes a while

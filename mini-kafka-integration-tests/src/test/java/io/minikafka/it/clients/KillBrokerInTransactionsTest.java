@@ -17,12 +17,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The broker is killed again and again, in whatever step the transactions are. */
 @Timeout(180)
+@Tag("slow")
 final class KillBrokerInTransactionsTest {
     private static final int ROUNDS = 4;
     private static final int PARTITIONS = 3;

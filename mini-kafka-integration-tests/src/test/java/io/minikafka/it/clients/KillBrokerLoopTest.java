@@ -25,12 +25,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The broker is killed again and again while producers write and a group follows. */
 @Timeout(180)
+@Tag("slow")
 final class KillBrokerLoopTest {
     private static final long SEED = 42;
     private static final int ROUNDS = 4;

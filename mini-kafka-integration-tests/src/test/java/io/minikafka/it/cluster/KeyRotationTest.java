@@ -31,12 +31,14 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three brokers with Ratis change their key as docs/cluster.md says. */
 @Timeout(400)
+@Tag("slow")
 final class KeyRotationTest {
     private static final List<Integer> IDS = List.of(1, 2, 3);
     private static final Duration LIMIT = Duration.ofSeconds(60);

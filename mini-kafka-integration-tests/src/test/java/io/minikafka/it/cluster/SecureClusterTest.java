@@ -45,6 +45,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +57,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * one has Java's TLS, the others netty-tcnative.
  */
 @Timeout(180)
+@Tag("slow")
 final class SecureClusterTest {
     private static final List<Integer> IDS = List.of(1, 2, 3);
     private static final Duration LIMIT = Duration.ofSeconds(60);

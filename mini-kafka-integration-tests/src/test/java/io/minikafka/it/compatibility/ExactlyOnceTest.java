@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.tools.TransactionalMessageCopier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Programs that read, compute and write in transactions. They are killed, and yet each record counts once. */
 @ExtendWith(SharedBroker.class)
 @Timeout(180)
+@Tag("slow")
 final class ExactlyOnceTest {
     private static final int KILLS = Integer.getInteger("minikafka.kills", 2);
 

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.SubscriptionPattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -123,6 +124,7 @@ final class KafkaGroupsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"RangeAssignor", "CooperativeStickyAssignor"})
+    @Tag("slow")
     void membersChangeToTheNewProtocolAndBackOneAfterTheOther(String assignor) throws Exception {
         String topic = clients.topic("rolling", 6);
         String[] classic = {ASSIGNORS + assignor};

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** kcat, and with it librdkafka, which the clients of many languages are made of. */
 @ExtendWith(SharedBroker.class)
 @Timeout(90)
+@Tag("slow")
 final class KcatTest {
     private final KafkaClients clients;
     private Program kcat;

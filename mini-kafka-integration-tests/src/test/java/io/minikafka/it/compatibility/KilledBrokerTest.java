@@ -1,12 +1,14 @@
 package io.minikafka.it.compatibility;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A short {@link Chaos}; {@code soak.sh --languages} runs a long one. */
 @Timeout(180)
+@Tag("slow")
 final class KilledBrokerTest {
     private static final long SEED = 42;
 

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients of all kinds log in over TLS with each mechanism, at a broker that began with {@code --secure}. */
 @Timeout(90)
+@Tag("slow")
 final class LoginsTest {
     private static final String PASSWORD = "correct, horse = battery";
 

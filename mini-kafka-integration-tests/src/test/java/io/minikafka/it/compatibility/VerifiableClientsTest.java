@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.kafka.tools.VerifiableConsumer;
 import org.apache.kafka.tools.VerifiableProducer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The programs that Kafka's own system tests are made of. They say in JSON what they see. */
 @ExtendWith(SharedBroker.class)
 @Timeout(90)
+@Tag("slow")
 final class VerifiableClientsTest {
     private static final String RECORDS = "20000";
 

@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.WebElement;
 
 /** What the console shows for topics, groups and clients. */
+@Tag("slow")
 final class ConsoleViewTest extends ConsoleTestBase {
     @Test
     void backClosesADialogAndStaysOnThePage() {

@@ -17,6 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +49,7 @@ final class ArchiveTest {
     }
 
     @Test
+    @Tag("slow")
     void itRunsTheDemo() throws Exception {
         assertThat(shell.run("./mini-kafka", "demo")).containsPattern("lost +nothing");
     }

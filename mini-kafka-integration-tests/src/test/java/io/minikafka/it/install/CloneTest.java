@@ -7,6 +7,7 @@ import io.minikafka.common.SoftwareVersion;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDirFactory;
 
 /** A new clone of the last commit, outside the checkout. Changes that are not committed are not in it. */
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
+@Tag("slow")
 final class CloneTest {
     @TempDir(factory = TempDirFactory.Standard.class) // too large for the memory
     private Path folder;

@@ -10,12 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A secure broker and the command line, in processes whose files follow the rules of Windows. */
 @Timeout(400)
+@Tag("slow")
 final class SecureOnWindowsTest {
     @TempDir
     private Path folder;

@@ -19,6 +19,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -114,6 +115,7 @@ final class ServerPropertiesTest {
     }
 
     @Test
+    @Tag("slow")
     void theOffsetsGetTheirOwnNumberOfReplicas() throws Exception {
         int port = freePort();
         int controllerPort = freePort();

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ final class OldProgramsTest {
     Path folder;
 
     @Test
+    @Tag("slow")
     void aProgramInTheDeprecatedFormsCompilesAndRuns() throws IOException {
         List<String> lines = new CopyOnWriteArrayList<>();
         Path errors = folder.resolve("errors");
