@@ -1,5 +1,6 @@
 package io.minikafka.broker.connection;
 
+import io.minikafka.broker.connection.ReadGate.Reason;
 import io.minikafka.broker.overload.Networks;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -53,6 +54,7 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
     private final MemoryBudget budget;
     private final String address;
     private final ReadBuffers buffers;
+    private final ReadGate gate;
     private final AtomicInteger served = new AtomicInteger(); // complete requests that still have their memory
     private volatile long slowUntilNanos; // if one has kept it for long, the same time again
     private long fromShort; // of the request that has begun
@@ -62,8 +64,6 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
     private long waitingAnswers;
     private long waitingRequests; // that are complete, and wait for their turn
     private long encrypted; // bytes that have to wait
-    private boolean readWanted = true;
-    private boolean readAllowed = true;
     private MemoryPool.Wait wait; // null unless the request waits for memory
     private long movedAtLook = NOT_SEEN;
     private int slowLooks; // one after the other, until the latest one
@@ -75,6 +75,7 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
         this.budget = budget;
         this.address = Networks.networkOf(channel.remoteAddress());
         this.buffers = ReadBuffers.installOn(channel, this);
+        this.gate = new ReadGate(channel, peer, buffers);
         this.slowUntilNanos = nanoTime();
     }
 
@@ -88,22 +89,13 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
         return buffers;
     }
 
-    /** Says whether the protocol wants more requests. The socket is only read if there is also memory for them. */
+    /** Says whether the protocol wants more requests. The {@link ReadGate} may have other reasons not to read. */
     public void read(boolean wanted) {
-        readWanted = wanted;
-        boolean read = wanted && readAllowed && wait == null;
-        if (channel.config().isAutoRead() != read) {
-            peer.setAhead(!read && buffers.wasFilled());
-            channel.config().setAutoRead(read);
-        }
+        gate.setPaused(Reason.PROTOCOL, !wanted);
     }
 
-    /** Says whether the socket may be read, whatever the protocol wants: not while there is much left to decrypt. */
-    public void mayRead(boolean allowed) {
-        if (readAllowed != allowed) {
-            readAllowed = allowed;
-            read(readWanted);
-        }
+    ReadGate gate() {
+        return gate;
     }
 
     /**
@@ -222,7 +214,7 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
             budget.shortRequests().received(this);
         }
         wait = new MemoryPool.Wait(this, pool, bytes, taken);
-        read(readWanted);
+        gate.pause(Reason.MEMORY);
         pool.add(wait);
         budget.answers().watch(this); // who does not read them may hold the memory
     }
@@ -233,8 +225,11 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
             if (served == wait) {
                 wait = null;
                 took(served.bytes);
-                served.taken.run();
-                read(readWanted);
+                try {
+                    served.taken.run();
+                } finally {
+                    gate.setPaused(Reason.MEMORY, wait != null); // the next request may wait already
+                }
             } else { // the request has ended meanwhile
                 served.pool.free(this, served.bytes);
             }
@@ -271,7 +266,7 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
 
     private void forgetRequest() {
         if (stopWaiting()) {
-            read(readWanted);
+            gate.resume(Reason.MEMORY);
         }
         budget.shortRequests().received(this);
         if (fromLong > 0) {

@@ -1,5 +1,6 @@
 package io.minikafka.broker.connection;
 
+import io.minikafka.broker.connection.ReadGate.Reason;
 import io.minikafka.common.error.BrokerException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -44,7 +45,6 @@ public final class EncryptedInbox extends ChannelDuplexHandler {
     private boolean needsMemory; // for a long one
     private boolean waitsForMemory;
     private boolean inLine;
-    private boolean paused; // then only a client that hangs up is read
 
     public EncryptedInbox(ConnectionMemory memory, SslHandler tls) {
         this.memory = memory;
@@ -65,7 +65,9 @@ public final class EncryptedInbox extends ChannelDuplexHandler {
 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object bytes) {
-        if (paused && !handshake.isDone()) { // it has sent nothing that counts, and thousands could do that
+        // During a pause, Netty reads only from a client that hangs up.
+        boolean hasHungUp = memory.gate().isPausedFor(Reason.DECRYPTION);
+        if (hasHungUp && !handshake.isDone()) { // it has sent nothing that counts, and thousands could do that
             ((ByteBuf) bytes).release();
             ctx.close();
             return;
@@ -138,12 +140,7 @@ public final class EncryptedInbox extends ChannelDuplexHandler {
     }
 
     private void pauseIfNeeded() {
-        boolean hadNoEffect = paused && context.channel().config().isAutoRead(); // somebody else has allowed to read
-        paused = !mayRead();
-        memory.mayRead(!paused);
-        if (hadNoEffect && !paused) {
-            context.read();
-        }
+        memory.gate().setPaused(Reason.DECRYPTION, !mayRead());
     }
 
     private boolean mayRead() {

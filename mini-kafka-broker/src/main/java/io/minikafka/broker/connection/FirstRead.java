@@ -1,5 +1,6 @@
 package io.minikafka.broker.connection;
 
+import io.minikafka.broker.connection.ReadGate.Reason;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -35,7 +36,7 @@ public final class FirstRead extends ChannelInboundHandlerAdapter {
                 ctx.pipeline().remove(this);
             } else {
                 inLine = true;
-                memory.mayRead(false);
+                memory.gate().pause(Reason.FIRST_READ);
                 loopShare.run(() -> goOn(ctx));
             }
         } finally {
@@ -44,7 +45,7 @@ public final class FirstRead extends ChannelInboundHandlerAdapter {
     }
 
     private void goOn(ChannelHandlerContext ctx) {
-        memory.mayRead(true);
+        memory.gate().resume(Reason.FIRST_READ);
         if (!ctx.isRemoved()) {
             ctx.pipeline().remove(this);
             ctx.pipeline().fireChannelReadComplete();

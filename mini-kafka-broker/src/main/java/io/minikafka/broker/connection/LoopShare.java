@@ -1,5 +1,6 @@
 package io.minikafka.broker.connection;
 
+import io.minikafka.broker.connection.ReadGate.Reason;
 import io.minikafka.broker.overload.Networks;
 import io.netty.channel.Channel;
 import io.netty.util.Attribute;
@@ -106,8 +107,8 @@ public final class LoopShare {
         try {
             startNanos -= READ_NANOS;
             if (!hasTime()) {
-                memory.mayRead(false);
-                tasks.add(() -> memory.mayRead(true));
+                memory.gate().pause(Reason.DISCARDING);
+                tasks.add(() -> memory.gate().resume(Reason.DISCARDING));
             }
         } finally {
             end();
