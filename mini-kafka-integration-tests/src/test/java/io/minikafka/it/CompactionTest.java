@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compacted topics as clients see them. */
@@ -136,6 +137,7 @@ final class CompactionTest extends BrokerTestBase {
     }
 
     @Test
+    @Tag("slow")
     void theOffsetsOfGroupsTakeAsMuchRoomAsThereAreOffsets() throws Exception {
         startCompacting("offsets.topic.segment.bytes=1048576");
         RawClient client = connect();
