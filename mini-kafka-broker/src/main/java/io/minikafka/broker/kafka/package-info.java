@@ -3,7 +3,8 @@
  * the messages are generated, see {@code mini-kafka-wire}. {@link io.minikafka.broker.kafka.KafkaApi} is the table of what
  * is offered.
  *
- * <p>Produce and Fetch share with JSON-RPC what writes and reads the logs. Everything else goes through the handlers of the
- * JSON-RPC methods, see {@link io.minikafka.broker.kafka.KafkaCall#ask}, so that both protocols have the same rules.
+ * <p>Produce and Fetch share with JSON-RPC what writes and reads the logs. Most classes for groups, offsets and transactions, and those
+ * that describe configs, call a coordinator or a view directly, and have to audit their changes themselves. The others go through the
+ * handlers of the JSON-RPC methods, see {@link io.minikafka.broker.kafka.KafkaCall#ask}.
  */
 package io.minikafka.broker.kafka;
