@@ -70,16 +70,17 @@ public final class Forwarder implements Forwarding {
         if (named.isPresent()) {
             return to(named, method, params);
         }
+        boolean hasRecords = method == ApiMethod.PRODUCE || method == ApiMethod.FETCH;
+        return hasRecords || origin.isHttp() || JsonRequest.mayBeForwarded(params)
+                ? routeByMethod(method, params)
+                : Optional.empty();
+    }
+
+    /** Has no default, so a new method does not compile until it is decided which broker serves it. */
+    private Optional<Forwarded> routeByMethod(ApiMethod method, JsonObject params) {
         return switch (method) {
             case PRODUCE -> produce(params);
             case FETCH -> fetch(params);
-            default ->
-                origin.isHttp() || JsonRequest.mayBeForwarded(params) ? routeAny(method, params) : Optional.empty();
-        };
-    }
-
-    private Optional<Forwarded> routeAny(ApiMethod method, JsonObject params) {
-        return switch (method) {
             case LIST_OFFSETS, DELETE_RECORDS, DESCRIBE_PRODUCERS -> split(byLeader(method, params));
             case DESCRIBE_GROUPS, DELETE_GROUPS ->
                 split(byCoordinator(method, params, GROUPS, TopicNames.CONSUMER_OFFSETS));
@@ -93,7 +94,42 @@ public final class Forwarder implements Forwarding {
             case DESCRIBE_LOG_DIRS -> logDirs(params);
             case ELECT_LEADERS, REASSIGN_PARTITIONS, REMOVE_BROKER ->
                 to(brokers.metadata().controller(), method, params);
-            default -> Optional.empty();
+            // The broker that was asked serves these.
+            case API_VERSIONS,
+                    METADATA,
+                    CREATE_TOPICS,
+                    DELETE_TOPICS,
+                    FIND_COORDINATOR,
+                    CREATE_PARTITIONS,
+                    DESCRIBE_CONFIGS,
+                    ALTER_CONFIGS,
+                    DESCRIBE_BROKER,
+                    DESCRIBE_HISTORY,
+                    DESCRIBE_CLUSTER,
+                    REGISTER_BROKER,
+                    BROKER_HEARTBEAT,
+                    ALTER_PARTITIONS,
+                    CHANGE_METADATA,
+                    FOLLOW_METADATA,
+                    ADD_PARTITIONS_TO_TXN,
+                    WRITE_TXN_MARKERS,
+                    DESCRIBE_LAG,
+                    FIND_TRANSACTION,
+                    DESCRIBE_USERS,
+                    CREATE_USER,
+                    CHANGE_PASSWORD,
+                    DELETE_USER,
+                    CREATE_TOKEN,
+                    DELETE_TOKEN,
+                    ALTER_SCRAM_CREDENTIALS,
+                    AUTHENTICATE,
+                    DESCRIBE_ACLS,
+                    CREATE_ACLS,
+                    DELETE_ACLS,
+                    EXPLAIN_ACCESS,
+                    DESCRIBE_REFUSALS,
+                    DESCRIBE_QUOTAS,
+                    ALTER_QUOTAS -> Optional.empty();
         };
     }
 

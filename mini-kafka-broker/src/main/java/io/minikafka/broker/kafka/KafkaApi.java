@@ -1,79 +1,95 @@
 package io.minikafka.broker.kafka;
 
+import static io.minikafka.broker.kafka.KafkaApi.DependsOn.MEMBERS;
+import static io.minikafka.broker.kafka.KafkaApi.DependsOn.SENDER;
+import static io.minikafka.broker.request.RequestKind.LISTING;
+import static io.minikafka.broker.request.RequestKind.OTHER;
+import static io.minikafka.broker.request.RequestKind.WAITING;
+import static io.minikafka.broker.request.Throttling.BYTES_IN;
+import static io.minikafka.broker.request.Throttling.BYTES_OUT;
+import static io.minikafka.broker.request.Throttling.BY_TIME;
+import static io.minikafka.broker.request.Throttling.NEVER;
+import static io.minikafka.broker.request.WhenServed.AFTER_DISCONNECT;
+import static io.minikafka.broker.request.WhenServed.BEFORE_LOGIN;
+import static io.minikafka.broker.request.WhenServed.LOGGED_IN;
+
 import io.minikafka.broker.request.RequestKind;
+import io.minikafka.broker.request.Throttling;
+import io.minikafka.broker.request.WhenServed;
 import io.minikafka.wire.ApiSpec;
 import io.minikafka.wire.message.ApiSpecs;
-import java.util.EnumSet;
-import java.util.Set;
 
-/** The APIs of Kafka's protocol that the broker serves, each with the versions that it offers to clients. */
+/**
+ * The table of the APIs of Kafka's protocol that the broker serves. A row has the API's key, the lowest and highest version that
+ * clients are offered, and how its requests are served. No column has a default.
+ */
 enum KafkaApi {
     /** Versions 0 to 2 are offered but not served: without them librdkafka switches compression off (KAFKA-18659). */
-    PRODUCE(0, 0, 13),
-    FETCH(1, 4, 18),
-    LIST_OFFSETS(2, 1, 11),
-    METADATA(3, 0, 13),
-    OFFSET_COMMIT(8, 2, 10),
-    OFFSET_FETCH(9, 1, 10),
+    PRODUCE(0, 0, 13, WAITING, AFTER_DISCONNECT, BYTES_IN, SENDER),
+    FETCH(1, 4, 18, WAITING, LOGGED_IN, BYTES_OUT, SENDER),
+    LIST_OFFSETS(2, 1, 11, OTHER, LOGGED_IN, BY_TIME, SENDER),
+    METADATA(3, 0, 13, OTHER, LOGGED_IN, BY_TIME, SENDER),
+    OFFSET_COMMIT(8, 2, 10, OTHER, AFTER_DISCONNECT, BY_TIME, SENDER),
+    OFFSET_FETCH(9, 1, 10, LISTING, LOGGED_IN, BY_TIME, SENDER),
     /** Version 6 is for share groups. */
-    FIND_COORDINATOR(10, 0, 5),
-    JOIN_GROUP(11, 0, 9),
-    HEARTBEAT(12, 0, 4),
-    LEAVE_GROUP(13, 0, 5),
-    SYNC_GROUP(14, 0, 5),
-    DESCRIBE_GROUPS(15, 0, 6),
-    LIST_GROUPS(16, 0, 5),
-    SASL_HANDSHAKE(17, 0, 1),
-    API_VERSIONS(18, 0, 4),
-    CREATE_TOPICS(19, 2, 7),
-    DELETE_TOPICS(20, 1, 6),
-    DELETE_RECORDS(21, 0, 2),
+    FIND_COORDINATOR(10, 0, 5, OTHER, LOGGED_IN, BY_TIME, SENDER),
+    JOIN_GROUP(11, 0, 9, WAITING, LOGGED_IN, BY_TIME, MEMBERS),
+    HEARTBEAT(12, 0, 4, WAITING, LOGGED_IN, NEVER, MEMBERS),
+    LEAVE_GROUP(13, 0, 5, OTHER, AFTER_DISCONNECT, BY_TIME, SENDER),
+    SYNC_GROUP(14, 0, 5, WAITING, LOGGED_IN, BY_TIME, MEMBERS),
+    DESCRIBE_GROUPS(15, 0, 6, LISTING, LOGGED_IN, BY_TIME, SENDER),
+    LIST_GROUPS(16, 0, 5, LISTING, LOGGED_IN, BY_TIME, SENDER),
+    SASL_HANDSHAKE(17, 0, 1, OTHER, BEFORE_LOGIN, BY_TIME, SENDER),
+    API_VERSIONS(18, 0, 4, OTHER, BEFORE_LOGIN, NEVER, SENDER),
+    CREATE_TOPICS(19, 2, 7, OTHER, LOGGED_IN, BY_TIME, SENDER),
+    DELETE_TOPICS(20, 1, 6, OTHER, LOGGED_IN, BY_TIME, SENDER),
+    DELETE_RECORDS(21, 0, 2, OTHER, LOGGED_IN, BY_TIME, SENDER),
     /** Version 6 may still change. */
-    INIT_PRODUCER_ID(22, 0, 5),
-    OFFSET_FOR_LEADER_EPOCH(23, 2, 4),
+    INIT_PRODUCER_ID(22, 0, 5, OTHER, LOGGED_IN, BY_TIME, SENDER),
+    OFFSET_FOR_LEADER_EPOCH(23, 2, 4, OTHER, LOGGED_IN, BY_TIME, SENDER),
     /** Later versions are for brokers. */
-    ADD_PARTITIONS_TO_TXN(24, 0, 3),
-    ADD_OFFSETS_TO_TXN(25, 0, 4),
-    END_TXN(26, 0, 5),
-    WRITE_TXN_MARKERS(27, 1, 2),
-    TXN_OFFSET_COMMIT(28, 0, 5),
-    DESCRIBE_ACLS(29, 1, 3),
-    CREATE_ACLS(30, 1, 3),
-    DELETE_ACLS(31, 1, 3),
-    DESCRIBE_CONFIGS(32, 1, 4),
-    ALTER_CONFIGS(33, 0, 2),
-    DESCRIBE_LOG_DIRS(35, 1, 5),
-    SASL_AUTHENTICATE(36, 0, 2),
-    CREATE_PARTITIONS(37, 0, 3),
-    DELETE_GROUPS(42, 0, 2),
-    ELECT_LEADERS(43, 0, 2),
-    INCREMENTAL_ALTER_CONFIGS(44, 0, 1),
-    ALTER_PARTITION_REASSIGNMENTS(45, 0, 1),
-    LIST_PARTITION_REASSIGNMENTS(46, 0, 0),
-    OFFSET_DELETE(47, 0, 0),
-    DESCRIBE_CLIENT_QUOTAS(48, 0, 1),
-    ALTER_CLIENT_QUOTAS(49, 0, 1),
-    DESCRIBE_USER_SCRAM_CREDENTIALS(50, 0, 0),
-    ALTER_USER_SCRAM_CREDENTIALS(51, 0, 0),
-    DESCRIBE_QUORUM(55, 0, 2),
-    DESCRIBE_CLUSTER(60, 0, 2),
-    DESCRIBE_PRODUCERS(61, 0, 0),
-    UNREGISTER_BROKER(64, 0, 0),
-    DESCRIBE_TRANSACTIONS(65, 0, 0),
-    LIST_TRANSACTIONS(66, 0, 2),
-    CONSUMER_GROUP_HEARTBEAT(68, 0, 1),
-    CONSUMER_GROUP_DESCRIBE(69, 0, 1),
-    LIST_CONFIG_RESOURCES(74, 0, 1),
-    DESCRIBE_TOPIC_PARTITIONS(75, 0, 0);
+    ADD_PARTITIONS_TO_TXN(24, 0, 3, OTHER, LOGGED_IN, BY_TIME, SENDER),
+    ADD_OFFSETS_TO_TXN(25, 0, 4, OTHER, LOGGED_IN, BY_TIME, SENDER),
+    END_TXN(26, 0, 5, OTHER, AFTER_DISCONNECT, BY_TIME, SENDER),
+    WRITE_TXN_MARKERS(27, 1, 2, OTHER, LOGGED_IN, BY_TIME, SENDER),
+    TXN_OFFSET_COMMIT(28, 0, 5, OTHER, AFTER_DISCONNECT, BY_TIME, SENDER),
+    DESCRIBE_ACLS(29, 1, 3, LISTING, LOGGED_IN, BY_TIME, SENDER),
+    CREATE_ACLS(30, 1, 3, OTHER, LOGGED_IN, BY_TIME, SENDER),
+    DELETE_ACLS(31, 1, 3, OTHER, LOGGED_IN, BY_TIME, SENDER),
+    DESCRIBE_CONFIGS(32, 1, 4, LISTING, LOGGED_IN, BY_TIME, SENDER),
+    ALTER_CONFIGS(33, 0, 2, OTHER, LOGGED_IN, BY_TIME, SENDER),
+    DESCRIBE_LOG_DIRS(35, 1, 5, LISTING, LOGGED_IN, BY_TIME, SENDER),
+    SASL_AUTHENTICATE(36, 0, 2, OTHER, BEFORE_LOGIN, BY_TIME, SENDER),
+    CREATE_PARTITIONS(37, 0, 3, OTHER, LOGGED_IN, BY_TIME, SENDER),
+    DELETE_GROUPS(42, 0, 2, OTHER, LOGGED_IN, BY_TIME, SENDER),
+    ELECT_LEADERS(43, 0, 2, OTHER, LOGGED_IN, BY_TIME, SENDER),
+    INCREMENTAL_ALTER_CONFIGS(44, 0, 1, OTHER, LOGGED_IN, BY_TIME, SENDER),
+    ALTER_PARTITION_REASSIGNMENTS(45, 0, 1, OTHER, LOGGED_IN, BY_TIME, SENDER),
+    LIST_PARTITION_REASSIGNMENTS(46, 0, 0, LISTING, LOGGED_IN, BY_TIME, SENDER),
+    OFFSET_DELETE(47, 0, 0, OTHER, LOGGED_IN, BY_TIME, SENDER),
+    DESCRIBE_CLIENT_QUOTAS(48, 0, 1, LISTING, LOGGED_IN, BY_TIME, SENDER),
+    ALTER_CLIENT_QUOTAS(49, 0, 1, OTHER, LOGGED_IN, BY_TIME, SENDER),
+    DESCRIBE_USER_SCRAM_CREDENTIALS(50, 0, 0, LISTING, LOGGED_IN, BY_TIME, SENDER),
+    ALTER_USER_SCRAM_CREDENTIALS(51, 0, 0, OTHER, LOGGED_IN, BY_TIME, SENDER),
+    DESCRIBE_QUORUM(55, 0, 2, OTHER, LOGGED_IN, BY_TIME, SENDER),
+    DESCRIBE_CLUSTER(60, 0, 2, OTHER, LOGGED_IN, BY_TIME, SENDER),
+    DESCRIBE_PRODUCERS(61, 0, 0, LISTING, LOGGED_IN, BY_TIME, SENDER),
+    UNREGISTER_BROKER(64, 0, 0, OTHER, LOGGED_IN, BY_TIME, SENDER),
+    DESCRIBE_TRANSACTIONS(65, 0, 0, LISTING, LOGGED_IN, BY_TIME, SENDER),
+    LIST_TRANSACTIONS(66, 0, 2, LISTING, LOGGED_IN, BY_TIME, SENDER),
+    CONSUMER_GROUP_HEARTBEAT(68, 0, 1, OTHER, AFTER_DISCONNECT, NEVER, SENDER),
+    CONSUMER_GROUP_DESCRIBE(69, 0, 1, LISTING, LOGGED_IN, BY_TIME, SENDER),
+    LIST_CONFIG_RESOURCES(74, 0, 1, LISTING, LOGGED_IN, BY_TIME, SENDER),
+    DESCRIBE_TOPIC_PARTITIONS(75, 0, 0, LISTING, LOGGED_IN, BY_TIME, SENDER);
 
-    /** They may wait for other members of a group. */
-    static final Set<KafkaApi> OF_MEMBERS = EnumSet.of(JOIN_GROUP, SYNC_GROUP, HEARTBEAT);
+    /** Whose requests a response may have to wait for. */
+    enum DependsOn {
+        /** Only those of its sender, and the writes that a fetch waits for. */
+        SENDER,
 
-    /**
-     * What clients may send last before they disconnect, without waiting for the answer. So it is served even if they have gone.
-     */
-    static final Set<KafkaApi> OUTLIVE_SENDER =
-            EnumSet.of(PRODUCE, OFFSET_COMMIT, LEAVE_GROUP, CONSUMER_GROUP_HEARTBEAT, TXN_OFFSET_COMMIT, END_TXN);
+        /** Also those of the other members of a group. */
+        MEMBERS
+    }
 
     private static final KafkaApi[] BY_KEY = new KafkaApi[128];
 
@@ -86,14 +102,29 @@ enum KafkaApi {
     final int key;
     final int lowestVersion;
     final int highestVersion;
+    private final RequestKind kind;
+    final WhenServed whenServed;
+    final Throttling throttling;
+    final DependsOn dependsOn;
 
     @SuppressWarnings("ImmutableEnumChecker") // a record of numbers and a name
     final ApiSpec spec;
 
-    KafkaApi(int key, int lowestVersion, int highestVersion) {
+    KafkaApi(
+            int key,
+            int lowestVersion,
+            int highestVersion,
+            RequestKind kind,
+            WhenServed whenServed,
+            Throttling throttling,
+            DependsOn dependsOn) {
         this.key = key;
         this.lowestVersion = lowestVersion;
         this.highestVersion = highestVersion;
+        this.kind = kind;
+        this.whenServed = whenServed;
+        this.throttling = throttling;
+        this.dependsOn = dependsOn;
         this.spec = ApiSpecs.ALL.stream()
                 .filter(api -> api.key() == key)
                 .findFirst()
@@ -121,30 +152,7 @@ enum KafkaApi {
     }
 
     RequestKind kind() {
-        return switch (this) {
-            case PRODUCE, FETCH, JOIN_GROUP, SYNC_GROUP, HEARTBEAT -> RequestKind.WAITING;
-            case OFFSET_FETCH,
-                    LIST_GROUPS,
-                    DESCRIBE_GROUPS,
-                    CONSUMER_GROUP_DESCRIBE,
-                    DESCRIBE_CONFIGS,
-                    LIST_CONFIG_RESOURCES,
-                    DESCRIBE_LOG_DIRS,
-                    DESCRIBE_TOPIC_PARTITIONS,
-                    LIST_PARTITION_REASSIGNMENTS,
-                    LIST_TRANSACTIONS,
-                    DESCRIBE_TRANSACTIONS,
-                    DESCRIBE_PRODUCERS,
-                    DESCRIBE_USER_SCRAM_CREDENTIALS,
-                    DESCRIBE_ACLS,
-                    DESCRIBE_CLIENT_QUOTAS -> RequestKind.LISTING;
-            default -> RequestKind.OTHER;
-        };
-    }
-
-    /** Whether clients may use it before they have logged in. */
-    boolean isForStrangers() {
-        return this == API_VERSIONS || this == SASL_HANDSHAKE || this == SASL_AUTHENTICATE;
+        return kind;
     }
 
     /** The method's name in statistics: that of the JSON-RPC method that does the same, if there is one. */

@@ -11,6 +11,7 @@ import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.FrameService;
 import io.minikafka.broker.request.RequestFlow;
 import io.minikafka.broker.request.RequestKind;
+import io.minikafka.broker.request.WhenServed;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.wire.WireWriter;
@@ -97,8 +98,10 @@ final class KafkaConnection implements FrameService<ByteBuf> {
 
     @Override
     public boolean outlivesSender(ByteBuf frame) {
-        return frame.readableBytes() > KafkaFrames.MIN_LENGTH
-                && KafkaApi.OUTLIVE_SENDER.contains(KafkaApi.of(frame.getShort(frame.readerIndex())));
+        KafkaApi api = frame.readableBytes() > KafkaFrames.MIN_LENGTH
+                ? KafkaApi.of(frame.getShort(frame.readerIndex()))
+                : null;
+        return api != null && api.whenServed == WhenServed.AFTER_DISCONNECT;
     }
 
     private static boolean isFor(KafkaApi api, ByteBuf frame) {
@@ -132,10 +135,10 @@ final class KafkaConnection implements FrameService<ByteBuf> {
         }
         RequestHead head = RequestHead.read(frame);
         KafkaApi api = KafkaApi.of(head.apiKey());
-        if (KafkaApi.OF_MEMBERS.contains(api)) {
+        if (api != null && api.dependsOn == KafkaApi.DependsOn.MEMBERS) {
             turn.waitsForMembers();
         }
-        if (client.mustLogIn() && (api == null || !api.isForStrangers())) {
+        if (client.mustLogIn() && (api == null || api.whenServed != WhenServed.BEFORE_LOGIN)) {
             clientId.readIfThere(frame);
             frame.release();
             turn.answer(this::refuseStranger);
@@ -174,7 +177,7 @@ final class KafkaConnection implements FrameService<ByteBuf> {
             }
             Supplier<Q> request = KafkaCall.readEarly(handler, head, frame);
             return () -> {
-                if (client.mustLogIn() && !handler.api().isForStrangers()) { // its login has ended
+                if (client.mustLogIn() && handler.api().whenServed != WhenServed.BEFORE_LOGIN) { // its login has ended
                     frame.release();
                     turn.answer(flow::close);
                 } else {

@@ -5,68 +5,37 @@ import io.minikafka.broker.security.Access;
 import io.minikafka.broker.security.Audit;
 import io.minikafka.common.api.AlterScramCredentials;
 import io.minikafka.common.api.ApiMessage;
-import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.ApiRequest;
 import io.minikafka.common.api.ChangePassword;
 import io.minikafka.common.api.CreateUser;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Json;
-import java.util.Collections;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 
 /** Writes the requests that change something other than records to the audit log, with their results. */
 public final class ChangeAudit {
-    /** What the log shows of each request: all but secrets. */
-    private static final Map<ApiMethod, Function<ApiRequest<?>, Json.Writer>> SHOWN = new EnumMap<>(ApiMethod.class);
-
-    static {
-        for (ApiMethod method : List.of(
-                ApiMethod.CREATE_TOPICS,
-                ApiMethod.DELETE_TOPICS,
-                ApiMethod.CREATE_PARTITIONS,
-                ApiMethod.DELETE_RECORDS,
-                ApiMethod.ALTER_CONFIGS,
-                ApiMethod.DELETE_GROUPS,
-                ApiMethod.ALTER_OFFSETS,
-                ApiMethod.ABORT_TRANSACTION,
-                ApiMethod.ELECT_LEADERS,
-                ApiMethod.REASSIGN_PARTITIONS,
-                ApiMethod.REMOVE_BROKER,
-                ApiMethod.DELETE_USER,
-                ApiMethod.CREATE_TOKEN,
-                ApiMethod.DELETE_TOKEN,
-                ApiMethod.CREATE_ACLS,
-                ApiMethod.DELETE_ACLS,
-                ApiMethod.ALTER_QUOTAS)) {
-            SHOWN.put(method, request -> request);
-        }
-        SHOWN.put(ApiMethod.CREATE_USER, request -> {
-            CreateUser.Request user = (CreateUser.Request) request;
-            return new CreateUser.Request(user.name, user.admin, user.grants, Optional.empty());
-        });
-        SHOWN.put(ApiMethod.CHANGE_PASSWORD, request -> users(List.of(((ChangePassword.Request) request).user)));
-        SHOWN.put(
-                ApiMethod.ALTER_SCRAM_CREDENTIALS,
-                request -> users(((AlterScramCredentials.Request) request)
-                        .users.stream().map(user -> user.name).toList()));
-    }
-
     private final Audit audit;
 
     public ChangeAudit(Audit audit) {
         this.audit = audit;
     }
 
-    /** The methods of JSON-RPC that are audited. */
-    public static Set<ApiMethod> methods() {
-        return Collections.unmodifiableSet(SHOWN.keySet());
+    /** What the log shows of a request that holds secrets. */
+    private static Json.Writer redacted(ApiRequest<?> request) {
+        return switch (request.method()) {
+            case CREATE_USER -> {
+                CreateUser.Request user = (CreateUser.Request) request;
+                yield new CreateUser.Request(user.name, user.admin, user.grants, Optional.empty());
+            }
+            case CHANGE_PASSWORD -> users(List.of(((ChangePassword.Request) request).user));
+            case ALTER_SCRAM_CREDENTIALS ->
+                users(((AlterScramCredentials.Request) request)
+                        .users.stream().map(user -> user.name).toList());
+            default -> throw new IllegalStateException("no redacted form of " + request.method());
+        };
     }
 
     private static Json.Writer users(List<String> names) {
@@ -83,12 +52,13 @@ public final class ChangeAudit {
 
     /** The exchange with which {@code request} is to be served. */
     <R extends ApiMessage> Exchange<R> watch(ApiRequest<?> request, Exchange<R> exchange) {
-        Function<ApiRequest<?>, Json.Writer> shown = SHOWN.get(request.method());
-        if (shown == null) {
+        MethodPolicy policy = MethodPolicy.of(request.method());
+        if (!policy.isAudited()) {
             return exchange;
         }
+        Json.Writer shown = policy.effect() == MethodPolicy.Effect.REDACTED ? redacted(request) : request;
         Change change =
-                new Change(audit, exchange.client().access(), request.method().wireName(), shown.apply(request));
+                new Change(audit, exchange.client().access(), request.method().wireName(), shown);
         return exchange.answeredTo(new Responder<>() {
             @Override
             public Optional<ErrorCode> result(R result, List<LogRegion> regions) {

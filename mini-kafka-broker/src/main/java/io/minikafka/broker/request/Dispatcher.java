@@ -14,6 +14,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -26,37 +27,6 @@ import java.util.function.Consumer;
  * <p>Threads: any. The one that starts the broker adds the handlers; in a cluster, some requests are served before that ends.
  */
 public final class Dispatcher {
-    /** What the sender has to be allowed to do with the whole cluster. Other methods ask for permissions where they get data. */
-    private static final Map<ApiMethod, AclOperation> FOR_CLUSTER = new EnumMap<>(Map.ofEntries(
-            Map.entry(ApiMethod.DESCRIBE_BROKER, AclOperation.DESCRIBE),
-            Map.entry(ApiMethod.DESCRIBE_HISTORY, AclOperation.DESCRIBE),
-            Map.entry(ApiMethod.DESCRIBE_CLUSTER, AclOperation.DESCRIBE),
-            Map.entry(ApiMethod.DESCRIBE_USERS, AclOperation.DESCRIBE),
-            Map.entry(ApiMethod.CREATE_USER, AclOperation.ALTER),
-            Map.entry(ApiMethod.CHANGE_PASSWORD, AclOperation.ALTER),
-            Map.entry(ApiMethod.DELETE_USER, AclOperation.ALTER),
-            Map.entry(ApiMethod.CREATE_TOKEN, AclOperation.ALTER),
-            Map.entry(ApiMethod.DELETE_TOKEN, AclOperation.ALTER),
-            Map.entry(ApiMethod.ALTER_SCRAM_CREDENTIALS, AclOperation.ALTER),
-            Map.entry(ApiMethod.DESCRIBE_ACLS, AclOperation.DESCRIBE),
-            Map.entry(ApiMethod.CREATE_ACLS, AclOperation.ALTER),
-            Map.entry(ApiMethod.DELETE_ACLS, AclOperation.ALTER),
-            Map.entry(ApiMethod.EXPLAIN_ACCESS, AclOperation.DESCRIBE),
-            Map.entry(ApiMethod.DESCRIBE_REFUSALS, AclOperation.DESCRIBE),
-            Map.entry(ApiMethod.DESCRIBE_QUOTAS, AclOperation.DESCRIBE_CONFIGS),
-            Map.entry(ApiMethod.ALTER_QUOTAS, AclOperation.ALTER_CONFIGS),
-            Map.entry(ApiMethod.ELECT_LEADERS, AclOperation.ALTER),
-            Map.entry(ApiMethod.REASSIGN_PARTITIONS, AclOperation.ALTER),
-            Map.entry(ApiMethod.REMOVE_BROKER, AclOperation.ALTER),
-            Map.entry(ApiMethod.REGISTER_BROKER, AclOperation.CLUSTER_ACTION),
-            Map.entry(ApiMethod.BROKER_HEARTBEAT, AclOperation.CLUSTER_ACTION),
-            Map.entry(ApiMethod.ALTER_PARTITIONS, AclOperation.CLUSTER_ACTION),
-            Map.entry(ApiMethod.CHANGE_METADATA, AclOperation.CLUSTER_ACTION),
-            Map.entry(ApiMethod.FOLLOW_METADATA, AclOperation.DESCRIBE),
-            Map.entry(ApiMethod.ADD_PARTITIONS_TO_TXN, AclOperation.CLUSTER_ACTION),
-            Map.entry(ApiMethod.WRITE_TXN_MARKERS, AclOperation.CLUSTER_ACTION),
-            Map.entry(ApiMethod.FIND_TRANSACTION, AclOperation.CLUSTER_ACTION)));
-
     private final RequestStats requests;
     private final Offload offload;
     private final WaitingRequests waiting;
@@ -163,7 +133,12 @@ public final class Dispatcher {
                 checkEmpty(attachment, method);
                 exchange.releaseAttachment(); // even an empty one keeps the buffer into which it was read
             }
-            run(client.id(), request, exchange, RequestKind.of(method), served -> handle(method, request, served));
+            run(
+                    client.id(),
+                    request,
+                    exchange,
+                    MethodPolicy.of(method).kind(),
+                    served -> handle(method, request, served));
         });
     }
 
@@ -180,7 +155,7 @@ public final class Dispatcher {
             exchange.releaseAttachment();
             exchange.forwarded();
             Runnable asking = () -> serveAs(
-                    RequestKind.ofForwarded(method),
+                    MethodPolicy.of(method).forwardedKind(),
                     exchange,
                     () -> exchange.replyWith(request.ask(client, exchange::endHolds)));
             if (hasQuotas(client)) {
@@ -200,7 +175,7 @@ public final class Dispatcher {
     }
 
     private static void requireLogin(Client client, ApiMethod method) {
-        if (client.mustLogIn() && method != ApiMethod.API_VERSIONS && method != ApiMethod.AUTHENTICATE) {
+        if (client.mustLogIn() && MethodPolicy.of(method).whenServed() != WhenServed.BEFORE_LOGIN) {
             throw BrokerException.ofElement(
                     ErrorCode.ILLEGAL_SASL_STATE,
                     "log in before " + method.wireName()
@@ -286,9 +261,9 @@ public final class Dispatcher {
     @SuppressWarnings("unchecked") // the method table ties each method to the class of its request
     public <R extends ApiMessage> void handle(
             ApiMethod method, ApiRequest<? extends R> request, Exchange<? extends R> exchange) {
-        AclOperation forCluster = FOR_CLUSTER.get(method);
-        if (forCluster != null) {
-            exchange.client().access().requireCluster(forCluster);
+        Optional<AclOperation> forCluster = MethodPolicy.of(method).clusterPermission();
+        if (forCluster.isPresent()) {
+            exchange.client().access().requireCluster(forCluster.get());
         }
         Handler<ApiRequest<R>, R> handler =
                 (Handler<ApiRequest<R>, R>) handlers().get(method);

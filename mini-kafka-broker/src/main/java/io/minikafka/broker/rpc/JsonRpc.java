@@ -4,7 +4,9 @@ import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Forwarding;
+import io.minikafka.broker.request.MethodPolicy;
 import io.minikafka.broker.request.Responder;
+import io.minikafka.broker.request.WhenServed;
 import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.ApiRequest;
@@ -18,51 +20,13 @@ import io.minikafka.common.rpc.RpcId;
 import io.minikafka.common.rpc.RpcReply;
 import io.minikafka.common.rpc.RpcRequest;
 import io.netty.buffer.ByteBuf;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** JSON-RPC 2.0 between its envelopes and the dispatcher, whatever carries the envelopes. Immutable. */
 public final class JsonRpc {
     /** An event loop reads so much JSON in a millisecond or two. */
     private static final int MAX_BYTES_ON_LOOP = 64 << 10;
-
-    /**
-     * Methods that only read, and may take long. As notifications they do nothing: without answers, the broker would not notice that
-     * the client has gone, and could work for it for hours.
-     */
-    private static final Set<ApiMethod> ONLY_ANSWER = EnumSet.of(
-            ApiMethod.METADATA,
-            ApiMethod.FETCH,
-            ApiMethod.LIST_OFFSETS,
-            ApiMethod.OFFSET_FETCH,
-            ApiMethod.FIND_COORDINATOR,
-            ApiMethod.LIST_GROUPS,
-            ApiMethod.DESCRIBE_GROUPS,
-            ApiMethod.DESCRIBE_LAG,
-            ApiMethod.DESCRIBE_CONFIGS,
-            ApiMethod.DESCRIBE_LOG_DIRS,
-            ApiMethod.DESCRIBE_BROKER,
-            ApiMethod.DESCRIBE_CLUSTER,
-            ApiMethod.DESCRIBE_HISTORY,
-            ApiMethod.LIST_TRANSACTIONS,
-            ApiMethod.DESCRIBE_TRANSACTIONS,
-            ApiMethod.DESCRIBE_PRODUCERS,
-            ApiMethod.FOLLOW_METADATA,
-            ApiMethod.DESCRIBE_USERS,
-            ApiMethod.DESCRIBE_ACLS,
-            ApiMethod.EXPLAIN_ACCESS,
-            ApiMethod.DESCRIBE_REFUSALS,
-            ApiMethod.DESCRIBE_QUOTAS);
-
-    /** What clients may send last before they disconnect, without waiting for the answer. So it is served even if they have gone. */
-    private static final Set<ApiMethod> OUTLIVE_SENDER = EnumSet.of(
-            ApiMethod.PRODUCE,
-            ApiMethod.OFFSET_COMMIT,
-            ApiMethod.CONSUMER_GROUP_HEARTBEAT,
-            ApiMethod.TXN_OFFSET_COMMIT,
-            ApiMethod.END_TXN);
 
     private final Dispatcher dispatcher;
 
@@ -147,8 +111,10 @@ public final class JsonRpc {
                             ErrorCode.METHOD_NOT_FOUND,
                             "no method \"" + shortened(request.method()) + "\"; there are: "
                                     + String.join(", ", ApiMethod.wireNames())));
-            boolean isWanted =
-                    id == null ? !ONLY_ANSWER.contains(method) : client.isOpen() || OUTLIVE_SENDER.contains(method);
+            MethodPolicy policy = MethodPolicy.of(method);
+            boolean isWanted = id == null
+                    ? policy.effect() != MethodPolicy.Effect.READ_ONLY
+                    : client.isOpen() || policy.whenServed() == WhenServed.AFTER_DISCONNECT;
             if (!isWanted) {
                 return outgoing::none;
             }

@@ -9,7 +9,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.broker.kafka.KafkaService;
-import io.minikafka.broker.request.ChangeAudit;
+import io.minikafka.broker.request.MethodPolicy;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.doubles.RawHttp;
@@ -98,6 +98,19 @@ final class ChangeAuditTest extends KafkaTestBase {
             ApiMethod.ALTER_PARTITIONS,
             ApiMethod.CHANGE_METADATA,
             ApiMethod.WRITE_TXN_MARKERS);
+
+    private static final List<ApiMethod> AUDITED = Arrays.stream(ApiMethod.values())
+            .filter(method -> MethodPolicy.of(method).isAudited())
+            .toList();
+
+    /** Audited methods for which Kafka's protocol has no API. */
+    private static final Set<ApiMethod> ONLY_IN_JSON_RPC = Set.of(
+            ApiMethod.ALTER_OFFSETS,
+            ApiMethod.CREATE_USER,
+            ApiMethod.CHANGE_PASSWORD,
+            ApiMethod.DELETE_USER,
+            ApiMethod.CREATE_TOKEN,
+            ApiMethod.DELETE_TOKEN);
 
     /** @param named what the line has to show of the request */
     private record Line(String event, String named, String result) {}
@@ -310,11 +323,11 @@ final class ChangeAuditTest extends KafkaTestBase {
                 .extracting(one -> one.line().event())
                 .as("a case for each audited method")
                 .containsExactlyInAnyOrderElementsOf(
-                        ChangeAudit.methods().stream().map(ApiMethod::wireName).toList());
+                        AUDITED.stream().map(ApiMethod::wireName).toList());
         assertThat(Arrays.stream(ApiMethod.values())
                         .filter(method -> !BETWEEN_BROKERS.contains(method) && isAdministration(method.wireName())))
                 .as("each method that changes something is audited")
-                .containsExactlyInAnyOrderElementsOf(ChangeAudit.methods());
+                .containsExactlyInAnyOrderElementsOf(AUDITED);
 
         for (JsonCase one : jsonCases()) {
             rpc.call(one.line().event(), one.params());
@@ -349,6 +362,13 @@ final class ChangeAuditTest extends KafkaTestBase {
                 .as("a case for each API that changes something")
                 .hasSameElementsAs(KafkaService.apiNames().stream()
                         .filter(ChangeAuditTest::isAdministration)
+                        .toList());
+        assertThat(kafkaCases())
+                .extracting(one -> one.line().event())
+                .as("a case for each audited method")
+                .containsAll(AUDITED.stream()
+                        .filter(method -> !ONLY_IN_JSON_RPC.contains(method))
+                        .map(ApiMethod::wireName)
                         .toList());
         Map<String, Object> settings = Map.of(
                 "bootstrap.servers",

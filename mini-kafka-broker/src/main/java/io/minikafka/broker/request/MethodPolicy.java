@@ -1,0 +1,153 @@
+package io.minikafka.broker.request;
+
+import static io.minikafka.broker.request.MethodPolicy.Effect.AUDITED;
+import static io.minikafka.broker.request.MethodPolicy.Effect.READ_ONLY;
+import static io.minikafka.broker.request.MethodPolicy.Effect.REDACTED;
+import static io.minikafka.broker.request.MethodPolicy.Effect.UNAUDITED;
+import static io.minikafka.broker.request.RequestKind.LISTING;
+import static io.minikafka.broker.request.RequestKind.OTHER;
+import static io.minikafka.broker.request.RequestKind.WAITING;
+import static io.minikafka.broker.request.Throttling.BYTES_IN;
+import static io.minikafka.broker.request.Throttling.BYTES_OUT;
+import static io.minikafka.broker.request.Throttling.BY_TIME;
+import static io.minikafka.broker.request.Throttling.NEVER;
+import static io.minikafka.broker.request.WhenServed.AFTER_DISCONNECT;
+import static io.minikafka.broker.request.WhenServed.BEFORE_LOGIN;
+import static io.minikafka.broker.request.WhenServed.LOGGED_IN;
+import static io.minikafka.common.acl.AclOperation.ALTER;
+import static io.minikafka.common.acl.AclOperation.ALTER_CONFIGS;
+import static io.minikafka.common.acl.AclOperation.CLUSTER_ACTION;
+import static io.minikafka.common.acl.AclOperation.DESCRIBE;
+import static io.minikafka.common.acl.AclOperation.DESCRIBE_CONFIGS;
+
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.api.ApiMethod;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The table of what is true of each JSON-RPC method. It has no default, so a new method does not compile without its row. The first
+ * request loads it. Kafka's protocol has its own table, {@code KafkaApi}; {@code Forwarder} decides which broker serves a request.
+ *
+ * @param clusterPermission what the sender must be allowed to do with the whole cluster
+ * @param forwardedKind the kind of a request that other brokers serve
+ */
+public record MethodPolicy(
+        Optional<AclOperation> clusterPermission,
+        RequestKind kind,
+        RequestKind forwardedKind,
+        Effect effect,
+        WhenServed whenServed,
+        Throttling throttling) {
+    /** No permission for the cluster. The handler asks for permissions where it gets its data. */
+    private static final AclOperation NONE = null;
+
+    private static final Map<ApiMethod, MethodPolicy> TABLE = new EnumMap<>(ApiMethod.class); // complete when loaded
+
+    static {
+        for (ApiMethod method : ApiMethod.values()) {
+            TABLE.put(method, rowOf(method));
+        }
+    }
+
+    /** Whether a method changes something, and what the audit log shows of it. */
+    public enum Effect {
+        /**
+         * It only reads, and may take long. As a notification it does nothing: without responses, the broker would not notice that
+         * the client has disconnected, and could work for it for hours.
+         */
+        READ_ONLY,
+
+        /** It is the routine work of producers, consumers or brokers, or a login, which has audit lines of its own. */
+        UNAUDITED,
+
+        /** It changes something other than records. The audit log shows the whole request. */
+        AUDITED,
+
+        /** It is audited, and its request holds secrets. {@link ChangeAudit} says what the log shows of it. */
+        REDACTED
+    }
+
+    public static MethodPolicy of(ApiMethod method) {
+        return TABLE.get(method);
+    }
+
+    public boolean isAudited() {
+        return effect == AUDITED || effect == REDACTED;
+    }
+
+    private static MethodPolicy rowOf(ApiMethod method) {
+        return switch (method) {
+            case API_VERSIONS -> row(NONE, OTHER, UNAUDITED, BEFORE_LOGIN, NEVER);
+            case METADATA -> row(NONE, OTHER, READ_ONLY, LOGGED_IN, BY_TIME);
+            case CREATE_TOPICS -> row(NONE, OTHER, AUDITED, LOGGED_IN, BY_TIME);
+            case DELETE_TOPICS -> row(NONE, OTHER, AUDITED, LOGGED_IN, BY_TIME);
+            // Forwarded writes go one at a time, or each connection could have a thousand wait for other brokers.
+            case PRODUCE ->
+                row(NONE, WAITING, UNAUDITED, AFTER_DISCONNECT, BYTES_IN).forwardedAs(OTHER);
+            // The records of a forwarded fetch stay in the heap until the last leader has responded.
+            case FETCH -> row(NONE, WAITING, READ_ONLY, LOGGED_IN, BYTES_OUT).forwardedAs(LISTING);
+            case LIST_OFFSETS -> row(NONE, OTHER, READ_ONLY, LOGGED_IN, BY_TIME);
+            case FIND_COORDINATOR -> row(NONE, OTHER, READ_ONLY, LOGGED_IN, BY_TIME);
+            case CONSUMER_GROUP_HEARTBEAT -> row(NONE, OTHER, UNAUDITED, AFTER_DISCONNECT, NEVER);
+            case OFFSET_COMMIT -> row(NONE, OTHER, UNAUDITED, AFTER_DISCONNECT, BY_TIME);
+            case OFFSET_FETCH -> row(NONE, LISTING, READ_ONLY, LOGGED_IN, BY_TIME);
+            case LIST_GROUPS -> row(NONE, LISTING, READ_ONLY, LOGGED_IN, BY_TIME);
+            case DESCRIBE_GROUPS -> row(NONE, LISTING, READ_ONLY, LOGGED_IN, BY_TIME);
+            case DELETE_GROUPS -> row(NONE, OTHER, AUDITED, LOGGED_IN, BY_TIME);
+            case INIT_PRODUCER_ID -> row(NONE, OTHER, UNAUDITED, LOGGED_IN, BY_TIME);
+            case DELETE_RECORDS -> row(NONE, OTHER, AUDITED, LOGGED_IN, BY_TIME);
+            case CREATE_PARTITIONS -> row(NONE, OTHER, AUDITED, LOGGED_IN, BY_TIME);
+            case DESCRIBE_CONFIGS -> row(NONE, LISTING, READ_ONLY, LOGGED_IN, BY_TIME);
+            case ALTER_CONFIGS -> row(NONE, OTHER, AUDITED, LOGGED_IN, BY_TIME);
+            case DESCRIBE_LOG_DIRS -> row(NONE, LISTING, READ_ONLY, LOGGED_IN, BY_TIME);
+            case ALTER_OFFSETS -> row(NONE, OTHER, AUDITED, LOGGED_IN, BY_TIME);
+            case DESCRIBE_BROKER -> row(DESCRIBE, LISTING, READ_ONLY, LOGGED_IN, BY_TIME);
+            case DESCRIBE_HISTORY -> row(DESCRIBE, LISTING, READ_ONLY, LOGGED_IN, BY_TIME);
+            case TXN_OFFSET_COMMIT -> row(NONE, OTHER, UNAUDITED, AFTER_DISCONNECT, BY_TIME);
+            case END_TXN -> row(NONE, OTHER, UNAUDITED, AFTER_DISCONNECT, BY_TIME);
+            case LIST_TRANSACTIONS -> row(NONE, LISTING, READ_ONLY, LOGGED_IN, BY_TIME);
+            case DESCRIBE_TRANSACTIONS -> row(NONE, LISTING, READ_ONLY, LOGGED_IN, BY_TIME);
+            case DESCRIBE_PRODUCERS -> row(NONE, LISTING, READ_ONLY, LOGGED_IN, BY_TIME);
+            case ABORT_TRANSACTION -> row(NONE, OTHER, AUDITED, LOGGED_IN, BY_TIME);
+            case DESCRIBE_CLUSTER -> row(DESCRIBE, LISTING, READ_ONLY, LOGGED_IN, BY_TIME);
+            case REGISTER_BROKER -> row(CLUSTER_ACTION, OTHER, UNAUDITED, LOGGED_IN, BY_TIME);
+            case BROKER_HEARTBEAT -> row(CLUSTER_ACTION, OTHER, UNAUDITED, LOGGED_IN, BY_TIME);
+            case ALTER_PARTITIONS -> row(CLUSTER_ACTION, OTHER, UNAUDITED, LOGGED_IN, BY_TIME);
+            case CHANGE_METADATA -> row(CLUSTER_ACTION, OTHER, UNAUDITED, LOGGED_IN, BY_TIME);
+            case FOLLOW_METADATA -> row(DESCRIBE, WAITING, READ_ONLY, LOGGED_IN, BY_TIME);
+            case ELECT_LEADERS -> row(ALTER, OTHER, AUDITED, LOGGED_IN, BY_TIME);
+            case REASSIGN_PARTITIONS -> row(ALTER, OTHER, AUDITED, LOGGED_IN, BY_TIME);
+            case REMOVE_BROKER -> row(ALTER, OTHER, AUDITED, LOGGED_IN, BY_TIME);
+            case ADD_PARTITIONS_TO_TXN -> row(CLUSTER_ACTION, OTHER, UNAUDITED, LOGGED_IN, BY_TIME);
+            case WRITE_TXN_MARKERS -> row(CLUSTER_ACTION, OTHER, UNAUDITED, LOGGED_IN, BY_TIME);
+            case DESCRIBE_LAG -> row(NONE, OTHER, READ_ONLY, LOGGED_IN, BY_TIME);
+            case FIND_TRANSACTION -> row(CLUSTER_ACTION, OTHER, UNAUDITED, LOGGED_IN, BY_TIME);
+            case DESCRIBE_USERS -> row(DESCRIBE, LISTING, READ_ONLY, LOGGED_IN, BY_TIME);
+            case CREATE_USER -> row(ALTER, OTHER, REDACTED, LOGGED_IN, BY_TIME);
+            case CHANGE_PASSWORD -> row(ALTER, OTHER, REDACTED, LOGGED_IN, BY_TIME);
+            case DELETE_USER -> row(ALTER, OTHER, AUDITED, LOGGED_IN, BY_TIME);
+            case CREATE_TOKEN -> row(ALTER, OTHER, AUDITED, LOGGED_IN, BY_TIME);
+            case DELETE_TOKEN -> row(ALTER, OTHER, AUDITED, LOGGED_IN, BY_TIME);
+            case ALTER_SCRAM_CREDENTIALS -> row(ALTER, OTHER, REDACTED, LOGGED_IN, BY_TIME);
+            case AUTHENTICATE -> row(NONE, OTHER, UNAUDITED, BEFORE_LOGIN, BY_TIME);
+            case DESCRIBE_ACLS -> row(DESCRIBE, LISTING, READ_ONLY, LOGGED_IN, BY_TIME);
+            case CREATE_ACLS -> row(ALTER, OTHER, AUDITED, LOGGED_IN, BY_TIME);
+            case DELETE_ACLS -> row(ALTER, OTHER, AUDITED, LOGGED_IN, BY_TIME);
+            case EXPLAIN_ACCESS -> row(DESCRIBE, OTHER, READ_ONLY, LOGGED_IN, BY_TIME);
+            case DESCRIBE_REFUSALS -> row(DESCRIBE, OTHER, READ_ONLY, LOGGED_IN, BY_TIME);
+            case DESCRIBE_QUOTAS -> row(DESCRIBE_CONFIGS, LISTING, READ_ONLY, LOGGED_IN, BY_TIME);
+            case ALTER_QUOTAS -> row(ALTER_CONFIGS, OTHER, AUDITED, LOGGED_IN, BY_TIME);
+        };
+    }
+
+    private static MethodPolicy row(
+            AclOperation forCluster, RequestKind kind, Effect effect, WhenServed whenServed, Throttling throttling) {
+        return new MethodPolicy(Optional.ofNullable(forCluster), kind, kind, effect, whenServed, throttling);
+    }
+
+    private MethodPolicy forwardedAs(RequestKind other) {
+        return new MethodPolicy(clusterPermission, kind, other, effect, whenServed, throttling);
+    }
+}
