@@ -3,14 +3,13 @@ package io.minikafka.broker.kafka;
 import io.minikafka.broker.log.AppendResult;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.records.BatchWriter;
-import io.minikafka.broker.records.PendingWrites;
+import io.minikafka.broker.records.PartitionWrites;
 import io.minikafka.broker.records.TransactionalWrites;
 import io.minikafka.broker.records.WorkBudget;
 import io.minikafka.broker.records.WriteOrder;
 import io.minikafka.broker.request.SlowWriteException;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
-import io.minikafka.broker.topic.PartitionRole;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.transaction.TransactionEntry;
 import io.minikafka.broker.transaction.TransactionVersion;
@@ -27,7 +26,7 @@ import io.minikafka.wire.message.ProduceResponse;
 import io.minikafka.wire.message.ProduceResponse.BatchIndexAndErrorMessage;
 import io.minikafka.wire.message.ProduceResponse.PartitionProduceResponse;
 import io.minikafka.wire.message.ProduceResponse.TopicProduceResponse;
-import io.netty.buffer.ByteBuf;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -128,13 +127,30 @@ final class ProduceApi {
         return endpoint;
     }
 
+    /** Refuses the two older formats as what they are: their bytes would look like a damaged batch. */
+    private static void checkFormat(Partition partition, ByteBuffer records) {
+        if (!records.hasRemaining()) {
+            throw BrokerException.ofElement(
+                    ErrorCode.INVALID_RECORD, "no records for " + partition.id() + "; allowed: one at least");
+        }
+        if (records.remaining() > RecordBatch.MAGIC_AT) {
+            byte magic = records.get(records.position() + RecordBatch.MAGIC_AT);
+            if (magic == 0 || magic == 1) {
+                throw BrokerException.ofElement(
+                        ErrorCode.INVALID_RECORD,
+                        "records for " + partition.id() + " in the format with magic " + magic + "; allowed: "
+                                + RecordBatch.MAGIC);
+            }
+        }
+    }
+
     /** The writes of one request. */
     private final class Writing implements WriteOrder.Writes {
         private final ProduceRequest request;
         private final KafkaCall<ProduceResponse> call;
         private final Access access;
         private final TransactionalWrites transaction;
-        private final PendingWrites pending = new PendingWrites();
+        private final PartitionWrites writes;
         private final List<PartitionProduceResponse> written = new ArrayList<>(); // or failed
         private NamedLeaders leaders = NamedLeaders.NONE;
         private int recordErrors; // in the response
@@ -150,6 +166,8 @@ final class ProduceApi {
                             coordinator,
                             request.transactionalId,
                             call.version() < TRANSACTION_V2 ? TransactionVersion.V1 : TransactionVersion.V2);
+            this.writes = new PartitionWrites(
+                    writer, call.client(), transaction, request.acks == ACKS_ALL, ProduceApi::checkFormat);
         }
 
         @Override
@@ -197,12 +215,11 @@ final class ProduceApi {
         }
 
         private void reply(ProduceResponse response) {
-            if (pending.isEmpty() || request.acks == 0) {
+            if (!writes.arePending() || request.acks == 0) {
                 call.reply(response);
             } else {
                 call.exchange().releaseAttachment();
-                pending.whenSafe(
-                        call.client(), Math.max(0, request.timeoutMs), this::failed, () -> call.reply(response));
+                writes.whenSafe(Math.max(0, request.timeoutMs), this::failed, () -> call.reply(response));
             }
         }
 
@@ -214,18 +231,14 @@ final class ProduceApi {
                         ? topics.partition(access, AclOperation.WRITE, topic.topicId, data.index)
                         : topics.partition(access, AclOperation.WRITE, topic.name, data.index);
                 TopicNames.checkNotInternal(partition.id().topic(), "write");
-                PartitionRole role = partition.role();
-                role.requireWritable(request.acks == ACKS_ALL);
-                checkFormat(partition, data.records);
-                AppendResult appended = writer.write(
-                                call.client(), partition, data.records.nioBuffer(), turn, transaction)
-                        .appended();
+                ByteBuffer batches = data.records == null ? ByteBuffer.allocate(0) : data.records.nioBuffer();
+                AppendResult appended =
+                        writes.append(written.size(), partition, batches, turn).appended();
                 PartitionProduceResponse answer = new PartitionProduceResponse();
                 answer.index = data.index;
                 answer.baseOffset = appended.baseOffset();
                 answer.logAppendTimeMs = appended.logAppendTimeMs();
                 answer.logStartOffset = partition.logStartOffset();
-                pending.add(written.size(), partition, role, appended, request.acks == ACKS_ALL);
                 return answer;
             } catch (BrokerException e) {
                 PartitionProduceResponse answer = ProduceApi.failed(data.index, call, e);
@@ -259,23 +272,6 @@ final class ProduceApi {
             answer.currentLeader = new ProduceResponse.LeaderIdAndEpoch();
             answer.currentLeader.leaderId = named.id;
             answer.currentLeader.leaderEpoch = named.leaderEpoch;
-        }
-
-        /** Refuses the two older formats as what they are: their bytes would look like a damaged batch. */
-        private void checkFormat(Partition partition, ByteBuf records) {
-            if (records == null || !records.isReadable()) {
-                throw BrokerException.ofElement(
-                        ErrorCode.INVALID_RECORD, "no records for " + partition.id() + "; allowed: one at least");
-            }
-            if (records.readableBytes() > RecordBatch.MAGIC_AT) {
-                byte magic = records.getByte(records.readerIndex() + RecordBatch.MAGIC_AT);
-                if (magic == 0 || magic == 1) {
-                    throw BrokerException.ofElement(
-                            ErrorCode.INVALID_RECORD,
-                            "records for " + partition.id() + " in the format with magic " + magic + "; allowed: "
-                                    + RecordBatch.MAGIC);
-                }
-            }
         }
 
         /** The write did not get to the disk. */

@@ -8,7 +8,6 @@ import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.SlowWriteException;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
-import io.minikafka.broker.topic.PartitionRole;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.topic.Topics;
 import io.minikafka.broker.transaction.ProducerIdAndEpoch;
@@ -109,7 +108,7 @@ final class ProduceHandler implements Handler<Produce.Request, Produce.Result> {
         private final Access access;
         private final TransactionalWrites transaction;
         private final List<Produce.Written> written = new ArrayList<>();
-        private final PendingWrites pending = new PendingWrites();
+        private final PartitionWrites writes;
         private Map<String, BrokerException> notCreated = Map.of(); // by topic
         private int next; // element of the request
         private int position; // of its batches in the attachment
@@ -122,6 +121,12 @@ final class ProduceHandler implements Handler<Produce.Request, Produce.Result> {
                     .map(producer -> new TransactionalWrites(
                             access, coordinator, producer.transactionalId, TransactionVersion.V2))
                     .orElse(TransactionalWrites.NONE);
+            this.writes = new PartitionWrites(
+                    writer,
+                    exchange.client(),
+                    transaction,
+                    request.acks == Produce.ACKS_ALL,
+                    PartitionWrites.FormatCheck.NONE);
         }
 
         @Override
@@ -218,11 +223,8 @@ final class ProduceHandler implements Handler<Produce.Request, Produce.Result> {
                 throws SlowWriteException {
             try {
                 Partition partition = registry.partition(access, AclOperation.WRITE, id, topicId);
-                PartitionRole role = partition.role();
-                role.requireWritable(request.acks == Produce.ACKS_ALL);
-                BatchWriter.Written batch = writer.write(exchange.client(), partition, batches, turn, transaction);
+                BatchWriter.Written batch = writes.append(written.size(), partition, batches, turn);
                 AppendResult appended = batch.appended();
-                pending.add(written.size(), partition, role, appended, request.acks == Produce.ACKS_ALL);
                 written.add(new Produce.Written(
                         id, appended.baseOffset(), batch.count(), appended.logAppendTimeMs(), Optional.empty()));
             } catch (BrokerException e) {
@@ -234,12 +236,11 @@ final class ProduceHandler implements Handler<Produce.Request, Produce.Result> {
         private void reply() {
             if (request.acks == 0) {
                 exchange.reply(new Produce.Result(withoutOutcome(written)));
-            } else if (pending.isEmpty()) {
+            } else if (!writes.arePending()) {
                 exchange.reply(new Produce.Result(written));
             } else {
                 exchange.releaseAttachment();
-                pending.whenSafe(
-                        exchange.client(),
+                writes.whenSafe(
                         request.timeoutMs,
                         (index, failure) -> written.set(index, failed(written.get(index).partition, failure)),
                         () -> exchange.reply(new Produce.Result(written)));

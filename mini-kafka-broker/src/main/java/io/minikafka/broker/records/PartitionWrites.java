@@ -1,0 +1,128 @@
+package io.minikafka.broker.records;
+
+import io.minikafka.broker.log.AppendResult;
+import io.minikafka.broker.request.Client;
+import io.minikafka.broker.request.SlowWriteException;
+import io.minikafka.broker.topic.Partition;
+import io.minikafka.broker.topic.PartitionRole;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.netty.util.concurrent.Future;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The step for one partition of a produce request, in every protocol: checks that this broker may write, appends the batches, and
+ * remembers the writes that must be on the disk, or on all replicas in sync, before the response. One for each request.
+ *
+ * <p>Threads: the one that writes, until {@link #whenSafe}.
+ */
+public final class PartitionWrites {
+    private final BatchWriter writer;
+    private final Client client;
+    private final TransactionalWrites transaction;
+    private final boolean acksAll;
+    private final FormatCheck format;
+    private List<Write> pending = List.of(); // most requests of a single broker have none, and make no list
+    private boolean replicated;
+
+    private record Write(int index, CompletableFuture<Void> safe) {}
+
+    /** What a protocol demands of batches, before they are validated. */
+    @FunctionalInterface
+    public interface FormatCheck {
+        FormatCheck NONE = (partition, batches) -> {};
+
+        /** Throws a {@link BrokerException} that names what is wrong. */
+        void check(Partition partition, ByteBuffer batches);
+    }
+
+    /** Gets the writes that may be lost. */
+    @FunctionalInterface
+    public interface Failures {
+        /** Called with the index that {@link #append} got for the write. */
+        void failed(int index, BrokerException failure);
+    }
+
+    /** {@code transaction} has the response of the coordinator before the first append, or is NONE */
+    public PartitionWrites(
+            BatchWriter writer, Client client, TransactionalWrites transaction, boolean acksAll, FormatCheck format) {
+        this.writer = writer;
+        this.client = client;
+        this.transaction = transaction;
+        this.acksAll = acksAll;
+        this.format = format;
+    }
+
+    /**
+     * Appends all batches, or none, as {@link BatchWriter} does.
+     *
+     * @param index of the partition in the response
+     * @throws BrokerException that names what is wrong with the batches or with the partition
+     */
+    public BatchWriter.Written append(int index, Partition partition, ByteBuffer batches, WorkBudget budget)
+            throws SlowWriteException {
+        PartitionRole role = partition.role();
+        role.requireWritable(acksAll);
+        format.check(partition, batches);
+        BatchWriter.Written written = writer.write(client, partition, batches, budget, transaction);
+        addIfPending(index, partition, role, written.appended());
+        return written;
+    }
+
+    /** @param role of the partition before the write */
+    private void addIfPending(int index, Partition partition, PartitionRole role, AppendResult appended) {
+        boolean waitsForReplicas = acksAll && partition.isReplicated();
+        if (!waitsForReplicas && !partition.syncsCommits()) {
+            return;
+        }
+        if (pending.isEmpty()) {
+            pending = new ArrayList<>();
+        }
+        long endOffset = appended.lastOffset() + 1;
+        replicated |= waitsForReplicas;
+        pending.add(
+                new Write(index, waitsForReplicas ? role.whenCommitted(endOffset) : partition.whenStored(endOffset)));
+    }
+
+    /** Whether the response has to wait, with {@link #whenSafe}. */
+    public boolean arePending() {
+        return !pending.isEmpty();
+    }
+
+    /**
+     * Reports the failed writes when all are safe or have failed, and then runs {@code then}. On any thread.
+     *
+     * @param timeoutMs how long to wait for replicas. Writes that are not safe then fail with REQUEST_TIMED_OUT
+     */
+    public void whenSafe(int timeoutMs, Failures failures, Runnable then) {
+        CompletableFuture<?>[] all = pending.stream().map(Write::safe).toArray(CompletableFuture<?>[]::new);
+        CompletableFuture<Void> done = CompletableFuture.allOf(all);
+        if (replicated && !done.isDone()) {
+            Future<?> timer = client.later(() -> timeOut(timeoutMs), TimeUnit.MILLISECONDS.toNanos(timeoutMs));
+            done.whenComplete((safe, failure) -> timer.cancel(false));
+        }
+        done.whenComplete((safe, anyFailure) -> {
+            for (Write write : pending) {
+                write.safe().whenComplete((one, failure) -> {
+                    if (failure != null) {
+                        failures.failed(write.index(), BrokerException.of(failure));
+                    }
+                });
+            }
+            then.run();
+        });
+    }
+
+    private void timeOut(int timeoutMs) {
+        for (Write write : pending) {
+            write.safe()
+                    .completeExceptionally(BrokerException.ofElement(
+                            ErrorCode.REQUEST_TIMED_OUT,
+                            "not all replicas in sync have the records after " + timeoutMs + " ms"));
+        }
+    }
+}
