@@ -1,6 +1,6 @@
 package io.minikafka.broker.cluster;
 
-import io.minikafka.broker.overload.Networks;
+import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.broker.replica.BrokerConnections;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.api.ApiMessage;
@@ -111,7 +111,7 @@ public final class Peers implements AutoCloseable {
     /** The same for a client of a cluster without logins. */
     public <R extends ApiMessage> CompletableFuture<R> askForHost(
             String host, int brokerId, ApiRequest<R> request, Duration timeout) {
-        int key = Math.floorMod(Networks.networkOf(host).hashCode(), CONNECTIONS_OF_CLIENTS);
+        int key = Math.floorMod(ClientKey.of(host).hashCode(), CONNECTIONS_OF_CLIENTS);
         return ask(brokerId, new Sender(Integer.toString(key), Optional.empty()), request, timeout);
     }
 

@@ -1,7 +1,7 @@
 package io.minikafka.broker.connection;
 
 import io.minikafka.broker.connection.ReadGate.Reason;
-import io.minikafka.broker.overload.Networks;
+import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.ReadBuffers;
@@ -52,7 +52,7 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
     private final Channel channel;
     private final Peer peer;
     private final MemoryBudget budget;
-    private final String address;
+    private final ClientKey address;
     private final ReadBuffers buffers;
     private final ReadGate gate;
     private final AtomicInteger served = new AtomicInteger(); // complete requests that still have their memory
@@ -73,14 +73,14 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
         this.channel = channel;
         this.peer = peer;
         this.budget = budget;
-        this.address = Networks.networkOf(channel.remoteAddress());
+        this.address = ClientKey.of(channel.remoteAddress());
         this.buffers = ReadBuffers.installOn(channel, this);
         this.gate = new ReadGate(channel, peer, buffers);
         this.slowUntilNanos = nanoTime();
     }
 
     /** Whose clients have memory together. */
-    public String address() {
+    public ClientKey address() {
         return address;
     }
 

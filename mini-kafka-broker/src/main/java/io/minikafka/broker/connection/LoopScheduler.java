@@ -1,5 +1,6 @@
 package io.minikafka.broker.connection;
 
+import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.broker.overload.FairQueue;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.FastThreadLocal;
@@ -39,7 +40,7 @@ final class LoopScheduler {
         }
     };
 
-    private final FairQueue<Runnable> waiting = new FairQueue<>(TURNS_BY_AGE);
+    private final FairQueue<ClientKey, Runnable> waiting = new FairQueue<>(TURNS_BY_AGE);
     private long usedNanos;
     private long endNanos = TURN_NANOS; // of the turn of the present client, in used time
     private Object latest; // the client that has used some of it last
@@ -97,7 +98,7 @@ final class LoopScheduler {
     }
 
     /** Has {@code turn} called when it is the turn of this client. To be called on {@code loop}. */
-    static void add(EventExecutor loop, Runnable turn, String address, long neededNanos) {
+    static void add(EventExecutor loop, Runnable turn, ClientKey address, long neededNanos) {
         LoopScheduler line = OF_LOOP.get();
         line.waiting.add(turn, address, neededNanos);
         line.schedule(loop);
@@ -131,7 +132,7 @@ final class LoopScheduler {
     }
 
     private void next() {
-        FairQueue.Place<Runnable> next = waiting.next();
+        FairQueue.Place<ClientKey, Runnable> next = waiting.next();
         long startNanos = usedNanos;
         endNanos = startNanos + TURN_NANOS / Math.min(MAX_PARTS, 1 + waiting.size() / FEW);
         next.client().run();

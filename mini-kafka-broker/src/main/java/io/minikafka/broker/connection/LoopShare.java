@@ -1,7 +1,7 @@
 package io.minikafka.broker.connection;
 
 import io.minikafka.broker.connection.ReadGate.Reason;
-import io.minikafka.broker.overload.Networks;
+import io.minikafka.broker.overload.ClientKey;
 import io.netty.channel.Channel;
 import io.netty.util.Attribute;
 import io.netty.util.AttributeKey;
@@ -65,7 +65,7 @@ public final class LoopShare {
     private int depth; // of begun work inside other work
     private long lineNanos; // since when the client waits in line
     private boolean inLine;
-    private volatile String address; // null until somebody asks
+    private volatile ClientKey address; // null until somebody asks
     private int longPeriods; // until it counts as one that sends no long requests
     private boolean slowWithLargeRequests = true; // until it has sent one
 
@@ -91,9 +91,9 @@ public final class LoopShare {
     }
 
     /** Whose clients take turns together. On any thread. */
-    public String address() {
+    public ClientKey address() {
         if (address == null) { // most clients never wait
-            address = Networks.networkOf(peer);
+            address = ClientKey.of(peer);
         }
         return address;
     }

@@ -1,5 +1,6 @@
 package io.minikafka.broker.connection;
 
+import io.minikafka.broker.overload.ClientKey;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -51,7 +52,7 @@ final class MemoryPool {
     private final long newcomersLimit;
     private final List<MemoryPool> requests; // the pools for them, if this one is for answers
     private final AtomicLong held = new AtomicLong();
-    private final Map<String, Long> heldBy = new ConcurrentHashMap<>(); // the same by address
+    private final Map<ClientKey, Long> heldBy = new ConcurrentHashMap<>(); // the same by address
     private final AtomicLong served = new AtomicLong(); // the part for requests that are complete
     private final Set<ConnectionMemory> holders = ConcurrentHashMap.newKeySet();
     private final Set<Wait> waiting = new LinkedHashSet<>(); // each is equal only to itself

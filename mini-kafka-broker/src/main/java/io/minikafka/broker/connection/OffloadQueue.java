@@ -1,5 +1,6 @@
 package io.minikafka.broker.connection;
 
+import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.broker.overload.FairExecutor;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -22,8 +23,8 @@ public final class OffloadQueue {
     /** Event loops can find results faster than this thread writes them. Above so many, they write them themselves, and so slow down. */
     private static final int MAX_ANSWERS = 16;
 
-    private final FairExecutor thread;
-    private final FairExecutor longThread;
+    private final FairExecutor<ClientKey> thread;
+    private final FairExecutor<ClientKey> longThread;
     private final Function<LoopShare, CostEstimate> needs;
     private final AtomicInteger waitingAnswers = new AtomicInteger();
 
@@ -41,8 +42,8 @@ public final class OffloadQueue {
      * @param needs knows what a client needs here
      */
     public OffloadQueue(Executor thread, Executor longThread, Function<LoopShare, CostEstimate> needs) {
-        this.thread = new FairExecutor(thread, () -> Processor.usedNanos(), TURNS_BY_AGE);
-        this.longThread = new FairExecutor(longThread, () -> Processor.usedNanos(), TURNS_BY_AGE);
+        this.thread = new FairExecutor<>(thread, () -> Processor.usedNanos(), TURNS_BY_AGE);
+        this.longThread = new FairExecutor<>(longThread, () -> Processor.usedNanos(), TURNS_BY_AGE);
         this.needs = needs;
     }
 

@@ -1,6 +1,6 @@
 package io.minikafka.broker.connection;
 
-import io.minikafka.broker.overload.Networks;
+import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.security.LoginPolicy;
 import io.minikafka.broker.stats.ConnectionStats;
@@ -56,14 +56,14 @@ public final class Peer {
         this.listener = listener;
         this.logins = listener.logins();
         this.closings = closings;
-        this.initial = logins.anonymous(Networks.hostOf(address));
+        this.initial = logins.anonymous(ClientKey.hostOf(address));
         this.mustLogIn = logins.isRequired();
         this.principal = initial.principal();
     }
 
     /** The client has shown the certificate of a user, and so need not log in. */
     public void certified(String user) {
-        certified(logins.certified(user, Networks.hostOf(address)));
+        certified(logins.certified(user, ClientKey.hostOf(address)));
     }
 
     /** The other end has shown that it is a broker of this cluster. */

@@ -1,7 +1,7 @@
 package io.minikafka.broker.coordinator;
 
 import io.minikafka.broker.coordinator.CoordinatorThread.Answer;
-import io.minikafka.broker.overload.Networks;
+import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -226,7 +226,7 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
      */
     public <T> CompletableFuture<T> call(
             Access client, String key, Function<S, CompletableFuture<T>> request, Runnable after) {
-        Executor inTurn = turns.of(Networks.networkOf(client.host()), key);
+        Executor inTurn = turns.of(ClientKey.of(client.host()), key);
         return thread.call(inTurn, () -> answer(running(key), request), after);
     }
 
@@ -262,7 +262,7 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
     /** The same for a request of a client. It begins in turn with those of others, and one element needs no further turn. */
     public <E, R> CompletableFuture<List<R>> callEach(Access client, List<E> elements, Function<E, R> step) {
         return thread.call(
-                turns.of(Networks.networkOf(client.host()), ""),
+                turns.of(ClientKey.of(client.host()), ""),
                 () -> Answer.settled(
                         elements.size() == 1
                                 ? CompletableFuture.completedFuture(List.of(step.apply(elements.get(0))))

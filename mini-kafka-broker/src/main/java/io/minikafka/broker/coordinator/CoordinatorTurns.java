@@ -1,5 +1,6 @@
 package io.minikafka.broker.coordinator;
 
+import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.broker.overload.FairExecutor;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,18 +17,19 @@ import java.util.function.LongSupplier;
  */
 final class CoordinatorTurns {
     private final LongSupplier nanoTime;
-    private final FairExecutor owner;
-    private final Map<String, FairExecutor> keys = new ConcurrentHashMap<>(); // by address, of those that have tasks
+    private final FairExecutor<ClientKey> owner;
+    private final Map<ClientKey, FairExecutor<String>> keys =
+            new ConcurrentHashMap<>(); // by address, of those that have tasks
 
     CoordinatorTurns(Executor owner, LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
-        this.owner = new FairExecutor(owner, nanoTime, 1);
+        this.owner = new FairExecutor<>(owner, nanoTime, 1);
     }
 
     /** Runs tasks with the same address and key in their order. Throws a {@link RejectedExecutionException} if too many wait. */
-    Executor of(String address, String key) {
+    Executor of(ClientKey address, String key) {
         return task -> keys.compute(address, (same, known) -> {
-            FairExecutor ofAddress = known == null ? new FairExecutor(owner.of(address), nanoTime, 1) : known;
+            FairExecutor<String> ofAddress = known == null ? new FairExecutor<>(owner.of(address), nanoTime, 1) : known;
             ofAddress.of(key).execute(() -> {
                 try {
                     task.run();

@@ -1,6 +1,6 @@
 package io.minikafka.broker.forward;
 
-import io.minikafka.broker.overload.Networks;
+import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.Map;
@@ -20,11 +20,11 @@ final class OpenFetches {
 
     private final Map<Key, Integer> counts = new ConcurrentHashMap<>();
 
-    private record Key(String address, int broker) {}
+    private record Key(ClientKey client, int broker) {}
 
     /** Sends a fetch of a client of {@code host} with {@code asking}, or fails if there are too many. */
     <T> CompletableFuture<T> ask(String host, int broker, Supplier<CompletableFuture<T>> asking) {
-        Key key = new Key(Networks.networkOf(host), broker);
+        Key key = new Key(ClientKey.of(host), broker);
         CompletableFuture<T> answer = counts.merge(key, 1, Integer::sum) <= MAX
                 ? asking.get()
                 : CompletableFuture.failedFuture(BrokerException.ofElement(

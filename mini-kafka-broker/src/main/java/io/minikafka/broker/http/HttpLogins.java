@@ -1,7 +1,7 @@
 package io.minikafka.broker.http;
 
 import io.minikafka.broker.network.Encryption;
-import io.minikafka.broker.overload.Networks;
+import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.security.Login;
 import io.minikafka.broker.security.Logins;
@@ -121,7 +121,7 @@ public final class HttpLogins {
     }
 
     private static String host(HttpCall call) {
-        return Networks.hostOf(call.channel().remoteAddress());
+        return ClientKey.hostOf(call.channel().remoteAddress());
     }
 
     /** Whether a browser wants to show the answer. */

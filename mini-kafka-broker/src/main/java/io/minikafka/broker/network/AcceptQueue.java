@@ -1,7 +1,7 @@
 package io.minikafka.broker.network;
 
+import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.broker.overload.FairQueue;
-import io.minikafka.broker.overload.Networks;
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.function.Consumer;
@@ -16,7 +16,7 @@ final class AcceptQueue {
     private static final int MAX_BEGINNING = 32;
 
     private final EventExecutor acceptor;
-    private final FairQueue<Channel> waiting = new FairQueue<>(1);
+    private final FairQueue<ClientKey, Channel> waiting = new FairQueue<>(1);
     private final Consumer<Channel> begin;
     private int beginning;
 
@@ -27,7 +27,7 @@ final class AcceptQueue {
     }
 
     void add(Channel channel) {
-        waiting.add(channel, Networks.networkOf(channel.remoteAddress()), 0);
+        waiting.add(channel, ClientKey.of(channel.remoteAddress()), 0);
         beginNext();
     }
 
@@ -47,7 +47,7 @@ final class AcceptQueue {
     }
 
     private Channel takeNext() {
-        FairQueue.Place<Channel> next = waiting.next();
+        FairQueue.Place<ClientKey, Channel> next = waiting.next();
         waiting.used(next, 0); // all take the same
         return next.client();
     }

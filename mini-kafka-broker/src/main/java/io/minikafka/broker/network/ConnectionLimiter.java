@@ -2,7 +2,7 @@ package io.minikafka.broker.network;
 
 import io.minikafka.broker.connection.OpenConnections;
 import io.minikafka.broker.health.OncePerMinute;
-import io.minikafka.broker.overload.Networks;
+import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.broker.storage.OpenFiles;
 import io.netty.channel.Channel;
 import java.util.Collections;
@@ -42,9 +42,9 @@ final class ConnectionLimiter {
     private final OpenFiles files;
     private final OpenConnections open;
     private final Map<Channel, ProtocolDetector> connections;
-    private final Map<String, Integer> counts = new ConcurrentHashMap<>();
+    private final Map<ClientKey, Integer> counts = new ConcurrentHashMap<>();
     private final AtomicInteger total = new AtomicInteger();
-    private String busiest; // who has the most, as far as that is known
+    private ClientKey busiest; // who has the most, as far as that is known
     private final OncePerMinute refusals = new OncePerMinute(); // there may be thousands in a second
     private long madeRoomNanos = System.nanoTime();
     private long crowdedNanos; // since when there are too many
@@ -60,7 +60,7 @@ final class ConnectionLimiter {
 
     /** Gives a place to a new connection, until {@link #leave}. Returns false if there is none. */
     boolean take(Channel next) {
-        String address = Networks.networkOf(next.remoteAddress());
+        ClientKey address = ClientKey.of(next.remoteAddress());
         int count = counts.merge(address, 1, Integer::sum);
         int all = total.incrementAndGet();
         if (count > config.maxConnectionsPerIp()) {
@@ -80,14 +80,14 @@ final class ConnectionLimiter {
         return true;
     }
 
-    private int countOf(String address) {
+    private int countOf(ClientKey address) {
         return address == null ? 0 : counts.getOrDefault(address, 0);
     }
 
     /** The connection has ended. */
     void leave(Channel channel) {
         counts.computeIfPresent(
-                Networks.networkOf(channel.remoteAddress()), (address, count) -> count == 1 ? null : count - 1);
+                ClientKey.of(channel.remoteAddress()), (address, count) -> count == 1 ? null : count - 1);
         total.decrementAndGet();
     }
 

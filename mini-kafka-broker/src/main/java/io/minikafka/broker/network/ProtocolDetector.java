@@ -5,6 +5,7 @@ import io.minikafka.broker.connection.Linger;
 import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.connection.ProtocolService;
 import io.minikafka.broker.connection.ServedConnection;
+import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.common.error.BrokerException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -243,7 +244,7 @@ final class ProtocolDetector extends ByteToMessageDecoder implements ServedConne
     }
 
     /** Whose clients have places together. */
-    String address() {
+    ClientKey address() {
         return memory.address();
     }
 

@@ -21,10 +21,10 @@ public final class AddressTurns {
 
     private final Executor worker;
     private final int maxWaiting;
-    private final Map<String, Site> sites = new LinkedHashMap<>(); // the first one is the next
+    private final Map<ClientKey, Site> sites = new LinkedHashMap<>(); // the first one is the next
 
     private static final class Site {
-        final Map<String, Deque<Runnable>> lines = new LinkedHashMap<>(); // by network; the first one is the next
+        final Map<ClientKey, Deque<Runnable>> lines = new LinkedHashMap<>(); // by network; the first one is the next
         int waiting;
     }
 
@@ -43,9 +43,9 @@ public final class AddressTurns {
      * @throws RejectedExecutionException if too many tasks of this address wait, or if the worker has ended
      */
     public void execute(String host, Runnable task) {
-        String network = Networks.networkOf(host);
+        ClientKey network = ClientKey.of(host);
         synchronized (sites) {
-            Site site = sites.getOrDefault(Networks.siteOf(host), new Site());
+            Site site = sites.getOrDefault(network.site(), new Site());
             Deque<Runnable> line = site.lines.getOrDefault(network, new ArrayDeque<>());
             if (line.size() >= maxWaiting || site.waiting >= SITE_SHARE * maxWaiting) {
                 throw new RejectedExecutionException(line.size() + " tasks of " + network + " wait already");
@@ -54,16 +54,16 @@ public final class AddressTurns {
             line.add(task);
             site.lines.put(network, line);
             site.waiting++;
-            sites.put(Networks.siteOf(host), site);
+            sites.put(network.site(), site);
         }
     }
 
     private void runNext() {
         Runnable task;
         synchronized (sites) {
-            Map.Entry<String, Site> next = removeFirst(sites);
+            Map.Entry<ClientKey, Site> next = removeFirst(sites);
             Site site = next.getValue();
-            Map.Entry<String, Deque<Runnable>> line = removeFirst(site.lines);
+            Map.Entry<ClientKey, Deque<Runnable>> line = removeFirst(site.lines);
             task = line.getValue().remove();
             site.waiting--;
             if (!line.getValue().isEmpty()) {
@@ -76,9 +76,9 @@ public final class AddressTurns {
         task.run();
     }
 
-    private static <T> Map.Entry<String, T> removeFirst(Map<String, T> all) {
-        Iterator<Map.Entry<String, T>> entries = all.entrySet().iterator();
-        Map.Entry<String, T> first = Map.Entry.copyOf(entries.next());
+    private static <T> Map.Entry<ClientKey, T> removeFirst(Map<ClientKey, T> all) {
+        Iterator<Map.Entry<ClientKey, T>> entries = all.entrySet().iterator();
+        Map.Entry<ClientKey, T> first = Map.Entry.copyOf(entries.next());
         entries.remove();
         return first;
     }

@@ -12,10 +12,10 @@ import java.util.function.LongSupplier;
  *
  * <p>Threads: any; the monitor of {@code waiting} guards everything.
  */
-public final class FairExecutor {
+public final class FairExecutor<K> {
     private final Executor thread;
     private final LongSupplier nanoTime;
-    private final FairQueue<Task> waiting;
+    private final FairQueue<K, Task> waiting;
     private final Deque<Runnable> first = new ArrayDeque<>();
 
     private record Task(Runnable work, LongConsumer took) {}
@@ -31,7 +31,7 @@ public final class FairExecutor {
     }
 
     /** Runs the tasks of one client. Throws a {@link RejectedExecutionException} if too many wait. */
-    public Executor of(String client) {
+    public Executor of(K client) {
         return task -> execute(client, 0, task, nanos -> {});
     }
 
@@ -41,9 +41,9 @@ public final class FairExecutor {
      * @param neededNanos what it takes, as far as that is known
      * @param took is told how long it took
      */
-    public void execute(String client, long neededNanos, Runnable task, LongConsumer took) {
+    public void execute(K client, long neededNanos, Runnable task, LongConsumer took) {
         synchronized (waiting) {
-            FairQueue.Place<Task> place = waiting.add(new Task(task, took), client, neededNanos);
+            FairQueue.Place<K, Task> place = waiting.add(new Task(task, took), client, neededNanos);
             executeNext(() -> waiting.remove(place));
         }
     }
@@ -81,12 +81,12 @@ public final class FairExecutor {
             if (!first.isEmpty()) {
                 return first.remove();
             }
-            FairQueue.Place<Task> next = waiting.next();
+            FairQueue.Place<K, Task> next = waiting.next();
             return () -> run(next);
         }
     }
 
-    private void run(FairQueue.Place<Task> next) {
+    private void run(FairQueue.Place<K, Task> next) {
         long startNanos = nanoTime.getAsLong();
         try {
             next.client().work.run();

@@ -17,26 +17,26 @@ import java.util.TreeSet;
  *
  * <p>Threads: one at a time.
  */
-public final class FairQueue<T> {
+public final class FairQueue<K, T> {
     /** What each turn takes at least, in nanoseconds or bytes. */
     private static final long MIN_COST = 10_000;
 
     private final int turnsByAge;
-    private final Map<String, Group<T>> groups = new HashMap<>(); // by address
-    private final NavigableSet<Group<T>> order = new TreeSet<>(
-            Comparator.<Group<T>>comparingLong(group -> group.start).thenComparingLong(group -> group.number));
+    private final Map<K, Group<K, T>> groups = new HashMap<>(); // by address
+    private final NavigableSet<Group<K, T>> order = new TreeSet<>(
+            Comparator.<Group<K, T>>comparingLong(group -> group.start).thenComparingLong(group -> group.number));
     private long now; // when the latest turn began, if all addresses had been served at the same time
     private long added;
     private int size;
 
     /** Of one client; equal only to itself. */
-    public static final class Place<T> {
+    public static final class Place<K, T> {
         private final T client;
-        private final Group<T> group;
+        private final Group<K, T> group;
         private final long need;
         private final long number; // among clients that need the same, the first one comes first
 
-        private Place(T client, Group<T> group, long need, long number) {
+        private Place(T client, Group<K, T> group, long need, long number) {
             this.client = client;
             this.group = group;
             this.need = need;
@@ -49,16 +49,16 @@ public final class FairQueue<T> {
     }
 
     /** The clients of one address. */
-    private static final class Group<T> {
-        private final String address;
+    private static final class Group<K, T> {
+        private final K address;
         private final long number; // among addresses with the same start, the first one comes first
-        private final Set<Place<T>> byAge = new LinkedHashSet<>();
-        private final NavigableSet<Place<T>> byNeed = new TreeSet<>(
-                Comparator.<Place<T>>comparingLong(place -> place.need).thenComparingLong(place -> place.number));
+        private final Set<Place<K, T>> byAge = new LinkedHashSet<>();
+        private final NavigableSet<Place<K, T>> byNeed = new TreeSet<>(
+                Comparator.<Place<K, T>>comparingLong(place -> place.need).thenComparingLong(place -> place.number));
         private long start; // of its next turn, on the clock of now
         private int turns;
 
-        private Group(String address, long start, long number) {
+        private Group(K address, long start, long number) {
             this.address = address;
             this.start = start;
             this.number = number;
@@ -70,9 +70,9 @@ public final class FairQueue<T> {
         this.turnsByAge = turnsByAge;
     }
 
-    public Place<T> add(T client, String address, long need) {
-        Group<T> group = groups.computeIfAbsent(address, first -> new Group<>(first, now, added));
-        Place<T> place = new Place<>(client, group, need, added++);
+    public Place<K, T> add(T client, K address, long need) {
+        Group<K, T> group = groups.computeIfAbsent(address, first -> new Group<>(first, now, added));
+        Place<K, T> place = new Place<>(client, group, need, added++);
         group.byAge.add(place);
         group.byNeed.add(place);
         order.add(group);
@@ -81,15 +81,15 @@ public final class FairQueue<T> {
     }
 
     /** Whose turn is next, if nobody else comes. There must be one. */
-    public Place<T> first() {
-        Group<T> group = order.first();
+    public Place<K, T> first() {
+        Group<K, T> group = order.first();
         boolean isByAge = (group.turns + 1) % turnsByAge == 0;
         return isByAge ? group.byAge.iterator().next() : group.byNeed.first();
     }
 
     /** The same, and the client leaves the line. {@link #used} has to follow. */
-    public Place<T> next() {
-        Place<T> next = first();
+    public Place<K, T> next() {
+        Place<K, T> next = first();
         next.group.turns++;
         now = Math.max(now, next.group.start);
         remove(next);
@@ -97,9 +97,9 @@ public final class FairQueue<T> {
     }
 
     /** The turn took so many nanoseconds, or bytes. */
-    public void used(Place<T> place, long cost) {
+    public void used(Place<K, T> place, long cost) {
         long counted = MIN_COST + cost;
-        Group<T> group = place.group;
+        Group<K, T> group = place.group;
         boolean waits = order.remove(group); // before its order changes
         group.start += counted;
         if (waits) {
@@ -109,8 +109,8 @@ public final class FairQueue<T> {
         now += counted / (order.size() + (waits ? 0 : 1));
     }
 
-    public void remove(Place<T> place) {
-        Group<T> group = place.group;
+    public void remove(Place<K, T> place) {
+        Group<K, T> group = place.group;
         group.byAge.remove(place);
         group.byNeed.remove(place);
         if (group.byAge.isEmpty()) {

@@ -12,28 +12,29 @@ import java.util.function.Consumer;
  */
 public final class FairSemaphore {
     private final int count;
-    private final Map<String, Address> addresses = new HashMap<>(); // those that have a place, or wait for one
-    private final FairQueue<Address> line = new FairQueue<>(1); // once for each further place that the address may get
+    private final Map<ClientKey, Address> addresses = new HashMap<>(); // those that have a place, or wait for one
+    private final FairQueue<ClientKey, Address> line =
+            new FairQueue<>(1); // once for each further place that the address may get
     private int taken;
 
     private static final class Address {
-        private final String name;
-        private final FairQueue<Consumer<Place>> waiting = new FairQueue<>(1);
+        private final ClientKey name;
+        private final FairQueue<String, Consumer<Place>> waiting = new FairQueue<>(1);
         private int inLine;
         private int taken;
 
-        Address(String name) {
+        Address(ClientKey name) {
             this.name = name;
         }
     }
 
     /** A place that somebody has got. */
     public final class Place {
-        private final FairQueue.Place<Address> ofAddress;
-        private final FairQueue.Place<Consumer<Place>> ofKind;
+        private final FairQueue.Place<ClientKey, Address> ofAddress;
+        private final FairQueue.Place<String, Consumer<Place>> ofKind;
         private boolean isLeft;
 
-        private Place(FairQueue.Place<Address> ofAddress, FairQueue.Place<Consumer<Place>> ofKind) {
+        private Place(FairQueue.Place<ClientKey, Address> ofAddress, FairQueue.Place<String, Consumer<Place>> ofKind) {
             this.ofAddress = ofAddress;
             this.ofKind = ofKind;
         }
@@ -62,7 +63,7 @@ public final class FairSemaphore {
     }
 
     /** Calls {@code begin} with a place: now, or on the thread that frees one. */
-    public void take(String address, String kind, Consumer<Place> begin) {
+    public void take(ClientKey address, String kind, Consumer<Place> begin) {
         synchronized (addresses) {
             Address asking = addresses.computeIfAbsent(address, Address::new);
             asking.waiting.add(begin, kind, 0);
@@ -92,7 +93,7 @@ public final class FairSemaphore {
             if (taken == count || line.size() == 0) {
                 return null;
             }
-            FairQueue.Place<Address> next = line.next();
+            FairQueue.Place<ClientKey, Address> next = line.next();
             Address address = next.client();
             taken++;
             address.taken++;

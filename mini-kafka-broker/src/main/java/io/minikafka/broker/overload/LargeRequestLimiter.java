@@ -37,7 +37,7 @@ public final class LargeRequestLimiter {
     }
 
     private static final class Line {
-        private final FairQueue<Read> waiting = new FairQueue<>(TURNS_BY_AGE);
+        private final FairQueue<ClientKey, Read> waiting = new FairQueue<>(TURNS_BY_AGE);
         private long held; // by its requests that have begun
 
         boolean isEmpty() {
@@ -49,7 +49,7 @@ public final class LargeRequestLimiter {
         }
 
         Read begin() {
-            FairQueue.Place<Read> next = waiting.next();
+            FairQueue.Place<ClientKey, Read> next = waiting.next();
             long bytes = next.client().bytes;
             waiting.used(next, bytes); // to read a byte takes some nanoseconds
             held += bytes;
@@ -68,7 +68,7 @@ public final class LargeRequestLimiter {
      * @param bytes that it needs of the heap; 0 if it waits for nobody
      * @param isSlow whether the last one of the client took long, or there was none
      */
-    public Read begin(String address, long bytes, boolean isSlow) {
+    public Read begin(ClientKey address, long bytes, boolean isSlow) {
         Read read = new Read(bytes, isSlow);
         if (bytes == 0) {
             read.begun.complete(null);

@@ -5,7 +5,7 @@ import io.minikafka.broker.connection.ListenerPolicy;
 import io.minikafka.broker.connection.LoopShare;
 import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.group.MemberConnection;
-import io.minikafka.broker.overload.Networks;
+import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.security.Quotas;
 import io.netty.channel.Channel;
@@ -443,7 +443,7 @@ public final class Client implements MemberConnection {
 
     @Override
     public String host() {
-        return Networks.hostOf(channel.remoteAddress());
+        return ClientKey.hostOf(channel.remoteAddress());
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.minikafka.broker.security;
 
-import io.minikafka.broker.overload.Networks;
+import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclFilter;
 import io.minikafka.common.acl.ResourceType;
@@ -51,7 +51,7 @@ public final class AclCheck {
         if (address == null) {
             throw wrong("the host", host, "an IP address, or " + Acl.ANY);
         }
-        return Networks.hostOf(address);
+        return ClientKey.hostOf(address);
     }
 
     private static BrokerException wrong(String what, String is, String allowed) {

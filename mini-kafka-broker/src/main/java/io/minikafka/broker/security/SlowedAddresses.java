@@ -1,6 +1,6 @@
 package io.minikafka.broker.security;
 
-import io.minikafka.broker.overload.Networks;
+import io.minikafka.broker.overload.ClientKey;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,11 +30,11 @@ final class SlowedAddresses {
     private static final int MAX_COUNTED = 50; // above those without a delay
     private static final int MAX_ADDRESSES = 10_000;
 
-    private final Map<String, Address> addresses = new LinkedHashMap<>(16, 0.75f, true) {
+    private final Map<ClientKey, Address> addresses = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Address> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<ClientKey, Address> eldest) {
             return size() > MAX_ADDRESSES;
         }
     };
@@ -61,7 +61,8 @@ final class SlowedAddresses {
 
     /** How long a login has to wait. It counts as begun after that, unless it is refused. */
     long delayNanos(String host, long nowNanos) {
-        List<Address> slowed = Stream.of(Networks.networkOf(host), Networks.siteOf(host))
+        ClientKey client = ClientKey.of(host);
+        List<Address> slowed = Stream.of(client, client.site())
                 .map(addresses::get)
                 .filter(address -> address != null && address.isSlowed(nowNanos))
                 .toList();
@@ -78,15 +79,16 @@ final class SlowedAddresses {
     }
 
     void failed(String host, long nowNanos) {
-        boolean wasSlowed = count(Networks.networkOf(host), FREE, nowNanos);
-        if (!wasSlowed && !Networks.siteOf(host).equals(host)) {
-            count(Networks.siteOf(host), FREE_OF_SITE, nowNanos);
+        ClientKey client = ClientKey.of(host);
+        boolean wasSlowed = count(client, FREE, nowNanos);
+        if (!wasSlowed && !client.site().equals(client)) {
+            count(client.site(), FREE_OF_SITE, nowNanos);
         }
     }
 
     /** Returns whether the address was slowed already. */
-    private boolean count(String name, int free, long nowNanos) {
-        Address address = addresses.computeIfAbsent(name, key -> new Address(free, nowNanos));
+    private boolean count(ClientKey client, int free, long nowNanos) {
+        Address address = addresses.computeIfAbsent(client, key -> new Address(free, nowNanos));
         boolean wasSlowed = address.isSlowed(nowNanos);
         address.failures = Math.min(address.failures + 1, free + MAX_COUNTED);
         return wasSlowed;

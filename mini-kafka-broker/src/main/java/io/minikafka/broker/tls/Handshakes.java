@@ -1,7 +1,7 @@
 package io.minikafka.broker.tls;
 
 import io.minikafka.broker.overload.AddressTurns;
-import io.minikafka.broker.overload.Networks;
+import io.minikafka.broker.overload.ClientKey;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import java.util.concurrent.Executor;
@@ -24,7 +24,7 @@ public final class Handshakes {
 
     /** For the handshake of one connection. */
     Executor of(Channel channel) {
-        String host = Networks.hostOf(channel.remoteAddress());
+        String host = ClientKey.hostOf(channel.remoteAddress());
         return task -> {
             if (channel.pipeline().get(SslHandler.class).handshakeFuture().isDone()) {
                 channel.close(); // with TLS 1.2, a client could begin further ones as often as it likes

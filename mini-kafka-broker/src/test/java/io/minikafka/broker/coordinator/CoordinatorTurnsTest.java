@@ -3,6 +3,7 @@ package io.minikafka.broker.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minikafka.broker.overload.ClientKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
@@ -23,7 +24,7 @@ final class CoordinatorTurnsTest {
             () -> 0);
 
     private void add(String address, String group, String task) {
-        turns.of(address, group).execute(() -> done.add(task));
+        turns.of(ClientKey.of(address), group).execute(() -> done.add(task));
     }
 
     private void run(int tasks) {

@@ -15,7 +15,7 @@ final class FairExecutorTest {
     private final List<Runnable> queue = new ArrayList<>();
     private final List<String> done = new ArrayList<>();
     private long nowNanos;
-    private final FairExecutor turns = new FairExecutor(
+    private final FairExecutor<String> turns = new FairExecutor<>(
             task -> {
                 if (queue.size() == ROOM) {
                     throw new RejectedExecutionException("full");

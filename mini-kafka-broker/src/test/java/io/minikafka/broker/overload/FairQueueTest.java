@@ -7,12 +7,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class FairQueueTest {
-    private final FairQueue<String> line = new FairQueue<>(4);
+    private final FairQueue<String, String> line = new FairQueue<>(4);
 
     private List<String> next(int count) {
         List<String> next = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            FairQueue.Place<String> place = line.next();
+            FairQueue.Place<String, String> place = line.next();
             next.add(place.client());
             line.used(place, place.client().equals("much") ? 990_000 : 90_000);
         }
@@ -67,7 +67,7 @@ final class FairQueueTest {
 
     @Test
     void whoLeavesTheLineGetsNoTurn() {
-        FairQueue.Place<String> place = line.add("gone", "10.0.0.1", 1);
+        FairQueue.Place<String, String> place = line.add("gone", "10.0.0.1", 1);
         line.add("there", "10.0.0.1", 1);
 
         line.remove(place);

@@ -13,7 +13,7 @@ final class FairSemaphoreTest {
 
     private void take(int times, String address, String kind) {
         for (int i = 0; i < times; i++) {
-            places.take(address, kind, place -> {
+            places.take(ClientKey.of(address), kind, place -> {
                 begun.add(address + " " + kind);
                 taken.add(place);
             });

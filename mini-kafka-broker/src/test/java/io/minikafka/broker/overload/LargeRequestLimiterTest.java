@@ -8,7 +8,7 @@ final class LargeRequestLimiterTest {
     private final LargeRequestLimiter reads = new LargeRequestLimiter(100);
 
     private LargeRequestLimiter.Read begin(long bytes, boolean isSlow) {
-        return reads.begin("10.0.0.1", bytes, isSlow);
+        return reads.begin(ClientKey.of("10.0.0.1"), bytes, isSlow);
     }
 
     @Test

@@ -4,7 +4,7 @@ import io.minikafka.broker.http.HttpAnswer;
 import io.minikafka.broker.http.HttpCall;
 import io.minikafka.broker.http.HttpLogins;
 import io.minikafka.broker.http.HttpRefusal;
-import io.minikafka.broker.overload.Networks;
+import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.tls.ClientTls;
 import io.netty.buffer.ByteBuf;
@@ -47,7 +47,7 @@ final class LeaderEvents implements EventSource.Listener {
     /** @param silence after which the broker is taken for dead */
     void open(HttpCall call, Optional<ClientTls> tls, Duration silence) {
         Map<CharSequence, String> headers = new HashMap<>();
-        headers.put(StreamRequest.FORWARDED, Networks.hostOf(call.channel().remoteAddress()));
+        headers.put(StreamRequest.FORWARDED, ClientKey.hostOf(call.channel().remoteAddress()));
         call.header(StreamRequest.LAST_EVENT_ID).ifPresent(id -> headers.put(StreamRequest.LAST_EVENT_ID, id));
         call.header(HttpHeaderNames.USER_AGENT).ifPresent(agent -> headers.put(HttpHeaderNames.USER_AGENT, agent));
         if (tls.isPresent()) {
