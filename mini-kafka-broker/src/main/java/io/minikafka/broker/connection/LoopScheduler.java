@@ -132,11 +132,11 @@ final class LoopScheduler {
     }
 
     private void next() {
-        FairQueue.Place<ClientKey, Runnable> next = waiting.next();
+        FairQueue.Entry<Runnable> next = waiting.next();
         long startNanos = usedNanos;
         endNanos = startNanos + TURN_NANOS / Math.min(MAX_PARTS, 1 + waiting.size() / FEW);
-        next.client().run();
+        next.item().run();
         // A client cannot help it if the process pauses, or if Java loads classes for it.
-        waiting.used(next, Math.min(usedNanos - startNanos, TURN_NANOS));
+        waiting.charge(next, Math.min(usedNanos - startNanos, TURN_NANOS));
     }
 }

@@ -7,54 +7,54 @@ import io.netty.util.concurrent.EventExecutor;
 import java.util.function.Consumer;
 
 /**
- * Connections that were accepted and wait for their event loop. Only a few begin at a time: the other tasks of the loop would wait
- * behind thousands of them. Addresses take turns, so a client that connects thousands of times does not hold up others.
+ * Admission: a {@link FairQueue} of new connections that wait for their event loop. Only a few start at a time, because the other
+ * tasks of the loop would wait behind thousands of them. A client that connects thousands of times does not hold up others.
  *
  * <p>Threads: the accepting one, unless a method says something else.
  */
 final class AcceptQueue {
-    private static final int MAX_BEGINNING = 32;
+    private static final int MAX_STARTING = 32;
 
     private final EventExecutor acceptor;
-    private final FairQueue<ClientKey, Channel> waiting = new FairQueue<>(1);
-    private final Consumer<Channel> begin;
-    private int beginning;
+    private final FairQueue<ClientKey, Channel> queue = new FairQueue<>(1);
+    private final Consumer<Channel> start;
+    private int starting;
 
-    /** @param begin hands a connection to its event loop; {@link #begun} has to follow */
-    AcceptQueue(EventExecutor acceptor, Consumer<Channel> begin) {
+    /** @param start hands a connection to its event loop; {@link #started} has to follow */
+    AcceptQueue(EventExecutor acceptor, Consumer<Channel> start) {
         this.acceptor = acceptor;
-        this.begin = begin;
+        this.start = start;
     }
 
     void add(Channel channel) {
-        waiting.add(channel, ClientKey.of(channel.remoteAddress()), 0);
-        beginNext();
+        queue.add(channel, ClientKey.of(channel.remoteAddress()), 0);
+        startNext();
     }
 
-    /** The event loop has begun with a connection, or it never will. On any thread. */
-    void begun() {
+    /** The event loop has started a connection, or it never will. On any thread. */
+    void started() {
         acceptor.execute(() -> {
-            beginning--;
-            beginNext();
+            starting--;
+            startNext();
         });
     }
 
-    private void beginNext() {
-        while (beginning < MAX_BEGINNING && waiting.size() > 0) {
-            beginning++;
-            begin.accept(takeNext());
+    private void startNext() {
+        while (starting < MAX_STARTING && queue.size() > 0) {
+            starting++;
+            start.accept(takeNext());
         }
     }
 
     private Channel takeNext() {
-        FairQueue.Place<ClientKey, Channel> next = waiting.next();
-        waiting.used(next, 0); // all take the same
-        return next.client();
+        FairQueue.Entry<Channel> next = queue.next();
+        queue.charge(next, 0); // all cost the same
+        return next.item();
     }
 
     /** Closes those that wait. */
     void close() {
-        while (waiting.size() > 0) {
+        while (queue.size() > 0) {
             takeNext().unsafe().closeForcibly();
         }
     }

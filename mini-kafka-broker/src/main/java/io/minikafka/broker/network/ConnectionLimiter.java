@@ -16,16 +16,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides who may connect. Where more want to than there may be, the address that has the most connections loses some, so nobody keeps
- * out other addresses.
+ * Admission: counts the connections of each {@link ClientKey}, and of all together. At the total limit, the client that has the most
+ * loses connections, idle ones first (as in longest queue drop). So no client keeps out the others.
  *
- * <p>Threads: the event loop that accepts connections asks; that of each connection says that it has ended.
+ * <p>Threads: the event loop that accepts connections acquires permits; that of each connection releases its permit.
  */
 final class ConnectionLimiter {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionLimiter.class);
 
     /** How often unused connections are closed while there are too many. */
-    private static final long MAKING_ROOM_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long EVICTION_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     /** How many then: closing one takes a tenth of a millisecond, and others wait. */
     private static final int MAX_CLOSED_TOGETHER = 50;
@@ -33,7 +33,7 @@ final class ConnectionLimiter {
     /** Unused are those whose last request came earlier than this. Members of groups send one every five seconds. */
     private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** Until there is room, that time gets shorter: one client may use thousands of connections now and then. */
+    /** While there are too many, that time gets shorter: one client may use thousands of connections now and then. */
     private static final long MIN_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final int PAUSE_SHRINKS = 5; // so many times as fast as the time passes
@@ -44,12 +44,12 @@ final class ConnectionLimiter {
     private final Map<Channel, ProtocolDetector> connections;
     private final Map<ClientKey, Integer> counts = new ConcurrentHashMap<>();
     private final AtomicInteger total = new AtomicInteger();
-    private ClientKey busiest; // who has the most, as far as that is known
+    private ClientKey busiest; // the client that has the most, as far as that is known
     private final OncePerMinute refusals = new OncePerMinute(); // there may be thousands in a second
-    private long madeRoomNanos = System.nanoTime();
+    private long evictedNanos = System.nanoTime();
     private long crowdedNanos; // since when there are too many
 
-    /** @param connections those that have a place, until they have ended */
+    /** @param connections those that have a permit, until they have ended */
     ConnectionLimiter(
             NetworkConfig config, OpenFiles files, OpenConnections open, Map<Channel, ProtocolDetector> connections) {
         this.config = config;
@@ -58,17 +58,17 @@ final class ConnectionLimiter {
         this.connections = connections;
     }
 
-    /** Gives a place to a new connection, until {@link #leave}. Returns false if there is none. */
-    boolean take(Channel next) {
-        ClientKey address = ClientKey.of(next.remoteAddress());
-        int count = counts.merge(address, 1, Integer::sum);
+    /** Gives a permit to a new connection, until {@link #release}. Returns false if there is none. */
+    boolean tryAcquire(Channel next) {
+        ClientKey client = ClientKey.of(next.remoteAddress());
+        int count = counts.merge(client, 1, Integer::sum);
         int all = total.incrementAndGet();
         if (count > config.maxConnectionsPerIp()) {
             refuse(next, config.maxConnectionsPerIp() + " from this address already (max.connections.per.ip)");
             return false;
         }
         if (count > countOf(busiest)) {
-            busiest = address;
+            busiest = client;
         }
         if (all > config.maxConnections() || !files.allowConnections(all)) {
             closeUnused();
@@ -80,19 +80,19 @@ final class ConnectionLimiter {
         return true;
     }
 
-    private int countOf(ClientKey address) {
-        return address == null ? 0 : counts.getOrDefault(address, 0);
+    private int countOf(ClientKey client) {
+        return client == null ? 0 : counts.getOrDefault(client, 0);
     }
 
     /** The connection has ended. */
-    void leave(Channel channel) {
+    void release(Channel channel) {
         counts.computeIfPresent(
-                ClientKey.of(channel.remoteAddress()), (address, count) -> count == 1 ? null : count - 1);
+                ClientKey.of(channel.remoteAddress()), (client, count) -> count == 1 ? null : count - 1);
         total.decrementAndGet();
     }
 
     private void refuse(Channel next, String reason) {
-        leave(next);
+        release(next);
         open.refused();
         refusals.say(unsaid -> LOG.warn(
                 "Refusing the connection of {}: there are {}{}",
@@ -101,12 +101,12 @@ final class ConnectionLimiter {
                 OncePerMinute.more(unsaid, "such connections")));
     }
 
-    /** Otherwise one client could keep out all others of its address. Who is refused now tries again. */
+    /** Otherwise one client could keep out all others of its address. A client that is refused now tries again. */
     private void closeUnused() {
         long now = System.nanoTime();
-        long sinceNanos = now - madeRoomNanos;
-        if (sinceNanos > MAKING_ROOM_NANOS) {
-            madeRoomNanos = now;
+        long sinceNanos = now - evictedNanos;
+        if (sinceNanos > EVICTION_INTERVAL_NANOS) {
+            evictedNanos = now;
             crowdedNanos = sinceNanos > MAX_PAUSE_NANOS ? now : crowdedNanos;
             long pauseNanos = Math.max(MIN_PAUSE_NANOS, MAX_PAUSE_NANOS - PAUSE_SHRINKS * (now - crowdedNanos));
             busiest = Collections.max(counts.entrySet(), Map.Entry.comparingByValue())
@@ -120,12 +120,12 @@ final class ConnectionLimiter {
 
     private Stream<ProtocolDetector> ofBusiest() {
         return connections.values().stream()
-                .filter(connection -> connection.address().equals(busiest) && connection.mayLose());
+                .filter(connection -> connection.clientKey().equals(busiest) && connection.isEvictable());
     }
 
     private boolean closeOneOfBusiest() {
-        Optional<ProtocolDetector> lost = ofBusiest().findAny();
-        lost.ifPresent(ProtocolDetector::lose);
-        return lost.isPresent();
+        Optional<ProtocolDetector> evicted = ofBusiest().findAny();
+        evicted.ifPresent(ProtocolDetector::evict);
+        return evicted.isPresent();
     }
 }

@@ -70,8 +70,8 @@ public final class NetworkServer implements AutoCloseable {
     private final EventLoopGroup acceptor; // the same for a broker with one loop, which is to be small
     private final Function<ConnectionMemory, ChannelHandler> firstTurns;
     private final Map<Channel, ProtocolDetector> connections = new ConcurrentHashMap<>();
-    private final ConnectionLimiter places;
-    private final AcceptQueue newcomers;
+    private final ConnectionLimiter limiter;
+    private final AcceptQueue acceptQueue;
     private final OpenConnections open;
     private final OncePerMinute strangers = new OncePerMinute();
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
@@ -95,9 +95,9 @@ public final class NetworkServer implements AutoCloseable {
                 ? loops
                 : new MultiThreadIoEventLoopGroup(
                         1, new DefaultThreadFactory("mini-kafka-accept"), Transport.BEST.handlers());
-        this.newcomers = new AcceptQueue(
+        this.acceptQueue = new AcceptQueue(
                 acceptor.next(), channel -> channel.attr(DOOR).get().letIn(channel));
-        this.places = new ConnectionLimiter(config, files, open, connections);
+        this.limiter = new ConnectionLimiter(config, files, open, connections);
     }
 
     /** Creates the event loops of a server. Their threads start with their first tasks. */
@@ -169,14 +169,14 @@ public final class NetworkServer implements AutoCloseable {
         @Override
         public void channelRead(ChannelHandlerContext ctx, Object accepted) {
             Channel channel = (Channel) accepted;
-            if (!places.take(channel)) {
+            if (!limiter.tryAcquire(channel)) {
                 channel.unsafe().closeForcibly();
             } else if (SocketState.isReset(channel)) { // thousands of them would delay others with what they have sent
                 channel.unsafe().closeForcibly();
-                places.leave(channel);
+                limiter.release(channel);
             } else {
                 channel.attr(DOOR).set(this);
-                newcomers.add(channel);
+                acceptQueue.add(channel);
             }
         }
 
@@ -184,10 +184,10 @@ public final class NetworkServer implements AutoCloseable {
             channel.closeFuture().addListener(closed -> {
                 ProtocolDetector connection = connections.get(channel);
                 if (connection == null) { // its event loop has ended
-                    newcomers.begun();
-                    places.leave(channel);
+                    acceptQueue.started();
+                    limiter.release(channel);
                 } else {
-                    connection.ended().addListener(done -> places.leave(channel));
+                    connection.ended().addListener(done -> limiter.release(channel));
                 }
             });
             context.fireChannelRead(channel);
@@ -201,7 +201,7 @@ public final class NetworkServer implements AutoCloseable {
         ProtocolDetector connection =
                 new ProtocolDetector(channel, peer, memory, service.protocols(), service.encryption(), foreign);
         connections.put(channel, connection);
-        newcomers.begun();
+        acceptQueue.started();
         connection.ended().addListener(done -> {
             connections.remove(channel);
             open.remove(peer);
@@ -253,7 +253,7 @@ public final class NetworkServer implements AutoCloseable {
         }
         listeners.forEach(Listener::close); // event loops may end without closing their channels
         connections.keySet().forEach(Channel::close);
-        acceptor.execute(newcomers::close);
+        acceptor.execute(acceptQueue::close);
         loops.shutdownGracefully(0, 5, TimeUnit.SECONDS).awaitUninterruptibly();
         // Last, because the event loops tell it with which connections they have begun.
         acceptor.shutdownGracefully(0, 5, TimeUnit.SECONDS).awaitUninterruptibly();

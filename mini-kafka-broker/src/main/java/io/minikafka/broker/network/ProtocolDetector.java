@@ -243,18 +243,17 @@ final class ProtocolDetector extends ByteToMessageDecoder implements ServedConne
         return now - usedNanos > (requests == 0 ? MAX_SILENCE_NANOS : pauseNanos);
     }
 
-    /** Whose clients have places together. */
-    ClientKey address() {
+    ClientKey clientKey() {
         return memory.address();
     }
 
-    /** Whether it can lose its place. Those of other brokers cannot. */
-    boolean mayLose() {
+    /** Whether it may be closed for a new connection. Those of other brokers may not. */
+    boolean isEvictable() {
         return !lost && !peer.isBroker();
     }
 
     /** Closes the connection to make room, without waiting for a client that does not read. On the accepting thread. */
-    void lose() {
+    void evict() {
         lost = true;
         peer.closing("others need its place (max.connections, and half of ulimit -n)");
         channel.eventLoop().execute(() -> channel.unsafe().close(channel.voidPromise()));

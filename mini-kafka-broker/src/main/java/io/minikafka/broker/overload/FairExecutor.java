@@ -8,49 +8,50 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * A thread that many clients need. Their tasks take turns, see {@link FairQueue}.
+ * Fair queue: runs the tasks of many keys on one thread, in the order of a {@link FairQueue}. Each key is charged with the time that
+ * its tasks take.
  *
- * <p>Threads: any; the monitor of {@code waiting} guards everything.
+ * <p>Threads: any; the monitor of {@code queue} guards everything.
  */
 public final class FairExecutor<K> {
     private final Executor thread;
     private final LongSupplier nanoTime;
-    private final FairQueue<K, Task> waiting;
+    private final FairQueue<K, Task> queue;
     private final Deque<Runnable> first = new ArrayDeque<>();
 
     private record Task(Runnable work, LongConsumer took) {}
 
     /**
      * @param nanoTime what the calling thread has used so far, or a clock
-     * @param turnsByAge see {@link FairQueue#FairQueue}; 1 if the tasks of one client have to keep their order
+     * @param oldestEvery see {@link FairQueue#FairQueue}; 1 if the tasks of one key have to keep their order
      */
-    public FairExecutor(Executor thread, LongSupplier nanoTime, int turnsByAge) {
+    public FairExecutor(Executor thread, LongSupplier nanoTime, int oldestEvery) {
         this.thread = thread;
         this.nanoTime = nanoTime;
-        this.waiting = new FairQueue<>(turnsByAge);
+        this.queue = new FairQueue<>(oldestEvery);
     }
 
-    /** Runs the tasks of one client. Throws a {@link RejectedExecutionException} if too many wait. */
-    public Executor of(K client) {
-        return task -> execute(client, 0, task, nanos -> {});
+    /** Runs the tasks of one key. Throws a {@link RejectedExecutionException} if too many wait. */
+    public Executor of(K key) {
+        return task -> execute(key, 0, task, nanos -> {});
     }
 
     /**
-     * The same for one task.
+     * Runs one task of a key. Throws a {@link RejectedExecutionException} if too many wait.
      *
-     * @param neededNanos what it takes, as far as that is known
+     * @param estimatedNanos 0 if it is not known
      * @param took is told how long it took
      */
-    public void execute(K client, long neededNanos, Runnable task, LongConsumer took) {
-        synchronized (waiting) {
-            FairQueue.Place<K, Task> place = waiting.add(new Task(task, took), client, neededNanos);
-            executeNext(() -> waiting.remove(place));
+    public void execute(K key, long estimatedNanos, Runnable task, LongConsumer took) {
+        synchronized (queue) {
+            FairQueue.Entry<Task> entry = queue.add(new Task(task, took), key, estimatedNanos);
+            executeNext(() -> queue.remove(entry));
         }
     }
 
-    /** Runs a task before those of all clients. */
+    /** Runs a task before those of all keys. */
     public void executeFirst(Runnable task) {
-        synchronized (waiting) {
+        synchronized (queue) {
             first.add(task);
             executeNext(first::removeLast);
         }
@@ -58,8 +59,8 @@ public final class FairExecutor<K> {
 
     /** Whether tasks wait. */
     public boolean hasTasks() {
-        synchronized (waiting) {
-            return waiting.size() > 0;
+        synchronized (queue) {
+            return queue.size() > 0;
         }
     }
 
@@ -77,24 +78,24 @@ public final class FairExecutor<K> {
     }
 
     private Runnable takeNext() {
-        synchronized (waiting) {
+        synchronized (queue) {
             if (!first.isEmpty()) {
                 return first.remove();
             }
-            FairQueue.Place<K, Task> next = waiting.next();
+            FairQueue.Entry<Task> next = queue.next();
             return () -> run(next);
         }
     }
 
-    private void run(FairQueue.Place<K, Task> next) {
+    private void run(FairQueue.Entry<Task> next) {
         long startNanos = nanoTime.getAsLong();
         try {
-            next.client().work.run();
+            next.item().work.run();
         } finally {
             long nanos = nanoTime.getAsLong() - startNanos;
-            next.client().took.accept(nanos);
-            synchronized (waiting) {
-                waiting.used(next, nanos);
+            next.item().took.accept(nanos);
+            synchronized (queue) {
+                queue.charge(next, nanos);
             }
         }
     }

@@ -9,113 +9,113 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Clients that wait for a thread, or for memory. Addresses share it equally, so whoever opens a thousand connections holds up mostly
- * himself: a client of an address where nobody else waits comes next. Of one address, who needs little comes first, but some turns are
- * for who has waited longest.
+ * Fair queue: start-time fair queueing (Goyal, Vin, Cheng: 1996) of items that wait for a thread or for memory.
  *
- * <p>The addresses take turns as in start-time fair queueing (Goyal, Vin, Cheng: 1996).
+ * <p>The items of one key are a flow, and all flows get equal shares. So a client that queues a thousand items delays mostly itself:
+ * the item of a new flow comes next. Within a flow, the item with the lowest estimated cost comes first, but the oldest one comes
+ * at regular intervals, so that none starves.
  *
  * <p>Threads: one at a time.
  */
 public final class FairQueue<K, T> {
-    /** What each turn takes at least, in nanoseconds or bytes. */
+    /** The least that an item is charged, in nanoseconds or bytes. */
     private static final long MIN_COST = 10_000;
 
-    private final int turnsByAge;
-    private final Map<K, Group<K, T>> groups = new HashMap<>(); // by address
-    private final NavigableSet<Group<K, T>> order = new TreeSet<>(
-            Comparator.<Group<K, T>>comparingLong(group -> group.start).thenComparingLong(group -> group.number));
-    private long now; // when the latest turn began, if all addresses had been served at the same time
+    private final int oldestEvery;
+    private final Map<K, Flow<T>> flows = new HashMap<>();
+    private final NavigableSet<Flow<T>> byStart = new TreeSet<>(
+            Comparator.<Flow<T>>comparingLong(flow -> flow.start).thenComparingLong(flow -> flow.sequence));
+    private long virtualTime; // when the latest item began, if all flows had been served at the same time
     private long added;
     private int size;
 
-    /** Of one client; equal only to itself. */
-    public static final class Place<K, T> {
-        private final T client;
-        private final Group<K, T> group;
-        private final long need;
-        private final long number; // among clients that need the same, the first one comes first
+    /** An item in the queue; equal only to itself. */
+    public static final class Entry<T> {
+        private final T item;
+        private final Flow<T> flow;
+        private final long estimatedCost;
+        private final long sequence; // breaks ties: the older entry comes first
 
-        private Place(T client, Group<K, T> group, long need, long number) {
-            this.client = client;
-            this.group = group;
-            this.need = need;
-            this.number = number;
+        private Entry(T item, Flow<T> flow, long estimatedCost, long sequence) {
+            this.item = item;
+            this.flow = flow;
+            this.estimatedCost = estimatedCost;
+            this.sequence = sequence;
         }
 
-        public T client() {
-            return client;
+        public T item() {
+            return item;
         }
     }
 
-    /** The clients of one address. */
-    private static final class Group<K, T> {
-        private final K address;
-        private final long number; // among addresses with the same start, the first one comes first
-        private final Set<Place<K, T>> byAge = new LinkedHashSet<>();
-        private final NavigableSet<Place<K, T>> byNeed = new TreeSet<>(
-                Comparator.<Place<K, T>>comparingLong(place -> place.need).thenComparingLong(place -> place.number));
-        private long start; // of its next turn, on the clock of now
-        private int turns;
+    private static final class Flow<T> {
+        private final Object key;
+        private final long sequence; // breaks ties: the older flow comes first
+        private final Set<Entry<T>> byAge = new LinkedHashSet<>();
+        private final NavigableSet<Entry<T>> byCost =
+                new TreeSet<>(Comparator.<Entry<T>>comparingLong(entry -> entry.estimatedCost)
+                        .thenComparingLong(entry -> entry.sequence));
+        private long start; // of its next item, in virtual time
+        private int served;
 
-        private Group(K address, long start, long number) {
-            this.address = address;
+        private Flow(Object key, long start, long sequence) {
+            this.key = key;
             this.start = start;
-            this.number = number;
+            this.sequence = sequence;
         }
     }
 
-    /** @param turnsByAge one of so many turns of an address is for who has waited longest */
-    public FairQueue(int turnsByAge) {
-        this.turnsByAge = turnsByAge;
+    /** @param oldestEvery one in so many items of a flow is its oldest; 1 keeps the order of each flow */
+    public FairQueue(int oldestEvery) {
+        this.oldestEvery = oldestEvery;
     }
 
-    public Place<K, T> add(T client, K address, long need) {
-        Group<K, T> group = groups.computeIfAbsent(address, first -> new Group<>(first, now, added));
-        Place<K, T> place = new Place<>(client, group, need, added++);
-        group.byAge.add(place);
-        group.byNeed.add(place);
-        order.add(group);
+    public Entry<T> add(T item, K key, long estimatedCost) {
+        Flow<T> flow = flows.computeIfAbsent(key, first -> new Flow<>(first, virtualTime, added));
+        Entry<T> entry = new Entry<>(item, flow, estimatedCost, added++);
+        flow.byAge.add(entry);
+        flow.byCost.add(entry);
+        byStart.add(flow);
         size++;
-        return place;
+        return entry;
     }
 
-    /** Whose turn is next, if nobody else comes. There must be one. */
-    public Place<K, T> first() {
-        Group<K, T> group = order.first();
-        boolean isByAge = (group.turns + 1) % turnsByAge == 0;
-        return isByAge ? group.byAge.iterator().next() : group.byNeed.first();
+    /** The entry that is next, unless another one is added. The queue must not be empty. */
+    public Entry<T> first() {
+        Flow<T> flow = byStart.first();
+        boolean isByAge = (flow.served + 1) % oldestEvery == 0;
+        return isByAge ? flow.byAge.iterator().next() : flow.byCost.first();
     }
 
-    /** The same, and the client leaves the line. {@link #used} has to follow. */
-    public Place<K, T> next() {
-        Place<K, T> next = first();
-        next.group.turns++;
-        now = Math.max(now, next.group.start);
+    /** Removes the {@link #first} entry, to serve it. {@link #charge} has to follow. */
+    public Entry<T> next() {
+        Entry<T> next = first();
+        next.flow.served++;
+        virtualTime = Math.max(virtualTime, next.flow.start);
         remove(next);
         return next;
     }
 
-    /** The turn took so many nanoseconds, or bytes. */
-    public void used(Place<K, T> place, long cost) {
-        long counted = MIN_COST + cost;
-        Group<K, T> group = place.group;
-        boolean waits = order.remove(group); // before its order changes
-        group.start += counted;
-        if (waits) {
-            order.add(group);
+    /** Charges the flow of a served entry with what it has cost, in nanoseconds or bytes. */
+    public void charge(Entry<T> entry, long cost) {
+        long charged = MIN_COST + cost;
+        Flow<T> flow = entry.flow;
+        boolean isQueued = byStart.remove(flow); // before its order changes
+        flow.start += charged;
+        if (isQueued) {
+            byStart.add(flow);
         }
-        // New addresses must not come before those that have waited longer.
-        now += counted / (order.size() + (waits ? 0 : 1));
+        // New flows must not come before those that have waited longer.
+        virtualTime += charged / (byStart.size() + (isQueued ? 0 : 1));
     }
 
-    public void remove(Place<K, T> place) {
-        Group<K, T> group = place.group;
-        group.byAge.remove(place);
-        group.byNeed.remove(place);
-        if (group.byAge.isEmpty()) {
-            groups.remove(group.address);
-            order.remove(group);
+    public void remove(Entry<T> entry) {
+        Flow<T> flow = entry.flow;
+        flow.byAge.remove(entry);
+        flow.byCost.remove(entry);
+        if (flow.byAge.isEmpty()) {
+            flows.remove(flow.key);
+            byStart.remove(flow);
         }
         size--;
     }

@@ -5,100 +5,100 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * A few places for work of which only a little may be under way at a time. One address gets at most half of them. Addresses take turns
- * for a free place, and so do the kinds of work of one address, see {@link FairQueue}.
+ * Admission: an asynchronous semaphore whose waiters are in two levels of {@link FairQueue}. Clients get equal shares of the time for
+ * which permits are held, and so do the kinds of work of one client. One client holds at most half of the permits.
  *
- * <p>Threads: any; the monitor of {@code addresses} guards everything.
+ * <p>Threads: any; the monitor of {@code clients} guards everything.
  */
 public final class FairSemaphore {
-    private final int count;
-    private final Map<ClientKey, Address> addresses = new HashMap<>(); // those that have a place, or wait for one
-    private final FairQueue<ClientKey, Address> line =
-            new FairQueue<>(1); // once for each further place that the address may get
-    private int taken;
+    private final int permits;
+    private final Map<ClientKey, Client> clients = new HashMap<>(); // those that hold a permit, or wait for one
+    private final FairQueue<ClientKey, Client> queue =
+            new FairQueue<>(1); // once for each further permit that the client may get
+    private int held;
 
-    private static final class Address {
-        private final ClientKey name;
-        private final FairQueue<String, Consumer<Place>> waiting = new FairQueue<>(1);
-        private int inLine;
-        private int taken;
+    private static final class Client {
+        private final ClientKey key;
+        private final FairQueue<String, Consumer<Permit>> waiters = new FairQueue<>(1); // by kind
+        private int queued;
+        private int held;
 
-        Address(ClientKey name) {
-            this.name = name;
+        Client(ClientKey key) {
+            this.key = key;
         }
     }
 
-    /** A place that somebody has got. */
-    public final class Place {
-        private final FairQueue.Place<ClientKey, Address> ofAddress;
-        private final FairQueue.Place<String, Consumer<Place>> ofKind;
-        private boolean isLeft;
+    /** Belongs to one piece of work until {@link #release}. */
+    public final class Permit {
+        private final FairQueue.Entry<Client> ofClient;
+        private final FairQueue.Entry<Consumer<Permit>> ofKind;
+        private boolean isReleased;
 
-        private Place(FairQueue.Place<ClientKey, Address> ofAddress, FairQueue.Place<String, Consumer<Place>> ofKind) {
-            this.ofAddress = ofAddress;
+        private Permit(FairQueue.Entry<Client> ofClient, FairQueue.Entry<Consumer<Permit>> ofKind) {
+            this.ofClient = ofClient;
             this.ofKind = ofKind;
         }
 
-        /** Frees the place after so much time. Only the first call counts. */
-        public void leave(long usedNanos) {
-            synchronized (addresses) {
-                if (isLeft) {
+        /** Gives the permit back, and charges its client and kind with the time. Only the first call counts. */
+        public void release(long heldNanos) {
+            synchronized (clients) {
+                if (isReleased) {
                     return;
                 }
-                isLeft = true;
-                Address address = ofAddress.client();
-                line.used(ofAddress, usedNanos);
-                address.waiting.used(ofKind, usedNanos);
-                taken--;
-                address.taken--;
-                update(address);
+                isReleased = true;
+                Client client = ofClient.item();
+                queue.charge(ofClient, heldNanos);
+                client.waiters.charge(ofKind, heldNanos);
+                held--;
+                client.held--;
+                update(client);
             }
-            beginNext();
+            grantFree();
         }
     }
 
-    /** @param count 2 or more */
-    public FairSemaphore(int count) {
-        this.count = count;
+    /** @param permits 2 or more */
+    public FairSemaphore(int permits) {
+        this.permits = permits;
     }
 
-    /** Calls {@code begin} with a place: now, or on the thread that frees one. */
-    public void take(ClientKey address, String kind, Consumer<Place> begin) {
-        synchronized (addresses) {
-            Address asking = addresses.computeIfAbsent(address, Address::new);
-            asking.waiting.add(begin, kind, 0);
-            update(asking);
+    /** Calls {@code granted} with a permit: now, or on the thread that releases one. */
+    public void acquire(ClientKey key, String kind, Consumer<Permit> granted) {
+        synchronized (clients) {
+            Client client = clients.computeIfAbsent(key, Client::new);
+            client.waiters.add(granted, kind, 0);
+            update(client);
         }
-        beginNext();
+        grantFree();
     }
 
-    private void update(Address address) {
-        if (address.inLine < address.waiting.size() && address.inLine + address.taken < count / 2) {
-            address.inLine++;
-            line.add(address, address.name, 0);
-        } else if (address.taken + address.waiting.size() == 0) {
-            addresses.remove(address.name);
-        }
-    }
-
-    private void beginNext() {
-        for (Place next = takeNext(); next != null; next = takeNext()) {
-            next.ofKind.client().accept(next);
+    private void update(Client client) {
+        if (client.queued < client.waiters.size() && client.queued + client.held < permits / 2) {
+            client.queued++;
+            queue.add(client, client.key, 0);
+        } else if (client.held + client.waiters.size() == 0) {
+            clients.remove(client.key);
         }
     }
 
-    /** Null if no place is free, or nobody may have it. */
-    private Place takeNext() {
-        synchronized (addresses) {
-            if (taken == count || line.size() == 0) {
+    private void grantFree() {
+        for (Permit next = takeNext(); next != null; next = takeNext()) {
+            next.ofKind.item().accept(next);
+        }
+    }
+
+    /** Null if no permit is free, or no client may have it. */
+    private Permit takeNext() {
+        synchronized (clients) {
+            if (held == permits || queue.size() == 0) {
                 return null;
             }
-            FairQueue.Place<ClientKey, Address> next = line.next();
-            Address address = next.client();
-            taken++;
-            address.taken++;
-            address.inLine--;
-            return new Place(next, address.waiting.next());
+            FairQueue.Entry<Client> next = queue.next();
+            Client client = next.item();
+            held++;
+            client.held++;
+            client.queued--;
+            return new Permit(next, client.waiters.next());
         }
     }
 }

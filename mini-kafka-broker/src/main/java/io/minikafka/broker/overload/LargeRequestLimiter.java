@@ -3,111 +3,111 @@ package io.minikafka.broker.overload;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Limits the heap for large requests, from when they are read until their answers are written. The others stay as they came until
- * there is room for them, and take turns as in {@link FairQueue}. New clients, and those whose requests take long, may only have half
- * of the room, and every second turn if others wait, too.
+ * Admission: a semaphore of bytes, which limits the heap for large requests from their parsing until their responses are written.
+ * Requests without a permit stay as they came, in one of two {@link FairQueue}s. New clients, and those whose requests take long, are
+ * in the slow one. It gets at most half of the capacity, and every second permit while the other queue has requests, too.
  *
  * <p>Threads: any; the monitor of {@code quick} guards everything.
  */
 public final class LargeRequestLimiter {
-    private static final int TURNS_OF_SLOW = 2;
+    private static final int SLOW_EVERY = 2;
 
-    private static final int TURNS_BY_AGE = 4;
+    private static final int OLDEST_EVERY = 4;
 
-    private final long limit;
-    private final Line quick = new Line();
-    private final Line slow = new Line();
-    private int turns;
+    private final long capacity;
+    private final Lane quick = new Lane();
+    private final Lane slow = new Lane();
+    private int grants;
 
-    /** A request, from when it wants to begin until it has ended. */
-    public static final class Read {
+    /** The claim of one request, from {@link #acquire} until {@link #release}. */
+    public static final class Permit {
         private final long bytes;
         private final boolean isSlow;
-        private final CompletableFuture<Void> begun = new CompletableFuture<>();
+        private final CompletableFuture<Void> granted = new CompletableFuture<>();
 
-        private Read(long bytes, boolean isSlow) {
+        private Permit(long bytes, boolean isSlow) {
             this.bytes = bytes;
             this.isSlow = isSlow;
         }
 
-        /** Completes when the request may be read. {@link LargeRequestLimiter#end} has to follow. */
-        public CompletableFuture<Void> begun() {
-            return begun;
+        /** Completes when the request may be parsed. {@link LargeRequestLimiter#release} has to follow. */
+        public CompletableFuture<Void> granted() {
+            return granted;
         }
     }
 
-    private static final class Line {
-        private final FairQueue<ClientKey, Read> waiting = new FairQueue<>(TURNS_BY_AGE);
-        private long held; // by its requests that have begun
+    private static final class Lane {
+        private final FairQueue<ClientKey, Permit> queue = new FairQueue<>(OLDEST_EVERY);
+        private long held; // by its requests that have a permit
 
         boolean isEmpty() {
-            return waiting.size() == 0;
+            return queue.size() == 0;
         }
 
         long nextBytes() {
-            return waiting.first().client().bytes;
+            return queue.first().item().bytes;
         }
 
-        Read begin() {
-            FairQueue.Place<ClientKey, Read> next = waiting.next();
-            long bytes = next.client().bytes;
-            waiting.used(next, bytes); // to read a byte takes some nanoseconds
+        Permit grant() {
+            FairQueue.Entry<Permit> next = queue.next();
+            long bytes = next.item().bytes;
+            queue.charge(next, bytes); // to parse a byte takes some nanoseconds
             held += bytes;
-            return next.client();
+            return next.item();
         }
     }
 
-    /** @param limit in bytes of the heap; a single request may need more */
-    public LargeRequestLimiter(long limit) {
-        this.limit = limit;
+    /** @param capacity in bytes of the heap; a single request may need more */
+    public LargeRequestLimiter(long capacity) {
+        this.capacity = capacity;
     }
 
     /**
-     * A request of a client of {@code address} wants to begin.
+     * Queues a request for a permit.
      *
      * @param bytes that it needs of the heap; 0 if it waits for nobody
      * @param isSlow whether the last one of the client took long, or there was none
      */
-    public Read begin(ClientKey address, long bytes, boolean isSlow) {
-        Read read = new Read(bytes, isSlow);
+    public Permit acquire(ClientKey client, long bytes, boolean isSlow) {
+        Permit permit = new Permit(bytes, isSlow);
         if (bytes == 0) {
-            read.begun.complete(null);
-            return read;
+            permit.granted.complete(null);
+            return permit;
         }
         synchronized (quick) {
-            lineOf(read).waiting.add(read, address, bytes);
+            laneOf(permit).queue.add(permit, client, bytes);
         }
-        beginNext();
-        return read;
+        grantFree();
+        return permit;
     }
 
-    private Line lineOf(Read read) {
-        return read.isSlow ? slow : quick;
+    private Lane laneOf(Permit permit) {
+        return permit.isSlow ? slow : quick;
     }
 
-    public void end(Read read) {
+    public void release(Permit permit) {
         synchronized (quick) {
-            lineOf(read).held -= read.bytes;
+            laneOf(permit).held -= permit.bytes;
         }
-        beginNext();
+        grantFree();
     }
 
-    private void beginNext() {
-        for (Read next = takeNext(); next != null; next = takeNext()) {
-            next.begun.complete(null);
+    private void grantFree() {
+        for (Permit next = takeNext(); next != null; next = takeNext()) {
+            next.granted.complete(null);
         }
     }
 
-    private Read takeNext() {
+    private Permit takeNext() {
         synchronized (quick) {
-            boolean slowMay = !slow.isEmpty() && fits(slow.held, slow.nextBytes(), limit / 2);
-            boolean isSlowsTurn = slowMay && (quick.isEmpty() || turns % TURNS_OF_SLOW == 0);
-            Line line = isSlowsTurn ? slow : quick;
-            if (line.isEmpty() || !fits(quick.held + slow.held, line.nextBytes(), limit)) {
+            boolean slowMay = !slow.isEmpty() && fits(slow.held, slow.nextBytes(), capacity / 2);
+            boolean isSlowNext = slowMay && (quick.isEmpty() || grants % SLOW_EVERY == 0);
+            Lane lane = isSlowNext ? slow : quick;
+            if (lane.isEmpty() || !fits(quick.held + slow.held, lane.nextBytes(), capacity)) {
                 return null;
             }
-            turns++;
-            return line.begin();
+            grants++;
+            return lane.grant();
         }
     }
 

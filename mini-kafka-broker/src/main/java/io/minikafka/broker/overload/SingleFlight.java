@@ -4,22 +4,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Gives one answer to all who ask before it is begun. So the thread that makes it has one task at a time for this question, however
- * many clients ask, and it has none left for clients that have gone.
+ * Offload: single flight. All callers that come before a computation begins share its result. So the thread that computes has one
+ * task at a time for this result, however many clients call, and none is left over for clients that have disconnected.
  *
  * <p>Threads: any; the monitor guards everything.
  */
 public final class SingleFlight<T> {
-    private final Supplier<CompletableFuture<T>> making;
-    private CompletableFuture<T> next; // null unless somebody waits for an answer that is not begun
+    private final Supplier<CompletableFuture<T>> computation;
+    private CompletableFuture<T> next; // null unless a caller waits for a computation that has not begun
     private boolean busy;
 
-    /** @param making begins an answer, on any thread */
-    public SingleFlight(Supplier<CompletableFuture<T>> making) {
-        this.making = making;
+    /** @param computation begins a computation, on any thread */
+    public SingleFlight(Supplier<CompletableFuture<T>> computation) {
+        this.computation = computation;
     }
 
-    /** Completes with an answer that is begun after this call. */
+    /** Completes with the result of a computation that begins after this call. */
     public CompletableFuture<T> get() {
         CompletableFuture<T> mine;
         synchronized (this) {
@@ -45,10 +45,10 @@ public final class SingleFlight<T> {
             busy = begun != null;
         }
         if (begun != null) {
-            made().whenComplete((answer, failure) -> {
+            compute().whenComplete((result, failure) -> {
                 beginNext();
                 if (failure == null) {
-                    begun.complete(answer);
+                    begun.complete(result);
                 } else {
                     begun.completeExceptionally(failure);
                 }
@@ -56,10 +56,10 @@ public final class SingleFlight<T> {
         }
     }
 
-    private CompletableFuture<T> made() {
+    private CompletableFuture<T> compute() {
         try {
-            return making.get();
-        } catch (Throwable t) { // errors too: nobody else would end the answer
+            return computation.get();
+        } catch (Throwable t) { // errors too: nothing else would complete the future
             return CompletableFuture.failedFuture(t);
         }
     }

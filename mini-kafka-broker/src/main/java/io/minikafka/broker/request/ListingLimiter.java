@@ -29,13 +29,13 @@ final class ListingLimiter {
         // Repeated requests have the same size, so others from that address need not wait behind them.
         String kind = exchange.method() + " " + client.requestBytes();
         exchange.beginWaiting();
-        places.take(client.loopShare().address(), kind, place -> {
+        places.acquire(client.loopShare().address(), kind, place -> {
             long startNanos = System.nanoTime();
-            Future<?> limit = client.schedule(() -> place.leave(MAX_PLACE_NANOS), MAX_PLACE_NANOS);
+            Future<?> limit = client.schedule(() -> place.release(MAX_PLACE_NANOS), MAX_PLACE_NANOS);
             client.later(() -> {
                 client.inFlight().end().thenRun(() -> {
                     limit.cancel(false);
-                    place.leave(System.nanoTime() - startNanos);
+                    place.release(System.nanoTime() - startNanos);
                 });
                 if (exchange.endWaiting()) {
                     serving.run();

@@ -177,9 +177,9 @@ public final class Offload {
         client.loopShare().slowReads().expectJson(bytes);
         client.inFlight().beginRequest();
         AtomicLong startNanos = new AtomicLong();
-        LargeRequestLimiter.Read read = largeReads.begin(
+        LargeRequestLimiter.Permit read = largeReads.acquire(
                 client.loopShare().address(), heapBytes, client.loopShare().isSlowWithLargeRequests());
-        read.begun()
+        read.granted()
                 .thenApplyAsync(
                         begun -> {
                             startNanos.set(System.nanoTime());
@@ -195,7 +195,7 @@ public final class Offload {
                         end.thenRun(
                                 () -> { // when the answer is written
                                     client.loopShare().largeRequestTook(System.nanoTime() - startNanos.get());
-                                    largeReads.end(read);
+                                    largeReads.release(read);
                                 });
                     }
                 }));

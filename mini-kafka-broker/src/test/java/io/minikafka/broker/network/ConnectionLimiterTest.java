@@ -28,7 +28,7 @@ final class ConnectionLimiterTest {
     private final MemoryBudget memory = new MemoryBudget(1 << 20);
     private final OpenConnections open = new OpenConnections(InstantSource.system(), memory);
     private final Map<Channel, ProtocolDetector> connections = new LinkedHashMap<>();
-    private final ConnectionLimiter places =
+    private final ConnectionLimiter limiter =
             new ConnectionLimiter(CONFIG, FileSystem.local().openFiles(), open, connections);
 
     private static final class From extends EmbeddedChannel {
@@ -44,10 +44,10 @@ final class ConnectionLimiterTest {
         }
     }
 
-    /** Returns whether it got a place. */
+    /** Returns whether it got a permit. */
     private boolean connect(String host) {
         Channel channel = new From(host);
-        boolean isTaken = places.take(channel);
+        boolean isTaken = limiter.tryAcquire(channel);
         if (isTaken) {
             Peer peer = TestPeer.of(channel);
             ConnectionMemory ofPeer = new ConnectionMemory(channel, peer, memory);
@@ -88,11 +88,11 @@ final class ConnectionLimiterTest {
     }
 
     @Test
-    void aConnectionThatHasEndedLeavesItsPlace() {
+    void aConnectionThatHasEndedReleasesItsPermit() {
         assertThat(Stream.of("10.0.0.1", "10.0.0.1", "10.0.0.1")).allMatch(this::connect);
         assertThat(connect("10.0.0.1")).isFalse();
 
-        places.leave(connections.keySet().iterator().next());
+        limiter.release(connections.keySet().iterator().next());
 
         assertThat(connect("10.0.0.1")).isTrue();
         assertThat(closed()).isEmpty();

@@ -7,14 +7,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class FairQueueTest {
-    private final FairQueue<String, String> line = new FairQueue<>(4);
+    private final FairQueue<String, String> queue = new FairQueue<>(4);
 
     private List<String> next(int count) {
         List<String> next = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            FairQueue.Place<String, String> place = line.next();
-            next.add(place.client());
-            line.used(place, place.client().equals("much") ? 990_000 : 90_000);
+            FairQueue.Entry<String> entry = queue.next();
+            next.add(entry.item());
+            queue.charge(entry, entry.item().equals("much") ? 990_000 : 90_000);
         }
         return next;
     }
@@ -22,21 +22,21 @@ final class FairQueueTest {
     @Test
     void whoeverOpensAThousandConnectionsDoesNotHoldUpOthers() {
         for (int i = 0; i < 1000; i++) {
-            line.add("attacker", "10.0.0.1", 1);
+            queue.add("attacker", "10.0.0.1", 1);
         }
         next(10);
-        line.add("one", "10.0.0.2", 500_000);
-        line.add("another", "10.0.0.3", 500_000);
+        queue.add("one", "10.0.0.2", 500_000);
+        queue.add("another", "10.0.0.3", 500_000);
 
         assertThat(next(3)).contains("one", "another");
-        assertThat(line.size()).isEqualTo(989);
+        assertThat(queue.size()).isEqualTo(989);
     }
 
     @Test
     void addressesShareTheTimeNotTheTurns() {
         for (int i = 0; i < 100; i++) {
-            line.add("much", "10.0.0.1", 990_000);
-            line.add("little", "10.0.0.2", 90_000);
+            queue.add("much", "10.0.0.1", 990_000);
+            queue.add("little", "10.0.0.2", 90_000);
         }
 
         assertThat(next(33)).filteredOn("much"::equals).hasSize(3);
@@ -44,11 +44,11 @@ final class FairQueueTest {
 
     @Test
     void whoHasWaitedHasHisTurnHoweverManyNewAddressesCome() {
-        line.add("much", "10.0.0.1", 990_000);
-        line.add("much", "10.0.0.1", 990_000);
+        queue.add("much", "10.0.0.1", 990_000);
+        queue.add("much", "10.0.0.1", 990_000);
         List<String> served = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
-            line.add("new", "2001:db8::" + i, 90_000);
+            queue.add("new", "2001:db8::" + i, 90_000);
             served.addAll(next(1));
         }
 
@@ -57,9 +57,9 @@ final class FairQueueTest {
 
     @Test
     void ofOneAddressWhoNeedsLittleComesFirstButNobodyWaitsForEver() {
-        line.add("much", "10.0.0.1", 500);
+        queue.add("much", "10.0.0.1", 500);
         for (int i = 0; i < 10; i++) {
-            line.add("little", "10.0.0.1", 1);
+            queue.add("little", "10.0.0.1", 1);
         }
 
         assertThat(next(5)).containsExactly("little", "little", "little", "much", "little");
@@ -67,13 +67,13 @@ final class FairQueueTest {
 
     @Test
     void whoLeavesTheLineGetsNoTurn() {
-        FairQueue.Place<String, String> place = line.add("gone", "10.0.0.1", 1);
-        line.add("there", "10.0.0.1", 1);
+        FairQueue.Entry<String> entry = queue.add("gone", "10.0.0.1", 1);
+        queue.add("there", "10.0.0.1", 1);
 
-        line.remove(place);
+        queue.remove(entry);
 
-        assertThat(line.size()).isOne();
+        assertThat(queue.size()).isOne();
         assertThat(next(1)).containsExactly("there");
-        assertThat(line.size()).isZero();
+        assertThat(queue.size()).isZero();
     }
 }

@@ -7,25 +7,25 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class FairSemaphoreTest {
-    private final FairSemaphore places = new FairSemaphore(4);
+    private final FairSemaphore permits = new FairSemaphore(4);
     private final List<String> begun = new ArrayList<>();
-    private final List<FairSemaphore.Place> taken = new ArrayList<>();
+    private final List<FairSemaphore.Permit> taken = new ArrayList<>();
 
     private void take(int times, String address, String kind) {
         for (int i = 0; i < times; i++) {
-            places.take(ClientKey.of(address), kind, place -> {
+            permits.acquire(ClientKey.of(address), kind, permit -> {
                 begun.add(address + " " + kind);
-                taken.add(place);
+                taken.add(permit);
             });
         }
     }
 
-    private void leave(int index) {
-        taken.get(index).leave(1_000_000);
+    private void release(int index) {
+        taken.get(index).release(1_000_000);
     }
 
     @Test
-    void oneAddressLeavesHalfOfThePlacesForOthers() {
+    void oneAddressLeavesHalfOfThePermitsForOthers() {
         take(1000, "a", "list");
         take(1, "b", "list");
 
@@ -33,13 +33,13 @@ final class FairSemaphoreTest {
     }
 
     @Test
-    void aFreePlaceIsForTheAddressThatHasHadTheLeast() {
+    void aFreePermitIsForTheAddressThatHasHadTheLeast() {
         take(1000, "a", "list");
         take(1000, "b", "list");
         take(1, "c", "list");
         assertThat(begun).hasSize(4);
 
-        leave(0);
+        release(0);
 
         assertThat(begun).hasSize(5).endsWith("c list");
     }
@@ -50,31 +50,31 @@ final class FairSemaphoreTest {
         take(1, "a", "describe");
 
         for (int i = 0; i < 3; i++) {
-            leave(i);
+            release(i);
         }
 
         assertThat(begun).hasSize(5).contains("a describe");
     }
 
     @Test
-    void aPlaceIsFreedOnlyOnce() {
+    void aPermitIsFreedOnlyOnce() {
         take(10, "a", "list");
 
-        leave(0);
-        leave(0);
+        release(0);
+        release(0);
 
         assertThat(begun).hasSize(3);
     }
 
     @Test
-    void allGetAPlaceInTheEnd() {
+    void allGetAPermitInTheEnd() {
         for (int i = 0; i < 300; i++) {
             take(1, "address " + i % 7, "kind " + i % 3);
         }
 
         for (int i = 0; i < taken.size(); i++) {
             assertThat(taken.size() - i).isLessThanOrEqualTo(4);
-            leave(i);
+            release(i);
         }
 
         assertThat(begun).hasSize(300);

@@ -5,60 +5,60 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 final class LargeRequestLimiterTest {
-    private final LargeRequestLimiter reads = new LargeRequestLimiter(100);
+    private final LargeRequestLimiter limiter = new LargeRequestLimiter(100);
 
-    private LargeRequestLimiter.Read begin(long bytes, boolean isSlow) {
-        return reads.begin(ClientKey.of("10.0.0.1"), bytes, isSlow);
+    private LargeRequestLimiter.Permit begin(long bytes, boolean isSlow) {
+        return limiter.acquire(ClientKey.of("10.0.0.1"), bytes, isSlow);
     }
 
     @Test
     void smallRequestsComeFirstButNotForEver() {
-        LargeRequestLimiter.Read begun = begin(100, false);
-        LargeRequestLimiter.Read large = begin(70, false);
+        LargeRequestLimiter.Permit begun = begin(100, false);
+        LargeRequestLimiter.Permit large = begin(70, false);
         for (int i = 0; i < 3; i++) {
-            LargeRequestLimiter.Read small = begin(60, false);
-            reads.end(begun);
-            assertThat(small.begun()).isDone();
-            assertThat(large.begun()).isNotDone();
+            LargeRequestLimiter.Permit small = begin(60, false);
+            limiter.release(begun);
+            assertThat(small.granted()).isDone();
+            assertThat(large.granted()).isNotDone();
             begun = small;
         }
-        LargeRequestLimiter.Read small = begin(60, false);
-        reads.end(begun);
+        LargeRequestLimiter.Permit small = begin(60, false);
+        limiter.release(begun);
 
-        assertThat(small.begun()).isNotDone();
-        assertThat(large.begun()).isDone();
+        assertThat(small.granted()).isNotDone();
+        assertThat(large.granted()).isDone();
     }
 
     @Test
     void slowClientsLeaveHalfOfTheRoomForOthers() {
-        LargeRequestLimiter.Read slow = begin(40, true);
-        assertThat(slow.begun()).isDone();
-        LargeRequestLimiter.Read next = begin(40, true);
-        assertThat(next.begun()).isNotDone();
+        LargeRequestLimiter.Permit slow = begin(40, true);
+        assertThat(slow.granted()).isDone();
+        LargeRequestLimiter.Permit next = begin(40, true);
+        assertThat(next.granted()).isNotDone();
 
-        LargeRequestLimiter.Read quick = begin(60, false);
-        assertThat(quick.begun()).isDone();
+        LargeRequestLimiter.Permit quick = begin(60, false);
+        assertThat(quick.granted()).isDone();
 
-        reads.end(quick);
-        assertThat(next.begun()).isNotDone();
-        reads.end(slow);
-        assertThat(next.begun()).isDone();
+        limiter.release(quick);
+        assertThat(next.granted()).isNotDone();
+        limiter.release(slow);
+        assertThat(next.granted()).isDone();
     }
 
     /** A new client counts as slow until it has got an answer. */
     @Test
     void newClientsGetTheirTurnHoweverManyQuickRequestsWait() {
-        LargeRequestLimiter.Read begun = begin(60, false);
-        LargeRequestLimiter.Read next = begin(60, false);
-        LargeRequestLimiter.Read ofNewClient = begin(50, true);
+        LargeRequestLimiter.Permit begun = begin(60, false);
+        LargeRequestLimiter.Permit next = begin(60, false);
+        LargeRequestLimiter.Permit ofNewClient = begin(50, true);
 
         for (int i = 0; i < 4; i++) {
-            LargeRequestLimiter.Read ended = begun;
+            LargeRequestLimiter.Permit ended = begun;
             begun = next;
             next = begin(60, false);
-            reads.end(ended);
+            limiter.release(ended);
         }
 
-        assertThat(ofNewClient.begun()).isDone();
+        assertThat(ofNewClient.granted()).isDone();
     }
 }
