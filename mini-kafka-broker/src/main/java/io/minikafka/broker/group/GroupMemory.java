@@ -4,6 +4,7 @@ import io.minikafka.broker.group.classic.ClassicMember;
 import io.minikafka.broker.group.classic.ClassicMembers;
 import io.minikafka.broker.group.classic.MemberIdentity;
 import io.minikafka.broker.health.OncePerMinute;
+import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.HashMap;
@@ -35,9 +36,12 @@ final class GroupMemory {
     private static final int OFFSET_BYTES = 250;
     private static final int MEMBER_BYTES = 1_000;
 
+    /** For groups that no client has used since the start. */
+    private static final ClientKey NO_CLIENT = ClientKey.of("");
+
     private final OncePerMinute refusals = new OncePerMinute();
     private final long limitBytes;
-    private final Map<String, Long> bytesByHost = new HashMap<>(); // "" for those that nobody has used since the start
+    private final Map<ClientKey, Long> bytesByClient = new HashMap<>();
     private long usedBytes;
 
     GroupMemory(long limitBytes) {
@@ -47,19 +51,20 @@ final class GroupMemory {
     /** What the members or the offsets of one group take. */
     final class Account {
         private final String groupId;
-        private String host = "";
+        private ClientKey client = NO_CLIENT;
         private long bytes;
 
         private Account(String groupId) {
             this.groupId = groupId;
         }
 
-        /** From now on, this memory counts for the clients at the address {@code newHost}. */
-        void usedBy(String newHost) {
-            if (!newHost.equals(host)) {
+        /** From now on, this memory counts for the {@link ClientKey} of {@code host}. */
+        void usedBy(String host) {
+            ClientKey next = ClientKey.of(host);
+            if (!next.equals(client)) {
                 long all = bytes;
                 set(0);
-                host = newHost;
+                client = next;
                 set(all);
             }
         }
@@ -70,7 +75,7 @@ final class GroupMemory {
          * @throws BrokerException with this code if not
          */
         void check(long newBytes, ErrorCode code) {
-            boolean hasMost = bytesByHost.getOrDefault(host, 0L) > limitBytes / 2;
+            boolean hasMost = bytesByClient.getOrDefault(client, 0L) > limitBytes / 2;
             check(newBytes, code, hasMost ? limitBytes - limitBytes / LAST_PART : limitBytes);
         }
 
@@ -104,11 +109,11 @@ final class GroupMemory {
 
         void set(long newBytes) {
             usedBytes += newBytes - bytes;
-            long ofHost = bytesByHost.getOrDefault(host, 0L) + newBytes - bytes;
-            if (ofHost == 0) {
-                bytesByHost.remove(host);
+            long ofClient = bytesByClient.getOrDefault(client, 0L) + newBytes - bytes;
+            if (ofClient == 0) {
+                bytesByClient.remove(client);
             } else {
-                bytesByHost.put(host, ofHost);
+                bytesByClient.put(client, ofClient);
             }
             bytes = newBytes;
         }

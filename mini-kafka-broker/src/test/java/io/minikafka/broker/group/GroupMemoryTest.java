@@ -139,6 +139,19 @@ final class GroupMemoryTest {
     }
 
     @Test
+    void allAddressesOfAnIpv6NetworkCountAsOneClient() {
+        GroupHarness harness = harness(4_000_000);
+        for (int i = 0; i < 4; i++) {
+            join(harness, "2001:db8:0:1:0:0:0:" + i, "group-" + i, 5_000);
+        }
+
+        assertThatThrownBy(() -> join(harness, "2001:db8:0:1:0:0:0:4", "one-more", 5_000))
+                .hasMessageContaining("allowed: 3000000");
+
+        join(harness, "2001:db8:0:2:0:0:0:1", "of-another", 5_000);
+    }
+
+    @Test
     void aBrokerWithLessMemoryLoadsAllOffsetsAndDropsTheLargestMembers() {
         GroupHarness before = harness(1L << 30);
         for (int i = 0; i < 5; i++) {

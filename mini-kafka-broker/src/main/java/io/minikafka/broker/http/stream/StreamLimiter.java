@@ -1,6 +1,7 @@
 package io.minikafka.broker.http.stream;
 
 import io.minikafka.broker.http.HttpRefusal;
+import io.minikafka.broker.overload.ClientKey;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -27,11 +28,11 @@ final class StreamLimiter {
 
     /** Belongs to one stream until {@link #free}. */
     final class Place {
-        private final String host;
-        private final String client;
+        private final ClientKey host;
+        private final ClientKey client;
         private Runnable ending; // null while the stream cannot be ended for others
 
-        private Place(String host, String client) {
+        private Place(ClientKey host, ClientKey client) {
             this.host = host;
             this.client = client;
         }
@@ -57,7 +58,7 @@ final class StreamLimiter {
      * @throws HttpRefusal if there is none
      */
     Place take(String host, String client) {
-        Place place = new Place(host, client);
+        Place place = new Place(ClientKey.of(host), ClientKey.of(client));
         Runnable ending = () -> {};
         synchronized (taken) {
             if (taken.size() >= limit) {
@@ -80,8 +81,9 @@ final class StreamLimiter {
                         "there are " + limit + " streams already; allowed: " + limit + " (http.max.streams)"));
     }
 
-    private static Optional<Place> fromWhoHasMost(Collection<Place> places, Function<Place, String> owner, Place next) {
-        Map<String, Long> counts = places.stream().collect(Collectors.groupingBy(owner, Collectors.counting()));
+    private static Optional<Place> fromWhoHasMost(
+            Collection<Place> places, Function<Place, ClientKey> owner, Place next) {
+        Map<ClientKey, Long> counts = places.stream().collect(Collectors.groupingBy(owner, Collectors.counting()));
         long most = counts.values().stream().mapToLong(Long::longValue).max().orElse(0);
         long own = counts.getOrDefault(owner.apply(next), 0L);
         return places.stream()

@@ -7,6 +7,8 @@ import io.minikafka.broker.http.HttpRefusal;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class StreamLimiterTest {
     private final StreamLimiter places = new StreamLimiter(4);
@@ -35,6 +37,20 @@ final class StreamLimiterTest {
         assertThat(ended).containsExactly("first", "second");
         assertThatThrownBy(() -> places.take("b", "b")).hasMessageContaining("4 streams already");
         assertThatThrownBy(() -> places.take("a", "a")).isInstanceOf(HttpRefusal.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void allAddressesOfAnIpv6NetworkCountAsOneClient(boolean isForwarded) {
+        for (int i = 0; i < 4; i++) {
+            String client = "2001:db8:0:1:0:0:0:" + i;
+            begin(isForwarded ? "broker" : client, client, "stream " + i);
+        }
+
+        String other = "2001:db8:0:2:0:0:0:1";
+        begin(isForwarded ? "broker" : other, other, "of another");
+
+        assertThat(ended).containsExactly("stream 0");
     }
 
     @Test
