@@ -2,6 +2,7 @@ package io.minikafka.broker.coordinator;
 
 import io.minikafka.broker.coordinator.CoordinatorThread.Answer;
 import io.minikafka.broker.overload.ClientKey;
+import io.minikafka.broker.overload.TwoLevelExecutor;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -44,7 +45,7 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
     private final Function<ShardLog, S> newShard;
     private final EventExecutor owner;
     private final CoordinatorThread thread;
-    private final CoordinatorTurns turns;
+    private final TwoLevelExecutor<String> fairOwner; // by client, then by group or transactional id
     private final SteppedResponses shortAnswers; // which need not wait for the long ones
     private final SteppedResponses longAnswers;
     private final SortedMap<Integer, Running> running = new TreeMap<>(); // loading or loaded, by partition
@@ -59,7 +60,7 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
         this.newShard = newShard;
         this.owner = owner;
         this.thread = new CoordinatorThread(name, owner);
-        this.turns = new CoordinatorTurns(owner, System::nanoTime);
+        this.fairOwner = TwoLevelExecutor.byTime(owner, System::nanoTime);
         this.shortAnswers = new SteppedResponses(name, owner);
         this.longAnswers = new SteppedResponses(name, owner);
     }
@@ -226,7 +227,7 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
      */
     public <T> CompletableFuture<T> call(
             Access client, String key, Function<S, CompletableFuture<T>> request, Runnable after) {
-        Executor inTurn = turns.of(ClientKey.of(client.host()), key);
+        Executor inTurn = fairOwner.of(ClientKey.of(client.host()), key);
         return thread.call(inTurn, () -> answer(running(key), request), after);
     }
 
@@ -251,7 +252,7 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
 
     /** The same for a change that all requests have to know which come after it. */
     public <T> CompletableFuture<T> callForAll(Supplier<T> task) {
-        return thread.call(turns::executeForAll, task);
+        return thread.call(fairOwner::executeFirst, task);
     }
 
     /** Makes a long answer of one element after the other. Other requests do not wait for all of them. */
@@ -262,7 +263,7 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
     /** The same for a request of a client. It begins in turn with those of others, and one element needs no further turn. */
     public <E, R> CompletableFuture<List<R>> callEach(Access client, List<E> elements, Function<E, R> step) {
         return thread.call(
-                turns.of(ClientKey.of(client.host()), ""),
+                fairOwner.of(ClientKey.of(client.host()), ""),
                 () -> Answer.settled(
                         elements.size() == 1
                                 ? CompletableFuture.completedFuture(List.of(step.apply(elements.get(0))))

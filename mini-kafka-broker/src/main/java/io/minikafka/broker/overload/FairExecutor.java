@@ -57,10 +57,16 @@ public final class FairExecutor<K> {
         }
     }
 
-    /** Whether tasks wait. */
-    public boolean hasTasks() {
+    /** How many tasks of all keys wait. */
+    int queued() {
         synchronized (queue) {
-            return queue.size() > 0;
+            return queue.size();
+        }
+    }
+
+    int queued(K key) {
+        synchronized (queue) {
+            return queue.size(key);
         }
     }
 

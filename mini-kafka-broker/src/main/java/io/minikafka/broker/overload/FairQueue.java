@@ -123,4 +123,9 @@ public final class FairQueue<K, T> {
     public int size() {
         return size;
     }
+
+    int size(K key) {
+        Flow<T> flow = flows.get(key);
+        return flow == null ? 0 : flow.byAge.size();
+    }
 }

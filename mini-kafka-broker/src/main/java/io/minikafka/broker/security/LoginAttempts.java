@@ -1,6 +1,7 @@
 package io.minikafka.broker.security;
 
-import io.minikafka.broker.overload.AddressTurns;
+import io.minikafka.broker.overload.ClientKey;
+import io.minikafka.broker.overload.TwoLevelExecutor;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.netty.util.concurrent.EventExecutor;
@@ -26,7 +27,7 @@ final class LoginAttempts {
     private final LongSupplier nanoClock;
     private final Audit audit;
     private final SlowedAddresses addresses = new SlowedAddresses();
-    private final AddressTurns turns;
+    private final TwoLevelExecutor<ClientKey> checks; // by site, then by network
 
     /**
      * Who tries to log in.
@@ -39,7 +40,7 @@ final class LoginAttempts {
         this.worker = worker;
         this.nanoClock = nanoClock;
         this.audit = audit;
-        this.turns = new AddressTurns(worker, MAX_WAITING);
+        this.checks = TwoLevelExecutor.byCount(worker, MAX_WAITING);
     }
 
     /**
@@ -48,8 +49,9 @@ final class LoginAttempts {
      */
     <T> CompletableFuture<T> run(Attempt attempt, Supplier<T> check) {
         CompletableFuture<T> result = new CompletableFuture<>();
+        ClientKey client = ClientKey.of(attempt.host);
         try {
-            turns.execute(attempt.host, () -> begin(attempt, check, result));
+            checks.of(client.site(), client).execute(() -> begin(attempt, check, result));
         } catch (RejectedExecutionException e) {
             return CompletableFuture.failedFuture(
                     busy("too many clients log in at once, or the broker stops; try again"));

@@ -1,7 +1,7 @@
 package io.minikafka.broker.tls;
 
-import io.minikafka.broker.overload.AddressTurns;
 import io.minikafka.broker.overload.ClientKey;
+import io.minikafka.broker.overload.TwoLevelExecutor;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import java.util.concurrent.Executor;
@@ -16,20 +16,20 @@ public final class Handshakes {
     /** Of one address; the connections of further ones are closed. */
     private static final int MAX_WAITING = 1000;
 
-    private final AddressTurns turns;
+    private final TwoLevelExecutor<ClientKey> executor; // by site, then by network
 
     public Handshakes(Executor worker) {
-        turns = new AddressTurns(worker, MAX_WAITING);
+        executor = TwoLevelExecutor.byCount(worker, MAX_WAITING);
     }
 
     /** For the handshake of one connection. */
     Executor of(Channel channel) {
-        String host = ClientKey.hostOf(channel.remoteAddress());
+        ClientKey client = ClientKey.of(channel.remoteAddress());
         return task -> {
             if (channel.pipeline().get(SslHandler.class).handshakeFuture().isDone()) {
                 channel.close(); // with TLS 1.2, a client could begin further ones as often as it likes
             } else {
-                turns.execute(host, () -> {
+                executor.of(client.site(), client).execute(() -> {
                     if (channel.isOpen()) { // it may have waited for too long
                         task.run();
                     }
