@@ -14,17 +14,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Estimates the heap that members and offsets take, and refuses what would exceed the limit. On the coordinator's owner
- * only.
+ * Budget: the estimated heap of the members and offsets of all groups, with an account for each group and a sum for each
+ * {@link ClientKey}. A change that would exceed a limit is refused.
+ *
+ * <p>Threads: the coordinator's owner.
  */
 final class GroupMemory {
     private static final Logger LOG = LoggerFactory.getLogger(GroupMemory.class);
 
-    /** One group can take this part of the limit, so that others have room. */
+    /** One group can take this part of the limit, so that capacity is left for others. */
     private static final int GROUP_PART = 4;
 
     /**
-     * The last part is for groups with members, of clients at addresses that have less than half of the limit. One client can
+     * The last part is reserved for groups with members, of clients that have less than half of the limit. One client can
      * make up any number of groups, and their offsets stay for days.
      */
     private static final int LAST_PART = 4;
@@ -79,7 +81,7 @@ final class GroupMemory {
             check(newBytes, code, hasMost ? limitBytes - limitBytes / LAST_PART : limitBytes);
         }
 
-        /** The same for a group without members. */
+        /** As {@link #check}, for a group without members: it gets nothing of the reserve. */
         void checkWithoutMembers(long newBytes, ErrorCode code) {
             check(newBytes, code, limitBytes - limitBytes / LAST_PART);
         }

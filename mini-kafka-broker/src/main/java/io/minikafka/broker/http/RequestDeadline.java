@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Limits the time from the first byte of a request to its last, so that a client that sends one byte a minute cannot keep a
- * connection. It is placed before the HTTP codec, where it sees each byte.
+ * Admission: a deadline from the first byte of a request to its last, so that a client that sends one byte a minute (slowloris) cannot
+ * keep a connection. It is placed before the HTTP codec, where it sees each byte.
  *
  * <p>Threads: the event loop.
  */

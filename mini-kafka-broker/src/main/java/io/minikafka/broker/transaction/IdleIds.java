@@ -6,8 +6,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The transactional ids without an open transaction, in the order in which they make room for new ones. A client can ask for any
- * number of ids and never use them, so those go first. On the coordinator's owner only.
+ * Budget: the order in which transactional ids without an open transaction are evicted for new ones. It is a segmented LRU: a client can
+ * request any number of ids and never use them, so those go first.
+ *
+ * <p>Threads: the coordinator's owner.
  */
 final class IdleIds {
     private final Set<String> unused = new LinkedHashSet<>(); // those that changed last are at the end

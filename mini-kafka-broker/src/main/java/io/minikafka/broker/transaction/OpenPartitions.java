@@ -7,15 +7,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Limits the partitions of all open transactions of a shard. Otherwise a few thousand producers that add all partitions of the
- * broker could fill the heap. At the limit, the largest transaction makes room for a smaller one, so that no client can take all
- * for as long as the timeout of its transactions. On the coordinator's owner only.
+ * Budget: the partitions of all open transactions of a shard. Without it, a few thousand producers that add all partitions of the
+ * broker could fill the heap. At the limit, a smaller transaction evicts the largest one, so that no client can hold the whole
+ * capacity until its transactions time out.
+ *
+ * <p>Threads: the coordinator's owner.
  */
 final class OpenPartitions {
-    /** No transaction makes room before this time, in which most of them end. */
+    /** No transaction is evicted before this time, in which most of them end. */
     private static final long MIN_OPEN_MS = 1_000;
 
-    /** Markers that take longer may wait for a leader, and another transaction has to make room. */
+    /** Markers that take longer may wait for a leader, and another transaction has to be evicted. */
     private static final long MAX_END_MS = 10_000;
 
     private final int limit;
@@ -28,9 +30,9 @@ final class OpenPartitions {
         this.ids = ids;
     }
 
-    /** @throws BrokerException if there is no room for {@code added} more */
-    void checkRoom(int added) {
-        if (!hasRoom(added)) {
+    /** @throws BrokerException if there is no capacity for {@code added} more */
+    void checkCapacity(int added) {
+        if (!hasCapacity(added)) {
             throw BrokerException.ofElement(
                     ErrorCode.COORDINATOR_NOT_AVAILABLE,
                     "no room for " + added + " more partitions: the open transactions have " + count + "; allowed: "
@@ -38,7 +40,7 @@ final class OpenPartitions {
         }
     }
 
-    private boolean hasRoom(int added) {
+    private boolean hasCapacity(int added) {
         return added <= 0 || count + added <= limit;
     }
 
@@ -46,19 +48,19 @@ final class OpenPartitions {
      * The transactional id whose transaction has to end before another one can have these partitions, if there is one. It may be
      * ending already: otherwise each request that comes meanwhile would end a further one.
      */
-    Optional<String> inTheWayOf(TransactionMetadata now, TransactionMetadata next, long nowMs) {
+    Optional<String> victimFor(TransactionMetadata now, TransactionMetadata next, long nowMs) {
         int wanted = next.partitions().size();
         if (next.state() != TransactionState.ONGOING
-                || hasRoom(wanted - now.partitions().size())) {
+                || hasCapacity(wanted - now.partitions().size())) {
             return Optional.empty();
         }
         return ids.entrySet().stream()
-                .filter(id -> sizeOf(id) > wanted && canMakeRoom(id.getValue().metadata(), nowMs))
+                .filter(id -> sizeOf(id) > wanted && isEvictable(id.getValue().metadata(), nowMs))
                 .max(Comparator.comparingInt(OpenPartitions::sizeOf))
                 .map(Map.Entry::getKey);
     }
 
-    private static boolean canMakeRoom(TransactionMetadata metadata, long nowMs) {
+    private static boolean isEvictable(TransactionMetadata metadata, long nowMs) {
         return metadata.isOpenSince(nowMs - MIN_OPEN_MS) || metadata.isEndingSince(nowMs - MAX_END_MS);
     }
 

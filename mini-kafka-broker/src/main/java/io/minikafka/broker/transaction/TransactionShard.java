@@ -158,7 +158,7 @@ final class TransactionShard implements CoordinatorShard {
             Outcome outcome = request.rule().apply(now, at);
             if (!now.equals(Optional.of(outcome.next()))) {
                 Optional<String> inTheWay = now.isPresent()
-                        ? openPartitions.inTheWayOf(now.get(), outcome.next(), at.nowMs())
+                        ? openPartitions.victimFor(now.get(), outcome.next(), at.nowMs())
                         : expiry.inTheWayOf(request.transactionalId(), at.nowMs());
                 if (inTheWay.isPresent()) {
                     if (ids.get(inTheWay.get()).end().isEmpty()) {
@@ -234,7 +234,7 @@ final class TransactionShard implements CoordinatorShard {
         int added = next.partitions().size()
                 - (known == null ? 0 : known.metadata().partitions().size());
         if (next.state() == TransactionState.ONGOING) {
-            openPartitions.checkRoom(added);
+            openPartitions.checkCapacity(added);
         }
         log.append(List.of(TransactionRecords.record(transactionalId, next)));
         spare.written(next.epochs());

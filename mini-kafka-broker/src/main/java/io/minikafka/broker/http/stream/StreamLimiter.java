@@ -12,82 +12,82 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Limits the record streams. At the limit, a new stream takes the place of another one: the oldest of the IP address that has the
- * most streams. That address must have more streams than the new one's would have then. So no client can take all places. If
- * all come from the same address, because another broker forwards them, those of its clients count.
+ * Admission: a permit for each record stream. At the limit, a new stream evicts the oldest one of the {@link ClientKey} that has the most
+ * (as in longest queue drop). That client must have more streams than the new one's would have then, so no client can hold all permits.
+ * Among the streams that another broker forwards, the clients of that broker count.
  *
- * <p>Threads: any. The monitor of {@code taken} guards everything.
+ * <p>Threads: any. The monitor of {@code held} guards everything.
  */
 final class StreamLimiter {
     private final int limit;
-    private final Deque<Place> taken = new ArrayDeque<>(); // oldest first
+    private final Deque<Permit> held = new ArrayDeque<>(); // oldest first
 
     StreamLimiter(int limit) {
         this.limit = limit;
     }
 
-    /** Belongs to one stream until {@link #free}. */
-    final class Place {
+    /** Belongs to one stream until {@link #release}. */
+    final class Permit {
         private final ClientKey host;
         private final ClientKey client;
         private Runnable ending; // null while the stream cannot be ended for others
 
-        private Place(ClientKey host, ClientKey client) {
+        private Permit(ClientKey host, ClientKey client) {
             this.host = host;
             this.client = client;
         }
 
         /** From now on, {@code end} may be called on any thread to end the stream. */
-        void begun(Runnable end) {
-            synchronized (taken) {
+        void started(Runnable end) {
+            synchronized (held) {
                 ending = end;
             }
         }
 
-        void free() {
-            synchronized (taken) {
-                taken.remove(this);
+        void release() {
+            synchronized (held) {
+                held.remove(this);
             }
         }
     }
 
     /**
-     * Takes a place for a stream to {@code host}.
+     * Acquires a permit for a stream to {@code host}.
      *
      * @param client for whom, if that is another broker; otherwise the same
      * @throws HttpRefusal if there is none
      */
-    Place take(String host, String client) {
-        Place place = new Place(ClientKey.of(host), ClientKey.of(client));
+    Permit acquire(String host, String client) {
+        Permit permit = new Permit(ClientKey.of(host), ClientKey.of(client));
         Runnable ending = () -> {};
-        synchronized (taken) {
-            if (taken.size() >= limit) {
-                Place lost = placeFor(place);
-                taken.remove(lost);
-                ending = lost.ending;
+        synchronized (held) {
+            if (held.size() >= limit) {
+                Permit evicted = victimFor(permit);
+                held.remove(evicted);
+                ending = evicted.ending;
             }
-            taken.add(place);
+            held.add(permit);
         }
         ending.run();
-        return place;
+        return permit;
     }
 
-    private Place placeFor(Place next) {
-        List<Place> ofHost =
-                taken.stream().filter(place -> place.host.equals(next.host)).toList();
-        return fromWhoHasMost(taken, place -> place.host, next)
-                .or(() -> fromWhoHasMost(ofHost, place -> place.client, next))
+    private Permit victimFor(Permit next) {
+        List<Permit> ofHost =
+                held.stream().filter(permit -> permit.host.equals(next.host)).toList();
+        return fromWhoHasMost(held, permit -> permit.host, next)
+                .or(() -> fromWhoHasMost(ofHost, permit -> permit.client, next))
                 .orElseThrow(() -> HttpRefusal.busy(
                         "there are " + limit + " streams already; allowed: " + limit + " (http.max.streams)"));
     }
 
-    private static Optional<Place> fromWhoHasMost(
-            Collection<Place> places, Function<Place, ClientKey> owner, Place next) {
-        Map<ClientKey, Long> counts = places.stream().collect(Collectors.groupingBy(owner, Collectors.counting()));
+    private static Optional<Permit> fromWhoHasMost(
+            Collection<Permit> permits, Function<Permit, ClientKey> owner, Permit next) {
+        Map<ClientKey, Long> counts = permits.stream().collect(Collectors.groupingBy(owner, Collectors.counting()));
         long most = counts.values().stream().mapToLong(Long::longValue).max().orElse(0);
         long own = counts.getOrDefault(owner.apply(next), 0L);
-        return places.stream()
-                .filter(place -> place.ending != null && counts.get(owner.apply(place)) == most && most > own + 1)
+        return permits.stream()
+                .filter(permit -> permit.ending != null && counts.get(owner.apply(permit)) == most && most > own + 1)
                 .findFirst();
     }
 }

@@ -43,7 +43,7 @@ public final class StreamRoute implements RouteHandler {
     private final TopicRegistry topics;
     private final HttpConfig config;
     private final LongSupplier nanoTime;
-    private final StreamLimiter places;
+    private final StreamLimiter limiter;
     private final StreamHeap heap = new StreamHeap(Runtime.getRuntime().maxMemory() / 4);
 
     /** Every request for a stream passes {@code dispatcher}, as all other requests for records do. */
@@ -52,7 +52,7 @@ public final class StreamRoute implements RouteHandler {
         this.topics = topics;
         this.config = config;
         this.nanoTime = nanoTime;
-        this.places = new StreamLimiter(config.maxStreams());
+        this.limiter = new StreamLimiter(config.maxStreams());
     }
 
     /**
@@ -138,8 +138,9 @@ public final class StreamRoute implements RouteHandler {
                     .map(partition -> range(partition, request, search))
                     .toList();
             String host = client.host();
-            StreamLimiter.Place place = places.take(host, request.forwardedFor().orElse(host));
-            return in(place, call, client, request, ranges);
+            StreamLimiter.Permit permit =
+                    limiter.acquire(host, request.forwardedFor().orElse(host));
+            return in(permit, call, client, request, ranges);
         } catch (HttpRefusal e) {
             return () -> call.answer(e.answer());
         }
@@ -153,9 +154,9 @@ public final class StreamRoute implements RouteHandler {
         }
     }
 
-    /** A stream that starts frees its place when it ends; any other answer does so at once. */
+    /** A stream that starts releases its permit when it ends; any other answer does so at once. */
     private Runnable in(
-            StreamLimiter.Place place, HttpCall call, Client client, StreamRequest request, List<Range> ranges) {
+            StreamLimiter.Permit permit, HttpCall call, Client client, StreamRequest request, List<Range> ranges) {
         boolean starts = false;
         try {
             RecordStream stream = new RecordStream(
@@ -166,7 +167,7 @@ public final class StreamRoute implements RouteHandler {
                     config.heartbeat(),
                     nanoTime,
                     bytes -> dispatcher.sent(client, bytes),
-                    place::free);
+                    permit::release);
             List<PartitionTail> tails = tails(client.access(), request, ranges, stream);
             if (!request.seen().isEmpty() && tails.stream().allMatch(PartitionTail::isDone)) {
                 // This status tells a browser not to reconnect.
@@ -178,20 +179,20 @@ public final class StreamRoute implements RouteHandler {
             starts = true;
             return () -> {
                 if (!client.isOpen()) {
-                    place.free();
+                    permit.release();
                     call.end();
                     return;
                 }
                 call.attach(stream);
                 stream.start(tails);
-                place.begun(() -> call.onLoop(stream::drain));
+                permit.started(() -> call.onLoop(stream::drain));
                 if (call.isDraining()) { // the broker has begun to stop during the search
                     stream.drain();
                 }
             };
         } finally {
             if (!starts) {
-                place.free();
+                permit.release();
             }
         }
     }

@@ -11,21 +11,21 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class StreamLimiterTest {
-    private final StreamLimiter places = new StreamLimiter(4);
+    private final StreamLimiter limiter = new StreamLimiter(4);
     private final List<String> ended = new ArrayList<>();
 
-    private StreamLimiter.Place begin(String host, String stream) {
+    private StreamLimiter.Permit begin(String host, String stream) {
         return begin(host, host, stream);
     }
 
-    private StreamLimiter.Place begin(String host, String client, String stream) {
-        StreamLimiter.Place place = places.take(host, client);
-        place.begun(() -> ended.add(stream));
-        return place;
+    private StreamLimiter.Permit begin(String host, String client, String stream) {
+        StreamLimiter.Permit permit = limiter.acquire(host, client);
+        permit.started(() -> ended.add(stream));
+        return permit;
     }
 
     @Test
-    void whoHasAllPlacesLosesSomeToOthers() {
+    void whoHasAllPermitsLosesSomeToOthers() {
         begin("a", "first");
         begin("a", "second");
         begin("a", "third");
@@ -35,8 +35,8 @@ final class StreamLimiterTest {
         begin("b", "of another, too");
 
         assertThat(ended).containsExactly("first", "second");
-        assertThatThrownBy(() -> places.take("b", "b")).hasMessageContaining("4 streams already");
-        assertThatThrownBy(() -> places.take("a", "a")).isInstanceOf(HttpRefusal.class);
+        assertThatThrownBy(() -> limiter.acquire("b", "b")).hasMessageContaining("4 streams already");
+        assertThatThrownBy(() -> limiter.acquire("a", "a")).isInstanceOf(HttpRefusal.class);
     }
 
     @ParameterizedTest
@@ -54,20 +54,20 @@ final class StreamLimiterTest {
     }
 
     @Test
-    void aPlaceIsFreeWhenItsStreamHasEnded() {
-        StreamLimiter.Place first = begin("a", "first");
+    void aPermitIsFreeWhenItsStreamHasEnded() {
+        StreamLimiter.Permit first = begin("a", "first");
         for (int i = 0; i < 3; i++) {
             begin("a", "other");
         }
 
-        first.free();
+        first.release();
         begin("a", "next");
 
         assertThat(ended).isEmpty();
     }
 
     @Test
-    void theClientsOfAnotherBrokerTakePlacesFromEachOther() {
+    void theClientsOfAnotherBrokerTakePermitsFromEachOther() {
         for (int i = 0; i < 4; i++) {
             begin("broker", "a", "of a " + i);
         }
@@ -75,6 +75,6 @@ final class StreamLimiterTest {
         begin("broker", "b", "of b");
 
         assertThat(ended).containsExactly("of a 0");
-        assertThatThrownBy(() -> places.take("broker", "a")).isInstanceOf(HttpRefusal.class);
+        assertThatThrownBy(() -> limiter.acquire("broker", "a")).isInstanceOf(HttpRefusal.class);
     }
 }
