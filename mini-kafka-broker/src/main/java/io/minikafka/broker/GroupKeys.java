@@ -1,6 +1,7 @@
 package io.minikafka.broker;
 
 import io.minikafka.broker.group.GroupConfig;
+import io.minikafka.broker.overload.HeapBudgets;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Parser;
@@ -92,8 +93,6 @@ final class GroupKeys {
     }
 
     private static long groupMemoryBytes(Settings s) {
-        return s.get(GROUP_MEMORY_BYTES) > 0
-                ? s.get(GROUP_MEMORY_BYTES)
-                : Runtime.getRuntime().maxMemory() / 4;
+        return s.get(GROUP_MEMORY_BYTES) > 0 ? s.get(GROUP_MEMORY_BYTES) : HeapBudgets.GROUPS.bytes();
     }
 }

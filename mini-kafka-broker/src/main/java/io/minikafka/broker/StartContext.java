@@ -5,6 +5,7 @@ import io.minikafka.broker.health.PeriodicTasks;
 import io.minikafka.broker.log.SteadyClock;
 import io.minikafka.broker.metrics.BrokerMetrics;
 import io.minikafka.broker.metrics.RequestMetrics;
+import io.minikafka.broker.overload.HeapBudgets;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Offload;
 import io.minikafka.broker.request.RequestHook;
@@ -67,7 +68,7 @@ final class StartContext {
         this.dispatcher = new Dispatcher(
                 new RequestStats(System::nanoTime),
                 new Offload(threads.start("mini-kafka-worker"), threads.start("mini-kafka-long")),
-                new WaitingRequests(Runtime.getRuntime().maxMemory() / 4));
+                new WaitingRequests(HeapBudgets.WAITING_REQUESTS.bytes()));
         hook.ifPresent(dispatcher::with);
         this.metrics = new BrokerMetrics(view).with(new RequestMetrics(dispatcher.requests()));
     }

@@ -50,7 +50,8 @@ final class ArchitectureTest {
 
     /** The broker's packages, from the bottom up to the root. A package may use only those on earlier lines. */
     private static final List<List<String>> LAYERS = List.of(
-            List.of("overload", "clock", "config", "storage", "stats", "group.classic"),
+            List.of("overload"),
+            List.of("clock", "config", "storage", "stats", "group.classic"),
             List.of("health"),
             List.of("log", "security"),
             List.of("connection", "tls"),

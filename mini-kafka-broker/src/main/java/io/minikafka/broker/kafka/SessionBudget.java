@@ -1,5 +1,6 @@
 package io.minikafka.broker.kafka;
 
+import io.minikafka.broker.overload.HeapBudgets;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -10,14 +11,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class SessionBudget {
     private static final int BYTES_PER_PARTITION = 300;
 
-    /** They may take this part of the heap. */
-    private static final int HEAP_PART = 16;
-
     private final int maxPartitions;
     private final AtomicInteger partitions = new AtomicInteger();
 
     SessionBudget() {
-        this((int) Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / HEAP_PART / BYTES_PER_PARTITION));
+        this((int) Math.min(Integer.MAX_VALUE, HeapBudgets.FETCH_SESSIONS.bytes() / BYTES_PER_PARTITION));
     }
 
     /** @param maxPartitions 0 for no sessions: each fetch names all its partitions then */

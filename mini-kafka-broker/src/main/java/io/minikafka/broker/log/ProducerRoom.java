@@ -1,5 +1,6 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.overload.HeapBudgets;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -10,9 +11,6 @@ final class ProducerRoom {
     /** What a producer with its last batches takes in the heap. */
     private static final int BYTES_PER_PRODUCER = 500;
 
-    /** All of them may take this part of the heap. */
-    private static final int HEAP_PART = 8;
-
     private final int limit;
     private final AtomicInteger count = new AtomicInteger();
 
@@ -21,7 +19,7 @@ final class ProducerRoom {
     }
 
     static ProducerRoom ofHeap() {
-        long limit = Runtime.getRuntime().maxMemory() / HEAP_PART / BYTES_PER_PRODUCER;
+        long limit = HeapBudgets.PRODUCERS.bytes() / BYTES_PER_PRODUCER;
         return new ProducerRoom((int) Math.min(Integer.MAX_VALUE, limit));
     }
 

@@ -1,5 +1,6 @@
 package io.minikafka.broker.records;
 
+import io.minikafka.broker.overload.HeapBudgets;
 import io.minikafka.broker.request.LongWorkException;
 import io.minikafka.broker.request.Offload;
 import io.minikafka.common.record.InflateBudget;
@@ -12,9 +13,8 @@ import io.minikafka.common.record.RecordBatch;
  * <p>Threads: one at a time.
  */
 final class JsonBudget {
-    /** At most an eighth of the heap. */
-    private static final int MAX_INFLATED_BYTES = (int) Math.min(
-            RecordBatch.DEFAULT_MAX_INFLATED_BYTES, Runtime.getRuntime().maxMemory() / 8);
+    private static final int MAX_INFLATED_BYTES =
+            (int) Math.min(RecordBatch.DEFAULT_MAX_INFLATED_BYTES, HeapBudgets.JSON_INFLATED.bytes());
 
     /** To read so much from the log takes some milliseconds. */
     private static final int QUICK_STORED_BYTES = 4 << 20;

@@ -3,6 +3,7 @@ package io.minikafka.broker.records;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.log.RegionTransactions;
 import io.minikafka.broker.log.RegionTransactions.Outcome;
+import io.minikafka.broker.overload.HeapBudgets;
 import io.minikafka.broker.request.LongWorkException;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.api.JsonRecord;
@@ -39,15 +40,12 @@ public final class JsonRecords {
     /** What a record, and each of its headers, takes in the heap beside its bytes. */
     private static final int OBJECT_BYTES = 64;
 
-    /** An answer may have this part of the heap. Making it takes several times as much, and two threads make answers. */
-    private static final int HEAP_PART = 16;
-
     private final int maxFrameBytes;
     private final LongSupplier room;
 
     /** @param room the memory that is left for answers, of which one answer gets a part */
     JsonRecords(int maxFrameBytes, LongSupplier room) {
-        this.maxFrameBytes = (int) Math.min(maxFrameBytes, Runtime.getRuntime().maxMemory() / HEAP_PART);
+        this.maxFrameBytes = (int) Math.min(maxFrameBytes, HeapBudgets.JSON_RESPONSE.bytes());
         this.room = room;
     }
 

@@ -2,6 +2,7 @@ package io.minikafka.broker.request;
 
 import io.minikafka.broker.connection.LoopShare;
 import io.minikafka.broker.connection.OffloadQueue;
+import io.minikafka.broker.overload.HeapBudgets;
 import io.minikafka.broker.overload.LargeRequestLimiter;
 import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.ApiRequest;
@@ -43,8 +44,7 @@ public final class Offload {
 
     private final OffloadQueue worker;
     private final LargeResponses longAnswers;
-    private final LargeRequestLimiter largeReads =
-            new LargeRequestLimiter(Runtime.getRuntime().maxMemory() / 8);
+    private final LargeRequestLimiter largeReads = new LargeRequestLimiter(HeapBudgets.LARGE_REQUESTS.bytes());
     private final HandlerFailures failures = new HandlerFailures();
 
     /**

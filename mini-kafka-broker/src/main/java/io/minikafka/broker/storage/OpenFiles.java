@@ -1,5 +1,6 @@
 package io.minikafka.broker.storage;
 
+import io.minikafka.broker.overload.HeapBudgets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,15 +23,12 @@ public final class OpenFiles {
     /** What a segment with closed files takes in the heap: measured, and mostly the paths and locks of its four files. */
     private static final int BYTES_OF_SEGMENT = 1_200;
 
-    /** Once all segments take more than this part of the heap, small ones have to grow. */
-    private static final int SEGMENTS_HEAP_PART = 8;
-
     private static final Path LIMITS = Path.of("/proc/self/limits");
     private static final String LIMIT = "Max open files";
 
     private final AtomicInteger ofLogs = new AtomicInteger();
     private final AtomicInteger segments = new AtomicInteger();
-    private final long manySegments = Runtime.getRuntime().maxMemory() / SEGMENTS_HEAP_PART / BYTES_OF_SEGMENT;
+    private final long manySegments = HeapBudgets.SEGMENTS.bytes() / BYTES_OF_SEGMENT;
     private volatile int limit; // 0 until somebody asks
 
     public OpenFiles() {}

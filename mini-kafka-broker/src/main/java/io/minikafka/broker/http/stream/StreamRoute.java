@@ -6,6 +6,7 @@ import io.minikafka.broker.http.HttpConfig;
 import io.minikafka.broker.http.HttpRefusal;
 import io.minikafka.broker.http.RouteHandler;
 import io.minikafka.broker.log.LogRegion;
+import io.minikafka.broker.overload.HeapBudgets;
 import io.minikafka.broker.records.OffsetSearch;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Dispatcher;
@@ -44,7 +45,7 @@ public final class StreamRoute implements RouteHandler {
     private final HttpConfig config;
     private final LongSupplier nanoTime;
     private final StreamLimiter limiter;
-    private final StreamHeap heap = new StreamHeap(Runtime.getRuntime().maxMemory() / 4);
+    private final StreamHeap heap = new StreamHeap(HeapBudgets.STREAMS.bytes());
 
     /** Every request for a stream passes {@code dispatcher}, as all other requests for records do. */
     public StreamRoute(Dispatcher dispatcher, TopicRegistry topics, HttpConfig config, LongSupplier nanoTime) {

@@ -1,0 +1,59 @@
+package io.minikafka.broker.overload;
+
+/**
+ * Budget: the one table of the heap's shares. No other class asks how large the heap is.
+ *
+ * <p>The shares of the whole broker add up to 19/16 of the heap. This overbooking is deliberate. A share is a ceiling and reserves
+ * nothing, and each is filled by a different kind of load. Any three full shares leave a quarter of the heap for all else. Shares that
+ * fitted together would refuse loads that a broker serves well, such as many groups and no streams. The price: a load that fills four
+ * or more shares at once can exhaust the heap. A new share must come out of the others; {@code HeapBudgetsTest} checks that.
+ */
+public enum HeapBudgets {
+    /** Members and offsets of all groups, unless {@code group.memory.max.bytes} is set. */
+    GROUPS(4, Scope.BROKER),
+
+    /** Requests that wait for records, for other members of a group or for the disk. */
+    WAITING_REQUESTS(4, Scope.BROKER),
+
+    /** Batches that record streams hold while their clients read. */
+    STREAMS(4, Scope.BROKER),
+
+    /** Large requests, from their parsing until their responses are written. */
+    LARGE_REQUESTS(8, Scope.BROKER),
+
+    /** The idempotent producers that all logs remember. */
+    PRODUCERS(8, Scope.BROKER),
+
+    /** The objects of all segments. Above this, small segments have to grow. */
+    SEGMENTS(8, Scope.BROKER),
+
+    /** The partitions of all fetch sessions. */
+    FETCH_SESSIONS(16, Scope.BROKER),
+
+    /** A response with records in JSON. Making it takes several times as much, and two threads make responses. */
+    JSON_RESPONSE(16, Scope.RESPONSE),
+
+    /** What the batches of a response in JSON may inflate to. */
+    JSON_INFLATED(8, Scope.RESPONSE);
+
+    /** What a share bounds. */
+    enum Scope {
+        /** What all clients together make the broker keep. These shares count for the sum. */
+        BROKER,
+
+        /** What one response takes while it is made. */
+        RESPONSE
+    }
+
+    final int divisor;
+    final Scope scope;
+
+    HeapBudgets(int divisor, Scope scope) {
+        this.divisor = divisor;
+        this.scope = scope;
+    }
+
+    public long bytes() {
+        return Runtime.getRuntime().maxMemory() / divisor;
+    }
+}
