@@ -1,26 +1,25 @@
 package io.minikafka.broker.kafka;
 
+import io.minikafka.broker.overload.Budget;
 import io.minikafka.broker.overload.HeapBudgets;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Bounds the number of partitions in all fetch sessions together.
+ * Budget: the partitions in all fetch sessions together. Above the limit, a session may stay or shrink, but not grow.
  *
  * <p>Threads: any.
  */
 final class SessionBudget {
     private static final int BYTES_PER_PARTITION = 300;
 
-    private final int maxPartitions;
-    private final AtomicInteger partitions = new AtomicInteger();
+    private final Budget partitions;
 
     SessionBudget() {
-        this((int) Math.min(Integer.MAX_VALUE, HeapBudgets.FETCH_SESSIONS.bytes() / BYTES_PER_PARTITION));
+        this(HeapBudgets.FETCH_SESSIONS.bytes() / BYTES_PER_PARTITION);
     }
 
     /** @param maxPartitions 0 for no sessions: each fetch names all its partitions then */
-    SessionBudget(int maxPartitions) {
-        this.maxPartitions = maxPartitions;
+    SessionBudget(long maxPartitions) {
+        this.partitions = new Budget(maxPartitions);
     }
 
     /**
@@ -28,6 +27,6 @@ final class SessionBudget {
      * too many now.
      */
     boolean resized(int before, int now) {
-        return partitions.addAndGet(now - before) <= maxPartitions || now <= before;
+        return partitions.add(now - before) <= partitions.limit() || now <= before;
     }
 }

@@ -1,6 +1,7 @@
 package io.minikafka.broker.log;
 
 import io.minikafka.broker.clock.BrokerClock;
+import io.minikafka.broker.overload.Budget;
 import io.minikafka.broker.stats.DiskStats;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.TopicPartition;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * @param afterRollFlush runs on the storage thread after a roll has moved a recovery point
  * @param stats counts the fsyncs of all logs
  * @param gaps remembers where the offsets of replicas have gaps
- * @param producerRoom limits the producers that all logs remember
+ * @param producerBudget limits the producers that all logs remember
  */
 public record LogContext(
         FileSystem files,
@@ -36,7 +37,7 @@ public record LogContext(
         Runnable afterRollFlush,
         DiskStats stats,
         ReplicaGaps gaps,
-        ProducerRoom producerRoom) {
+        Budget producerBudget) {
     private static final Logger LOG = LoggerFactory.getLogger(LogContext.class);
 
     /** Remembers on the disk that offsets of a log may be missing before {@code offset}. */
@@ -63,7 +64,7 @@ public record LogContext(
                 () -> {},
                 new DiskStats(),
                 (partition, offset) -> {},
-                ProducerRoom.ofHeap());
+                ProducerStates.newBudget());
     }
 
     /** Remembers producers for a day, as Kafka does. Only for logs with {@link FlushPolicy#OS}. */
@@ -102,7 +103,7 @@ public record LogContext(
                 afterRollFlush,
                 stats,
                 gaps,
-                producerRoom);
+                producerBudget);
     }
 
     LogContext with(Runnable newAfterRollFlush, ReplicaGaps newGaps) {
@@ -116,6 +117,6 @@ public record LogContext(
                 newAfterRollFlush,
                 stats,
                 newGaps,
-                producerRoom);
+                producerBudget);
     }
 }

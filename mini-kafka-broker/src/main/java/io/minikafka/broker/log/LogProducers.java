@@ -41,7 +41,7 @@ final class LogProducers {
         this.partition = partition;
         this.context = context;
         this.states =
-                new ProducerStates(partition, context.producerIdExpiration().toMillis(), context.producerRoom());
+                new ProducerStates(partition, context.producerIdExpiration().toMillis(), context.producerBudget());
         this.snapshots = new ProducerSnapshots(partition, folder, context.files());
         this.abortedCounts = new AbortedCounts(partition, folder, context.files());
     }

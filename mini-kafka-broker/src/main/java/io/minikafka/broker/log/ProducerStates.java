@@ -1,5 +1,7 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.overload.Budget;
+import io.minikafka.broker.overload.HeapBudgets;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -32,29 +34,40 @@ final class ProducerStates {
     /** A log may remember so many even if those of all logs fill the heap. */
     private static final int FEW_PRODUCERS = 10;
 
+    /** What a producer with its last batches takes in the heap. */
+    private static final int BYTES_PER_PRODUCER = 500;
+
     private final TopicPartition partition;
     private final long expirationMs;
-    private final ProducerRoom room;
+    private final Budget budget;
     private final ProducerRules rules;
     private Map<Long, ProducerState> states = new LinkedHashMap<>(); // ordered by last write
     private OpenTransactions open = OpenTransactions.NONE;
     private long markers; // counts them, which gives each producer a new guard
     private long forgottenGuard; // the highest guard of removed producers, which all unknown ones have
     private boolean complete = true;
-    private int counted; // in the room
+    private int counted; // in the budget
     private boolean closed;
 
     /** Not for long: does not count its producers. */
     ProducerStates(TopicPartition partition, long expirationMs) {
-        this(partition, expirationMs, new ProducerRoom(Integer.MAX_VALUE));
+        this(partition, expirationMs, new Budget(Integer.MAX_VALUE));
     }
 
-    /** @param room limits the producers of all logs; {@link #close} gives back what these take */
-    ProducerStates(TopicPartition partition, long expirationMs, ProducerRoom room) {
-        this.room = room;
+    /** @param budget limits the producers of all logs; {@link #close} gives back what these take */
+    ProducerStates(TopicPartition partition, long expirationMs, Budget budget) {
+        this.budget = budget;
         this.partition = partition;
         this.expirationMs = expirationMs;
         this.rules = new ProducerRules(partition);
+    }
+
+    /**
+     * Budget: the producers that all logs together remember. Clients choose their producer ids, so one client could fill the heap with
+     * them. While it is full, each log that has more than a few producers forgets old ones.
+     */
+    static Budget newBudget() {
+        return new Budget(HeapBudgets.PRODUCERS.bytes() / BYTES_PER_PRODUCER);
     }
 
     /**
@@ -215,7 +228,7 @@ final class ProducerStates {
         }
         states.put(producerId, state);
         if (isNew) {
-            if (states.size() > MAX_PRODUCERS || (states.size() > FEW_PRODUCERS && room.isFull())) {
+            if (states.size() > MAX_PRODUCERS || (states.size() > FEW_PRODUCERS && budget.isFull())) {
                 removeEldest();
             }
             count(states.size());
@@ -225,7 +238,7 @@ final class ProducerStates {
 
     private void count(int producers) {
         int now = closed ? 0 : producers; // the storage thread may still add some after the end
-        room.changed(now - counted);
+        budget.add(now - counted);
         counted = now;
     }
 

@@ -2,6 +2,7 @@ package io.minikafka.broker.records;
 
 import io.minikafka.broker.connection.LoopShare;
 import io.minikafka.broker.connection.OffloadQueue;
+import io.minikafka.broker.overload.Budget;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.SlowWriteException;
@@ -11,7 +12,6 @@ import io.minikafka.common.record.InflateBudget;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,8 +30,7 @@ public final class WriteOrder {
     private static final int MAX_NANOS_PER_BYTE = 1000;
 
     private final OffloadQueue slowWriter;
-    private final long maxSlowBytes;
-    private final AtomicLong slowBytes = new AtomicLong(); // of the requests that wait for the thread for slow writes
+    private final Budget slowBytes; // of the requests that wait for the thread for slow writes
     private final Supplier<InflateBudget> budgets;
 
     /** The writes of one request. */
@@ -58,7 +57,7 @@ public final class WriteOrder {
      */
     WriteOrder(Executor slowWriter, Executor longWriter, long maxSlowBytes, Supplier<InflateBudget> budgets) {
         this.slowWriter = new OffloadQueue(slowWriter, longWriter, LoopShare::slowWrites);
-        this.maxSlowBytes = maxSlowBytes;
+        this.slowBytes = new Budget(maxSlowBytes);
         this.budgets = budgets;
     }
 
@@ -105,14 +104,14 @@ public final class WriteOrder {
     }
 
     private CompletableFuture<?> writeSlowly(Exchange<?> exchange, Writes writes, WorkBudget turn, long bytes) {
-        long counted = Math.min(bytes, maxSlowBytes / 2); // very large ones have memory of their own
-        long before = slowBytes.getAndAdd(counted);
+        long counted = Math.min(bytes, slowBytes.limit() / 2); // very large ones have memory of their own
+        long before = slowBytes.add(counted) - counted;
         CompletableFuture<Void> written = new CompletableFuture<>();
-        if (before > 0 && before + 2 * counted > maxSlowBytes) { // large ones leave room for small ones
+        if (before > 0 && before + 2 * counted > slowBytes.limit()) { // large ones leave room for small ones
             refuse(
                     exchange,
                     "writes of " + before + " bytes wait already until batches are compressed, and this one has "
-                            + bytes + "; allowed: " + maxSlowBytes
+                            + bytes + "; allowed: " + slowBytes.limit()
                             + ", an eighth of queued.max.request.bytes; try again later",
                     null);
             written.complete(null);
@@ -120,7 +119,7 @@ public final class WriteOrder {
             exchange.client().loopShare().slowWrites().expect(bytes * MAX_NANOS_PER_BYTE);
             goOnLater(exchange, writes, turn, written);
         }
-        return written.thenRun(() -> slowBytes.addAndGet(-counted));
+        return written.thenRun(() -> slowBytes.add(-counted));
     }
 
     private static void refuse(Exchange<?> exchange, String reason, Throwable cause) {

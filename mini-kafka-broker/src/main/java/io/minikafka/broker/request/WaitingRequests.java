@@ -1,11 +1,10 @@
 package io.minikafka.broker.request;
 
-import java.util.concurrent.atomic.AtomicLong;
+import io.minikafka.broker.overload.Budget;
 
 /**
- * Limits the heap for requests that wait for records, for other members of a group or for the disk. If it is used up,
- * the waiting requests of clients that have more than a small share are answered at once, and further ones have to wait
- * until they are.
+ * Budget: the heap for requests that wait for records, for other members of a group or for the disk. Each client may exceed the limit
+ * by a small amount. A client that holds more gets the responses to its waiting requests at once, and backpressure until then.
  *
  * <p>Threads: any, each for its clients.
  */
@@ -18,19 +17,18 @@ public final class WaitingRequests {
     /** A client can always have this much: enough for a few small requests. */
     private static final int MAX_SHARE_BYTES = 16 << 10;
 
-    private final long limit;
-    private final AtomicLong held = new AtomicLong();
+    private final Budget budget;
 
     /** @param limit in bytes of the heap */
     public WaitingRequests(long limit) {
-        this.limit = limit;
+        this.budget = new Budget(limit);
     }
 
     static long heapBytesOf(long bytesOnTheWire) {
         return LEAST_BYTES + HEAP_BYTES_PER_BYTE * bytesOnTheWire;
     }
 
-    /** A request of {@code client} was not answered at once. */
+    /** A request of {@code client} got no response at once. */
     void add(Client client, long heapBytes) {
         if (!change(client, heapBytes)) {
             client.freeHeap();
@@ -41,12 +39,12 @@ public final class WaitingRequests {
         change(client, -heapBytes);
     }
 
-    /** Returns false if the client has to wait until there is more room. */
+    /** Returns false if the client has to wait until there is capacity. */
     private boolean change(Client client, long bytes) {
-        long all = held.addAndGet(bytes);
+        long all = budget.add(bytes);
         client.waitingBytesChanged(bytes);
-        boolean hasRoom = all <= limit || client.waitingBytes() <= MAX_SHARE_BYTES;
-        client.mayAsk(hasRoom);
-        return hasRoom;
+        boolean hasCapacity = all <= budget.limit() || client.waitingBytes() <= MAX_SHARE_BYTES;
+        client.mayAsk(hasCapacity);
+        return hasCapacity;
     }
 }

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.management.ThreadMXBean;
 import io.minikafka.broker.log.Batches.Read;
 import io.minikafka.broker.log.LogLoader.LastStop;
+import io.minikafka.broker.overload.Budget;
 import io.minikafka.broker.stats.DiskStats;
 import io.minikafka.broker.storage.OpenFiles;
 import io.minikafka.common.error.BrokerException;
@@ -101,7 +102,7 @@ final class PartitionLogTest {
     /** Or after many attempts, the broker would take the heap for full. */
     @Test
     void aLogThatCannotBeOpenedDoesNotCount() throws IOException {
-        ProducerRoom room = new ProducerRoom(1);
+        Budget room = new Budget(1);
         try (TestLog test = TestLog.opened(data, TestLog.SMALL)) {
             test.log.append(batch(7, (short) 0, 0, 1, "a"), 0);
             test.roll();

@@ -7,6 +7,7 @@ import static io.minikafka.broker.log.Batches.values;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minikafka.broker.overload.Budget;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.RecordBatch;
@@ -190,7 +191,7 @@ final class ProducerSequenceTest {
     /** Whoever writes to many partitions under many producer ids would fill the heap otherwise. */
     @Test
     void allLogsTogetherRememberALimitedNumberOfProducers() {
-        ProducerRoom room = new ProducerRoom(100);
+        Budget room = new Budget(100);
         ProducerStates first = new ProducerStates(TestLog.PARTITION, Long.MAX_VALUE, room);
         ProducerStates second = new ProducerStates(TestLog.PARTITION, Long.MAX_VALUE, room);
         for (int id = 0; id < 200; id++) {
