@@ -16,7 +16,7 @@ import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.metadata.QuorumLog;
 import io.minikafka.broker.metrics.ClusterMetrics;
-import io.minikafka.broker.overload.IoThrottle;
+import io.minikafka.broker.overload.TokenBucket;
 import io.minikafka.broker.records.FollowerFetches;
 import io.minikafka.broker.records.RecordHandlers;
 import io.minikafka.broker.replica.ReplicaContext;
@@ -152,7 +152,7 @@ final class ClusterStart {
                 mode::hasLease,
                 mode::propose,
                 context.connections(),
-                new IoThrottle(config.moveBytesPerSecond(), start.clock::nanos));
+                new TokenBucket(config.moveBytesPerSecond(), start.clock.nanos()));
         replicas = new ReplicaManager(
                 replica,
                 folder,

@@ -2,7 +2,7 @@ package io.minikafka.broker.log;
 
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.health.PeriodicTasks;
-import io.minikafka.broker.overload.IoThrottle;
+import io.minikafka.broker.overload.TokenBucket;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.netty.util.concurrent.EventExecutor;
@@ -36,7 +36,7 @@ public final class LogCleaner {
     private final CleanerConfig config;
     private final BrokerClock clock;
     private final EventExecutor cleaner;
-    private final IoThrottle throttle;
+    private final TokenBucket throttle;
     private final Map<PartitionLog, String> uncleanable = new HashMap<>();
     private final Map<PartitionLog, Long> failing = new HashMap<>(); // already logged, and when to try again
     private volatile OffsetMap map; // null while there is nothing to compact; used only by the cleaner's thread
@@ -59,7 +59,7 @@ public final class LogCleaner {
         this.config = config;
         this.clock = clock;
         this.cleaner = cleaner;
-        this.throttle = new IoThrottle(config.ioBytesPerSecond(), clock::nanos);
+        this.throttle = new TokenBucket(config.ioBytesPerSecond(), clock.nanos());
     }
 
     /** Starts the cleaner. From any thread. */
@@ -201,7 +201,7 @@ public final class LogCleaner {
         boolean goesOn = false;
         try {
             boolean wanted = log.config().compaction().isPresent(); // the topic's config may have changed
-            restNanos = wanted ? throttle.moved(pass.step()) : 0;
+            restNanos = wanted ? throttle.take(pass.step(), clock.nanos()) : 0;
             goesOn = wanted && !pass.isEnded();
             if (wanted && !goesOn && pass.isComplete()) {
                 succeeded(log);

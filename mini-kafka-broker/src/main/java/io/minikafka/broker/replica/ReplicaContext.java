@@ -1,6 +1,6 @@
 package io.minikafka.broker.replica;
 
-import io.minikafka.broker.overload.IoThrottle;
+import io.minikafka.broker.overload.TokenBucket;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
  * @param hasLease whether the controller has heard of this broker lately, so that no other broker can lead its partitions
  * @param isr asks the controller for changes
  * @param connections to the leaders
- * @param moves limits what is copied for partitions that move to this broker
+ * @param moves limits what is copied for partitions that move to this broker; on the clock of {@code nowMs}
  */
 public record ReplicaContext(
         int brokerId,
@@ -24,4 +24,4 @@ public record ReplicaContext(
         BooleanSupplier hasLease,
         IsrRequests isr,
         BrokerConnections connections,
-        IoThrottle moves) {}
+        TokenBucket moves) {}

@@ -286,8 +286,9 @@ final class ReplicaFetcher implements AutoCloseable {
 
     /** How long the partition waits after so many bytes, so that moves leave room for everything else. */
     private int pauseMs(int bytes) {
+        long nowNanos = TimeUnit.MILLISECONDS.toNanos(context.nowMs().getAsLong());
         return (int) Math.min(
-                Integer.MAX_VALUE, TimeUnit.NANOSECONDS.toMillis(context.moves().moved(bytes)));
+                Integer.MAX_VALUE, TimeUnit.NANOSECONDS.toMillis(context.moves().take(bytes, nowNanos)));
     }
 
     private static void goesOn(Copy copy) {

@@ -2,7 +2,7 @@ package io.minikafka.broker.replica;
 
 import io.minikafka.broker.metadata.BrokerConfigs;
 import io.minikafka.broker.metadata.TopicImage;
-import io.minikafka.broker.overload.IoThrottle;
+import io.minikafka.broker.overload.TokenBucket;
 import io.minikafka.broker.topic.ThrottledReplicas;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.config.Key;
@@ -24,7 +24,7 @@ final class ReplicationThrottle {
     private Optional<String> rate = Optional.empty();
     private String lastText = ""; // the partitions of a topic come one after the other, and its list may be long
     private ThrottledReplicas lastReplicas = ThrottledReplicas.of("");
-    private volatile Optional<IoThrottle> bucket = Optional.empty(); // written by the metadata thread
+    private volatile Optional<TokenBucket> bucket = Optional.empty(); // written by the metadata thread
 
     ReplicationThrottle(Key<Long> rateKey, Key<?> replicasKey, int brokerId, LongSupplier nowMs) {
         this.rateKey = rateKey;
@@ -38,8 +38,7 @@ final class ReplicationThrottle {
         Optional<String> next = configs.value(brokerId, rateKey.name());
         if (!next.equals(rate)) {
             rate = next;
-            bucket = next.map(text -> new IoThrottle(
-                    Long.parseLong(text.trim()), () -> TimeUnit.MILLISECONDS.toNanos(nowMs.getAsLong())));
+            bucket = next.map(text -> new TokenBucket(Long.parseLong(text.trim()), nowNanos()));
         }
     }
 
@@ -57,11 +56,15 @@ final class ReplicationThrottle {
     }
 
     void record(int bytes) {
-        bucket.ifPresent(tokens -> tokens.moved(bytes));
+        bucket.ifPresent(tokens -> tokens.take(bytes, nowNanos()));
     }
 
     /** Whether more was copied than the rate allows until now. */
     boolean isExceeded() {
-        return bucket.filter(tokens -> tokens.moved(0) > 0).isPresent();
+        return bucket.filter(tokens -> tokens.take(0, nowNanos()) > 0).isPresent();
+    }
+
+    private long nowNanos() {
+        return TimeUnit.MILLISECONDS.toNanos(nowMs.getAsLong());
     }
 }

@@ -1,7 +1,7 @@
 package io.minikafka.broker.request;
 
 import io.minikafka.broker.log.LogRegion;
-import io.minikafka.broker.overload.Allowance;
+import io.minikafka.broker.overload.TokenBucket;
 import io.minikafka.broker.security.Quotas;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -29,7 +29,8 @@ final class Throttle {
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private long waitingBytes;
     private Quotas.Limits limits; // null before the first request
-    private Allowance unwritten; // for records in JSON, whose size is known when they are written; null without a limit
+    private TokenBucket
+            unwritten; // for records in JSON, whose size is known when they are written; null without a limit
     private boolean goesOn; // a task will serve what waits
     private boolean ended;
 
@@ -107,7 +108,7 @@ final class Throttle {
     private long waitNanos(String clientId, String method) {
         update(clientId);
         long now = quotas.nanos();
-        Allowance bytes = method.equals(PRODUCE) ? limits.produced : method.equals(FETCH) ? limits.consumed : null;
+        TokenBucket bytes = method.equals(PRODUCE) ? limits.produced : method.equals(FETCH) ? limits.consumed : null;
         return Math.max(use(bytes, 0, now), use(limits.loopNanos, 0, now));
     }
 
@@ -115,9 +116,9 @@ final class Throttle {
         limits = quotas.of(limits, client.access().principal(), clientId);
     }
 
-    /** @param allowance null without a limit */
-    private static long use(Allowance allowance, long units, long nowNanos) {
-        return allowance == null ? 0 : allowance.use(units, nowNanos);
+    /** @param bucket null without a limit */
+    private static long use(TokenBucket bucket, long units, long nowNanos) {
+        return bucket == null ? 0 : bucket.take(units, nowNanos);
     }
 
     /**

@@ -1,6 +1,6 @@
 package io.minikafka.broker.security;
 
-import io.minikafka.broker.overload.Allowance;
+import io.minikafka.broker.overload.TokenBucket;
 import io.minikafka.common.acl.Acl;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,15 +31,15 @@ public final class Quotas {
     private record Key(String quota, QuotaEntity entity) {}
 
     /** The quotas at one moment, and what clients have used of them. */
-    private record Rates(Map<QuotaEntity, Map<String, Double>> quotas, Map<Key, Allowance> allowances) {
+    private record Rates(Map<QuotaEntity, Map<String, Double>> quotas, Map<Key, TokenBucket> buckets) {
         static final Rates NONE = new Rates(Map.of(), Map.of());
     }
 
     /** What one client may use. Each is null if it is unlimited. */
     public static final class Limits {
-        public final Allowance produced;
-        public final Allowance consumed;
-        public final Allowance loopNanos;
+        public final TokenBucket produced;
+        public final TokenBucket consumed;
+        public final TokenBucket loopNanos;
         private final Rates rates;
         private final String user;
         private final String clientId;
@@ -48,12 +48,12 @@ public final class Quotas {
             this.rates = rates;
             this.user = user;
             this.clientId = clientId;
-            this.produced = allowance(QuotaEntity.PRODUCER_BYTE_RATE, 1, nowNanos);
-            this.consumed = allowance(QuotaEntity.CONSUMER_BYTE_RATE, 1, nowNanos);
-            this.loopNanos = allowance(QuotaEntity.REQUEST_PERCENTAGE, PERCENT_IN_NANOS, nowNanos);
+            this.produced = bucket(QuotaEntity.PRODUCER_BYTE_RATE, 1, nowNanos);
+            this.consumed = bucket(QuotaEntity.CONSUMER_BYTE_RATE, 1, nowNanos);
+            this.loopNanos = bucket(QuotaEntity.REQUEST_PERCENTAGE, PERCENT_IN_NANOS, nowNanos);
         }
 
-        private Allowance allowance(String quota, double unit, long nowNanos) {
+        private TokenBucket bucket(String quota, double unit, long nowNanos) {
             return Stream.of(
                             new QuotaEntity(user, clientId),
                             new QuotaEntity(user, DEFAULT),
@@ -71,8 +71,8 @@ public final class Quotas {
                         QuotaEntity own = new QuotaEntity(
                                 entity.user() == null ? null : user, entity.clientId() == null ? null : clientId);
                         double rate = rates.quotas.get(entity).get(quota) * unit;
-                        return rates.allowances.computeIfAbsent(
-                                new Key(quota, own), key -> new Allowance(rate, nowNanos));
+                        return rates.buckets.computeIfAbsent(
+                                new Key(quota, own), key -> new TokenBucket(rate, nowNanos));
                     })
                     .orElse(null);
         }
@@ -81,7 +81,7 @@ public final class Quotas {
     private final LongSupplier nanoTime;
     private final LongAdder throttled = new LongAdder();
     private final AtomicReference<Rates> current = new AtomicReference<>(Rates.NONE);
-    private final AtomicLong forgottenNanos; // when somebody last looked for unused allowances
+    private final AtomicLong forgottenNanos; // when somebody last looked for unused buckets
 
     public Quotas(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
@@ -119,7 +119,7 @@ public final class Quotas {
             return known;
         }
         long now = nanos();
-        if (rates.allowances.size() >= MAX_ALLOWANCES) {
+        if (rates.buckets.size() >= MAX_ALLOWANCES) {
             forgetUnused(rates, now);
         }
         return new Limits(current.get(), user, clientId, now);
@@ -129,14 +129,14 @@ public final class Quotas {
     private void forgetUnused(Rates rates, long nowNanos) {
         long last = forgottenNanos.get();
         if (nowNanos - last >= FORGETTING_NANOS && forgottenNanos.compareAndSet(last, nowNanos)) {
-            rates.allowances.values().removeIf(allowance -> allowance.isUnused(nowNanos));
-            current.compareAndSet(rates, new Rates(rates.quotas, rates.allowances));
+            rates.buckets.values().removeIf(bucket -> bucket.isFull(nowNanos));
+            current.compareAndSet(rates, new Rates(rates.quotas, rates.buckets));
         }
     }
 
     /** How many are kept. */
-    int allowances() {
-        return current.get().allowances.size();
+    int buckets() {
+        return current.get().buckets.size();
     }
 
     /** Counts a request whose client has to wait. */

@@ -13,7 +13,7 @@ import io.minikafka.broker.network.NetworkConfig;
 import io.minikafka.broker.network.NetworkServer;
 import io.minikafka.broker.network.Protocols;
 import io.minikafka.broker.network.TestListener;
-import io.minikafka.broker.overload.IoThrottle;
+import io.minikafka.broker.overload.TokenBucket;
 import io.minikafka.broker.records.BatchWriter;
 import io.minikafka.broker.records.FollowerFetches;
 import io.minikafka.broker.records.RecordHandlers;
@@ -81,7 +81,7 @@ final class ReplicaBroker {
                 () -> true,
                 isr,
                 new BrokerConnections(Optional.empty()),
-                new IoThrottle(Long.MAX_VALUE, System::nanoTime));
+                new TokenBucket(Long.MAX_VALUE, System.nanoTime()));
         replicas = new ReplicaManager(context, folder, logs, new ReplicaThreads(copying, slow, slow));
         registry = new TopicRegistry(
                 logs,

@@ -2,7 +2,7 @@ package io.minikafka.broker.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minikafka.broker.overload.Allowance;
+import io.minikafka.broker.overload.TokenBucket;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -22,13 +22,13 @@ final class QuotasTest {
         quotas.update(new SecurityImage("", Map.of(), Map.of(), Set.of(), stored));
     }
 
-    private Allowance produced(String user, String clientId) {
+    private TokenBucket produced(String user, String clientId) {
         return quotas.of(null, "User:" + user, clientId).produced;
     }
 
     /** A client that was quiet may use a second's worth at once. Twice that shows the rate. */
     private long rate(String user, String clientId) {
-        long waitNanos = produced(user, clientId).use(1_000_000, nowNanos) + SECOND;
+        long waitNanos = produced(user, clientId).take(1_000_000, nowNanos) + SECOND;
         return Math.round(1_000_000.0 * SECOND / waitNanos);
     }
 
@@ -70,13 +70,13 @@ final class QuotasTest {
     @Test
     void theAverageRateIsThatOfTheQuota() {
         set("ann", null, 1000);
-        Allowance allowance = produced("ann", "app");
+        TokenBucket bucket = produced("ann", "app");
         long startNanos = nowNanos;
         long bytes = 0;
 
         while (nowNanos - startNanos < 100 * SECOND) {
             bytes += 700;
-            nowNanos += allowance.use(700, nowNanos);
+            nowNanos += bucket.take(700, nowNanos);
         }
 
         assertThat(bytes).isBetween(100_000L, 102_000L);
@@ -98,7 +98,7 @@ final class QuotasTest {
         set(null, DEFAULT, 1000);
         Quotas.Limits quiet = quotas.of(null, "User:ann", "app");
         for (int i = 0; i < 10_001; i++) {
-            produced("ann", "id-" + i).use(1_000_000, nowNanos);
+            produced("ann", "id-" + i).take(1_000_000, nowNanos);
         }
         nowNanos += SECOND;
         quotas.of(null, "User:ann", "next");
@@ -112,9 +112,9 @@ final class QuotasTest {
 
         for (int i = 0; i < 25_000; i++) {
             nowNanos += SECOND;
-            produced("ann", "id-" + i).use(1, nowNanos);
+            produced("ann", "id-" + i).take(1, nowNanos);
         }
 
-        assertThat(quotas.allowances()).isLessThanOrEqualTo(10_000);
+        assertThat(quotas.buckets()).isLessThanOrEqualTo(10_000);
     }
 }
