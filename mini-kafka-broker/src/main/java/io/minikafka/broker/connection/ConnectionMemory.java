@@ -17,16 +17,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Counts the memory that one connection takes from the {@link MemoryBudget}: for a request until it is served, and for
- * answers that the client does not read. Stops reading the socket while there is no memory for more. It stands
- * before the handlers of the protocol.
+ * Backpressure: one connection's account in the {@link MemoryBudget}. It reserves memory for a request until that is served, and counts
+ * responses that the client does not read. While there is no memory for more, it pauses the {@link ReadGate}. It stands before the
+ * handlers of the protocol.
  *
- * <p>Threads: the channel's event loop; {@link #granted} and {@link #look} are for any thread.
+ * <p>Threads: the channel's event loop; {@link #granted} and {@link #check} are for any thread.
  */
 public final class ConnectionMemory extends ChannelInboundHandlerAdapter implements ReceiveMemory {
     /**
      * Bytes that were read before the connection had to wait may exceed the limit for requests, by a quarter for new
-     * clients and by half for those that have got an answer before.
+     * clients and by half for those that have got a response before.
      */
     private static final int RESERVE_FRACTION = 4;
 
@@ -39,7 +39,7 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
      */
     private static final long MAX_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(MemoryPool.WATCH_MS / 4);
 
-    /** At so many checks, a client that has got an answer before may have paused: on a busy machine, it may get no processor. */
+    /** At so many checks, a client that has got a response before may have paused: on a busy machine, it may get no processor. */
     private static final int MAX_PAUSES = 2;
 
     private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -59,14 +59,14 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
     private volatile long slowUntilNanos; // if one has kept it for long, the same time again
     private long fromShort; // of the request that has begun
     private long fromLong;
-    private long unreadAnswers; // with those that wait for an earlier one
+    private long unreadResponses; // with those that wait for an earlier one
     private long unreadSinceNanos;
-    private long waitingAnswers;
-    private long waitingRequests; // that are complete, and wait for their turn
+    private long queuedResponses;
+    private long queuedRequests; // complete ones that are not served yet
     private long encrypted; // bytes that have to wait
     private MemoryPool.Wait wait; // null unless the request waits for memory
-    private long movedAtLook = NOT_SEEN;
-    private int slowLooks; // one after the other, until the latest one
+    private long movedAtCheck = NOT_SEEN;
+    private int slowChecks; // one after the other, until the latest one
 
     /** For a channel that has not read anything yet. */
     public ConnectionMemory(Channel channel, Peer peer, MemoryBudget budget) {
@@ -104,6 +104,7 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
      * @throws BrokerException if even the reserve for this is used up
      */
     public void keepEncrypted(long bytes) {
+        assert loop().inEventLoop();
         long counted = bytes <= MAX_UNCOUNTED_BYTES ? 0 : bytes;
         if (counted > encrypted) {
             takeReserved(counted - encrypted);
@@ -119,6 +120,7 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
 
     @Override
     public boolean take(int bytes) {
+        assert loop().inEventLoop();
         MemoryPool pool = poolFor(bytes);
         if (bytes > pool.limit()) {
             throw new BrokerException(
@@ -148,13 +150,14 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
 
     @Override
     public void takeForRead(int bytes) {
+        assert loop().inEventLoop();
         takeReserved(bytes);
         fromShort += bytes;
     }
 
     private void takeReserved(long bytes) {
         MemoryPool pool = budget.shortRequests();
-        takeShort(bytes, pool.limitFor(this, bytes) + pool.limit() / RESERVE_FRACTION * (isNewcomer() ? 1 : 2));
+        takeShort(bytes, pool.limitFor(this, bytes) + pool.limit() / RESERVE_FRACTION * (isNew() ? 1 : 2));
     }
 
     private void takeShort(long bytes, long allowed) {
@@ -167,43 +170,45 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
         pool.add(this);
     }
 
-    /** Counts the buffers with requests that were read and wait for their turn. To be called after each. */
-    public void keepWaiting() {
-        keepWaiting(buffers.keptBytes());
+    /** Counts the buffers with requests that were read and are queued. To be called after each. */
+    public void keepQueued() {
+        keepQueued(buffers.keptBytes());
     }
 
     /**
-     * The same where these requests take so many bytes. They only get half of the memory, so that others can send requests.
+     * Counts queued requests of so many bytes. They only get half of the memory, so that others can send requests.
      *
      * @throws BrokerException if that is used up
      */
-    public void keepWaiting(long bytes) {
-        if (bytes > Math.max(waitingRequests, MAX_UNCOUNTED_BYTES)) {
-            takeShort(bytes - waitingRequests, budget.shortRequests().limit() / 2);
-            waitingRequests = bytes;
+    public void keepQueued(long bytes) {
+        assert loop().inEventLoop();
+        if (bytes > Math.max(queuedRequests, MAX_UNCOUNTED_BYTES)) {
+            takeShort(bytes - queuedRequests, budget.shortRequests().limit() / 2);
+            queuedRequests = bytes;
         }
     }
 
-    /** No request waits for its turn any more. */
-    public void noneWaits() {
+    /** No request is queued any more. */
+    public void noneQueued() {
+        assert loop().inEventLoop();
         buffers.allServed();
-        if (waitingRequests > 0) {
-            budget.shortRequests().free(this, waitingRequests);
-            waitingRequests = 0;
+        if (queuedRequests > 0) {
+            budget.shortRequests().free(this, queuedRequests);
+            queuedRequests = 0;
             removeIfNothingHeld();
         }
     }
 
     private void removeIfNothingHeld() {
-        if (fromShort + waitingRequests + encrypted == 0) {
+        if (fromShort + queuedRequests + encrypted == 0) {
             budget.shortRequests().remove(this);
         }
     }
 
-    /** Whether requests may wait although the client has gone: not if others need the memory. */
+    /** Whether requests may wait although the client has disconnected: not if others need the memory. */
     public boolean outlivesClient() {
         MemoryPool pool = budget.shortRequests();
-        return pool.held() - waitingRequests <= pool.limit() / 4;
+        return pool.held() - queuedRequests <= pool.limit() / 4;
     }
 
     @Override
@@ -216,7 +221,7 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
         wait = new MemoryPool.Wait(this, pool, bytes, taken);
         gate.pause(Reason.MEMORY);
         pool.add(wait);
-        budget.answers().watch(this); // who does not read them may hold the memory
+        budget.responses().watch(this); // a client that does not read them may hold the memory
     }
 
     /** The pool has reserved the bytes for which this connection has waited. */
@@ -265,6 +270,7 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
     }
 
     private void forgetRequest() {
+        assert loop().inEventLoop();
         if (stopWaiting()) {
             gate.resume(Reason.MEMORY);
         }
@@ -276,7 +282,7 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
         fromShort = 0;
         fromLong = 0;
         removeIfNothingHeld();
-        movedAtLook = NOT_SEEN;
+        movedAtCheck = NOT_SEEN;
     }
 
     private boolean stopWaiting() {
@@ -315,54 +321,55 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
     /** Netty tells when more bytes wait for the peer than {@link SendBuffers} allows, and when half of them are gone. */
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext ctx) {
-        countAnswers();
+        countResponses();
         ctx.fireChannelWritabilityChanged();
     }
 
-    /** Answers of so many bytes wait for an earlier one. */
-    public void answersWait(long bytes) {
-        waitingAnswers = bytes <= MAX_UNCOUNTED_BYTES ? 0 : bytes;
-        countAnswers();
+    /** Responses of so many bytes wait for an earlier one. */
+    public void responsesQueued(long bytes) {
+        queuedResponses = bytes <= MAX_UNCOUNTED_BYTES ? 0 : bytes;
+        countResponses();
     }
 
-    /** Must be called after each answer to a client that does not read its answers. */
-    public void countAnswers() {
+    /** Must be called after each response to a client that does not read its responses. */
+    public void countResponses() {
+        assert loop().inEventLoop();
         ChannelOutboundBuffer out = channel.unsafe().outboundBuffer();
-        long unread = waitingAnswers + (out == null || channel.isWritable() ? 0 : out.totalPendingWriteBytes());
-        MemoryPool pool = budget.answers();
-        long before = unreadAnswers;
-        unreadAnswers = unread;
+        long unread = queuedResponses + (out == null || channel.isWritable() ? 0 : out.totalPendingWriteBytes());
+        MemoryPool pool = budget.responses();
+        long before = unreadResponses;
+        unreadResponses = unread;
         if (unread > before) {
             unreadSinceNanos = before == 0 ? nanoTime() : unreadSinceNanos;
-            pool.takeForAnswers(this, unread - before);
+            pool.takeForResponses(this, unread - before);
         } else if (unread < before) {
             pool.free(this, before - unread);
         }
         if (unread == 0 && before > 0) {
             pool.remove(this);
-            movedAtLook = NOT_SEEN;
+            movedAtCheck = NOT_SEEN;
         }
     }
 
-    long unreadAnswers() {
-        return unreadAnswers;
+    long unreadResponses() {
+        return unreadResponses;
     }
 
     long unreadSinceNanos() {
         return unreadSinceNanos;
     }
 
-    /** Other brokers ask for many clients, and for the replicas of all topics. */
-    boolean mayLoseAnswers() {
+    /** Other brokers call for many clients, and for the replicas of all topics. */
+    boolean mayLoseResponses() {
         return !peer.isBroker();
     }
 
-    /** Closes the connection, and frees the memory of its answers at once. */
-    void dropAnswers() {
-        closing("it did not read " + unreadAnswers
+    /** Closes the connection, and frees the memory of its responses at once. */
+    void dropResponses() {
+        closing("it did not read " + unreadResponses
                 + " bytes of answers, and others need the memory (queued.max.request.bytes)");
         SocketState.reset(channel);
-        answersWait(0);
+        responsesQueued(0);
     }
 
     /** Whether one of its requests is complete and still has its memory. On any thread. */
@@ -370,7 +377,7 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
         return served.get() > 0;
     }
 
-    /** Whether its latest request has kept its memory for long, and others have their turn. On any thread. */
+    /** Whether its latest request has kept its memory for long, so that others come first. On any thread. */
     boolean isSlow() {
         return slowUntilNanos - nanoTime() > 0;
     }
@@ -379,8 +386,8 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
         return loop().ticker().nanoTime();
     }
 
-    /** Whether the peer has not got an answer yet. */
-    boolean isNewcomer() {
+    /** Whether the peer has not got a response yet. */
+    boolean isNew() {
         return !peer.isAnswered();
     }
 
@@ -389,14 +396,14 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
     }
 
     /**
-     * Other connections wait for memory. Closes this one if its client has gone, or is so slow that it would hold its memory for more
-     * than {@code patienceMs}. Does not close it if the broker itself was too busy to read.
+     * Other connections wait for memory. Closes this one if its client has disconnected, or is so slow that it would hold its memory
+     * for more than {@code patienceMs}. Does not close it if the broker itself was too busy to read.
      */
-    void look(long nowNanos, long patienceMs) {
+    void check(long nowNanos, long patienceMs) {
         loop().execute(() -> {
-            long holding = fromShort + fromLong + waitingRequests + encrypted + unreadAnswers;
-            if (holding == 0 || !channel.isOpen() || (wait != null && unreadAnswers == 0)) {
-                movedAtLook = NOT_SEEN;
+            long holding = fromShort + fromLong + queuedRequests + encrypted + unreadResponses;
+            if (holding == 0 || !channel.isOpen() || (wait != null && unreadResponses == 0)) {
+                movedAtCheck = NOT_SEEN;
                 return;
             }
             if (SocketState.hasHungUp(channel)) {
@@ -404,25 +411,25 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
                 channel.close();
                 return;
             }
-            countAnswers();
-            long moved = buffers.bytesRead() - unreadAnswers;
-            long before = movedAtLook;
-            movedAtLook = moved;
-            slowLooks = before == NOT_SEEN ? 0 : slowLooks;
+            countResponses();
+            long moved = buffers.bytesRead() - unreadResponses;
+            long before = movedAtCheck;
+            movedAtCheck = moved;
+            slowChecks = before == NOT_SEEN ? 0 : slowChecks;
             if (before == NOT_SEEN || System.nanoTime() - nowNanos > MAX_DELAY_NANOS) {
                 return;
             }
             boolean isSlow = (moved - before) * patienceMs <= holding * MemoryPool.WATCH_MS;
-            slowLooks = isSlow ? slowLooks + 1 : 0;
-            if (slowLooks > (isNewcomer() ? 0 : MAX_PAUSES)) {
+            slowChecks = isSlow ? slowChecks + 1 : 0;
+            if (slowChecks > (isNew() ? 0 : MAX_PAUSES)) {
                 end();
             }
         });
     }
 
     private void end() {
-        if (unreadAnswers > 0) {
-            dropAnswers();
+        if (unreadResponses > 0) {
+            dropResponses();
         } else {
             String reason = fromShort + fromLong + encrypted > 0
                     ? "the request came too slowly"
@@ -439,7 +446,7 @@ public final class ConnectionMemory extends ChannelInboundHandlerAdapter impleme
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
-        countAnswers();
+        countResponses();
         abandon();
         ctx.fireChannelInactive();
     }

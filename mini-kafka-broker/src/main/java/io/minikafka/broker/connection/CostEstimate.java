@@ -3,8 +3,8 @@ package io.minikafka.broker.connection;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How long the tasks of one client take on a thread for slow ones. {@link OffloadQueue} asks for it, because a client that needs little
- * comes first there.
+ * Offload: the estimated processor time of a client's next offloaded task, as a decaying peak of its earlier ones. {@link OffloadQueue}
+ * serves cheap tasks first.
  *
  * <p>Threads: any; the value is an estimate, so threads may overwrite each other's.
  */
@@ -26,7 +26,7 @@ public final class CostEstimate {
     /** If the records are compressed well. */
     private static final long NANOS_PER_STORED_BYTE = 100;
 
-    /** What it takes to read records until an answer is full, or that turns out to be long work. */
+    /** What it takes to read records until a response is full, or that proves to be long work. */
     private static final long MAX_RECORDS_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private volatile long nanos = UNKNOWN_NANOS;
@@ -70,7 +70,7 @@ public final class CostEstimate {
         nanos = Math.max(MIN_NANOS, Math.max(counted, before / 4 * 3)); // short tasks may come between long ones
     }
 
-    /** The task that ends now has turned out to be long, so the next one is. */
+    /** The task that ends now has proved long, so the next one is. */
     public void becameLong() {
         nanos = Math.max(nanos, 2 * (LONG_NANOS + 1));
     }

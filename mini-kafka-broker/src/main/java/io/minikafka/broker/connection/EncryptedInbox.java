@@ -13,9 +13,10 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
 
 /**
- * What a client has sent with TLS, until it is decrypted. A record takes as long with one byte as with a thousand, so decrypting
- * counts as time of the client, and waits for its turn. The bytes that wait count as its memory. The handler before that of TLS, on
- * the event loop.
+ * Fair queue: decrypts what a client has sent with TLS in the client's time slices, a few records at a time. A record takes as long
+ * with one byte as with a thousand. Queued bytes count as the client's memory. It stands before the handler of TLS.
+ *
+ * <p>Threads: the channel's event loop.
  */
 public final class EncryptedInbox extends ChannelDuplexHandler {
     private static final int RECORD_HEAD_BYTES = 5;
@@ -33,7 +34,7 @@ public final class EncryptedInbox extends ChannelDuplexHandler {
     /** A buffer may have so many unused bytes. */
     private static final int MAX_UNUSED_BYTES = 4 << 10;
 
-    /** When a client has hung up, its last records cannot wait for its turn. So there is a limit of about 4,000 records. */
+    /** When a client has hung up, its last records cannot wait for a time slice. So there is a limit of about 4,000 records. */
     private static final int MAX_LAST_PARTS = 64;
 
     private final ConnectionMemory memory;
@@ -44,7 +45,7 @@ public final class EncryptedInbox extends ChannelDuplexHandler {
     private int handshakeBytes; // that TLS has got before the end of the handshake
     private boolean needsMemory; // for a long one
     private boolean waitsForMemory;
-    private boolean inLine;
+    private boolean queued;
 
     public EncryptedInbox(ConnectionMemory memory, SslHandler tls) {
         this.memory = memory;
@@ -58,7 +59,7 @@ public final class EncryptedInbox extends ChannelDuplexHandler {
         handshake.addListener(done -> {
             if (done.isSuccess()) {
                 memory.abandon(); // first: requests will need it
-                ctx.executor().execute(this::goOn); // later: TLS is at work now
+                ctx.executor().execute(this::resume); // later: TLS is at work now
             }
         });
     }
@@ -90,7 +91,7 @@ public final class EncryptedInbox extends ChannelDuplexHandler {
     private void decrypt() {
         loopShare.begin();
         try {
-            int bytes = inLine ? 0 : nextBytes();
+            int bytes = queued ? 0 : nextBytes();
             boolean hasTime = bytes > 0 && loopShare.mayBegin();
             while (bytes > 0 && hasTime) {
                 handshakeBytes += handshake.isDone() ? 0 : bytes;
@@ -99,10 +100,10 @@ public final class EncryptedInbox extends ChannelDuplexHandler {
                 hasTime = bytes > 0 && loopShare.hasTime();
             }
             if (bytes > 0) {
-                inLine = true;
+                queued = true;
                 loopShare.run(() -> {
-                    inLine = false;
-                    goOn();
+                    queued = false;
+                    resume();
                 });
             }
         } finally {
@@ -110,7 +111,7 @@ public final class EncryptedInbox extends ChannelDuplexHandler {
         }
     }
 
-    private void goOn() {
+    private void resume() {
         decrypt();
         try {
             channelReadComplete(context);
@@ -144,7 +145,7 @@ public final class EncryptedInbox extends ChannelDuplexHandler {
     }
 
     private boolean mayRead() {
-        return !inLine && !isFull() && (!waitsForMemory || handshake.isDone());
+        return !queued && !isFull() && (!waitsForMemory || handshake.isDone());
     }
 
     @Override

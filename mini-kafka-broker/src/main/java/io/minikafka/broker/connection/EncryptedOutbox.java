@@ -4,12 +4,14 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.stream.ChunkedWriteHandler;
 
 /**
- * Has long answers encrypted piece by piece: as fast as the client reads them, and while it is its turn. The handler behind that of
- * TLS, on the event loop.
+ * Fair queue: encrypts large responses chunk by chunk, in the client's time slices and no faster than the client reads. It stands behind
+ * the handler of TLS.
+ *
+ * <p>Threads: the channel's event loop.
  */
 public final class EncryptedOutbox extends ChunkedWriteHandler {
     private LoopShare loopShare;
-    private boolean inLine;
+    private boolean queued;
 
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) throws Exception {
@@ -37,15 +39,15 @@ public final class EncryptedOutbox extends ChunkedWriteHandler {
         }
     }
 
-    /** Whether the next piece can be encrypted now. If not, that goes on when it is the client's turn. */
+    /** Whether the next piece can be encrypted now. If not, the transfer resumes in the client's next time slice. */
     public boolean hasTime() {
-        if (!inLine && !loopShare.hasTime()) {
-            inLine = true;
+        if (!queued && !loopShare.hasTime()) {
+            queued = true;
             loopShare.run(() -> {
-                inLine = false;
+                queued = false;
                 resumeTransfer();
             });
         }
-        return !inLine;
+        return !queued;
     }
 }

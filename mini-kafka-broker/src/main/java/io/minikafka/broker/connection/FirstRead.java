@@ -8,13 +8,15 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.ByteToMessageDecoder;
 
 /**
- * Has the first bytes of a client wait until it is its turn: to find out its protocol, and to prepare for it, takes longer than a short
- * request, and thousands may connect at the same time. The first handler that gets them, on the event loop.
+ * Admission: holds the first bytes of a new connection until the client gets a time slice. Detecting its protocol and building its
+ * pipeline take longer than a short request, and thousands may connect at the same time. It is the first handler that gets the bytes.
+ *
+ * <p>Threads: the channel's event loop.
  */
 public final class FirstRead extends ChannelInboundHandlerAdapter {
     private final ConnectionMemory memory;
     private ByteBuf bytes = Unpooled.EMPTY_BUFFER;
-    private boolean inLine;
+    private boolean queued;
 
     public FirstRead(ConnectionMemory memory) {
         this.memory = memory;
@@ -22,7 +24,7 @@ public final class FirstRead extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object more) {
-        if (inLine) {
+        if (queued) {
             // The client has hung up: then all is read that it has sent, and here that would not count as memory.
             ctx.pipeline().remove(this);
             ctx.fireChannelRead(more);
@@ -35,16 +37,16 @@ public final class FirstRead extends ChannelInboundHandlerAdapter {
             if (loopShare.mayBegin()) {
                 ctx.pipeline().remove(this);
             } else {
-                inLine = true;
+                queued = true;
                 memory.gate().pause(Reason.FIRST_READ);
-                loopShare.run(() -> goOn(ctx));
+                loopShare.run(() -> resume(ctx));
             }
         } finally {
             loopShare.end();
         }
     }
 
-    private void goOn(ChannelHandlerContext ctx) {
+    private void resume(ChannelHandlerContext ctx) {
         memory.gate().resume(Reason.FIRST_READ);
         if (!ctx.isRemoved()) {
             ctx.pipeline().remove(this);

@@ -8,30 +8,36 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The busy clients of one event loop: the time that they share, and their line when it is used up. */
+/**
+ * Fair queue: time slicing among the busy clients of one event loop. The quantum is {@link #SLICE_NANOS}, and shrinks as the queue
+ * grows. A {@link FairQueue} chooses the next client by its address and its estimated cost. The threshold above which a client is busy
+ * halves and doubles with the load.
+ *
+ * <p>Threads: each event loop has its own scheduler, which the static methods find.
+ */
 final class LoopScheduler {
     private static final Logger LOG = LoggerFactory.getLogger(LoopScheduler.class);
 
-    /** What they may use together before the loop looks at its sockets again. */
-    static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    /** What the busy clients may use together before the loop looks at its sockets again. */
+    static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     /** A client that needs more in each period is busy. */
-    static final long QUICK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+    static final long BUSY_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     /** That limit is lower, but not below this, while thousands of clients that need little fill the loop together. */
-    private static final long MIN_QUICK_NANOS = QUICK_NANOS / 32;
+    private static final long MIN_BUSY_NANOS = BUSY_NANOS / 32;
 
     /** How often that limit changes. */
     private static final long CHANGE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
-    /** As long as no more wait in line, turns have their full length. */
+    /** As long as no more are queued, time slices have their full length. */
     private static final int FEW = 10;
 
-    /** The more wait, the shorter is a turn, down to this part: otherwise a new client would wait for seconds. */
+    /** The more are queued, the shorter is a time slice, down to this part: otherwise a new client would wait for seconds. */
     private static final int MAX_PARTS = 100;
 
-    /** Who needs much does not wait for ever. */
-    private static final int TURNS_BY_AGE = 4;
+    /** Aging: a client with a high cost does not wait for ever. */
+    private static final int AGING_INTERVAL = 4;
 
     private static final FastThreadLocal<LoopScheduler> OF_LOOP = new FastThreadLocal<>() {
         @Override
@@ -40,68 +46,69 @@ final class LoopScheduler {
         }
     };
 
-    private final FairQueue<ClientKey, Runnable> waiting = new FairQueue<>(TURNS_BY_AGE);
+    private final FairQueue<ClientKey, Runnable> queue = new FairQueue<>(AGING_INTERVAL);
     private long usedNanos;
-    private long endNanos = TURN_NANOS; // of the turn of the present client, in used time
+    private long endNanos = SLICE_NANOS; // of the time slice of the present client, in used time
     private Object latest; // the client that has used some of it last
     private boolean shared; // whether several have
     private boolean scheduled;
-    private long quickNanos = QUICK_NANOS;
-    private long quickUsedNanos; // by clients that are not busy, since that time
-    private long quickSinceNanos;
+    private long busyNanos = BUSY_NANOS;
+    private long lightUsedNanos; // by clients that are not busy, since that time
+    private long lightSinceNanos;
 
     private LoopScheduler() {}
 
     /**
-     * Whether the busy clients of the calling event loop have used more than {@code limitNanos} since the turns began, or the present
+     * Whether the busy clients of the calling event loop have used more than {@code limitNanos} in this round, or the present
      * client more than its part.
      */
     static boolean areOver(long limitNanos) {
-        LoopScheduler line = OF_LOOP.get();
-        return line.usedNanos > Math.min(limitNanos, line.endNanos);
+        LoopScheduler scheduler = OF_LOOP.get();
+        return scheduler.usedNanos > Math.min(limitNanos, scheduler.endNanos);
     }
 
     /** Whether a client of the calling event loop that needs so much in each period has to share the time of the busy ones. */
     static boolean isBusy(long neededNanos) {
-        return neededNanos > MIN_QUICK_NANOS && neededNanos > OF_LOOP.get().quickNanos;
+        return neededNanos > MIN_BUSY_NANOS && neededNanos > OF_LOOP.get().busyNanos;
     }
 
     /** Clients that are not busy wait for nobody, so together they may only use half of the time. */
-    static void useQuickly(long nanos, long nowNanos) {
-        LoopScheduler line = OF_LOOP.get();
-        line.quickUsedNanos += nanos;
-        long sinceNanos = nowNanos - line.quickSinceNanos;
+    static void useLightly(long nanos, long nowNanos) {
+        LoopScheduler scheduler = OF_LOOP.get();
+        scheduler.lightUsedNanos += nanos;
+        long sinceNanos = nowNanos - scheduler.lightSinceNanos;
         if (sinceNanos > CHANGE_NANOS) {
-            if (line.quickUsedNanos > sinceNanos / 2) {
-                line.quickNanos = Math.max(MIN_QUICK_NANOS, line.quickNanos / 2);
-            } else if (line.waiting.size() <= FEW) {
-                line.quickNanos = Math.min(QUICK_NANOS, line.quickNanos * 2);
+            if (scheduler.lightUsedNanos > sinceNanos / 2) {
+                scheduler.busyNanos = Math.max(MIN_BUSY_NANOS, scheduler.busyNanos / 2);
+            } else if (scheduler.queue.size() <= FEW) {
+                scheduler.busyNanos = Math.min(BUSY_NANOS, scheduler.busyNanos * 2);
             }
-            line.quickUsedNanos = 0;
-            line.quickSinceNanos = nowNanos;
+            scheduler.lightUsedNanos = 0;
+            scheduler.lightSinceNanos = nowNanos;
         }
     }
 
     static void use(Object client, long nanos) {
-        LoopScheduler line = OF_LOOP.get();
-        line.shared |= line.latest != null && line.latest != client;
-        line.latest = client;
-        line.usedNanos += nanos;
+        LoopScheduler scheduler = OF_LOOP.get();
+        scheduler.shared |= scheduler.latest != null && scheduler.latest != client;
+        scheduler.latest = client;
+        scheduler.usedNanos += nanos;
     }
 
     /** A single busy client would wait for nobody, and that takes time: a tenth of what a producer needs. */
     static void beginAlone(Object client) {
-        LoopScheduler line = OF_LOOP.get();
-        if (!line.shared && line.latest == client) {
-            line.usedNanos = 0;
+        LoopScheduler scheduler = OF_LOOP.get();
+        if (!scheduler.shared && scheduler.latest == client) {
+            scheduler.usedNanos = 0;
         }
     }
 
-    /** Has {@code turn} called when it is the turn of this client. To be called on {@code loop}. */
-    static void add(EventExecutor loop, Runnable turn, ClientKey address, long neededNanos) {
-        LoopScheduler line = OF_LOOP.get();
-        line.waiting.add(turn, address, neededNanos);
-        line.schedule(loop);
+    /** Has {@code slice} called when this client gets a time slice. To be called on {@code loop}. */
+    static void add(EventExecutor loop, Runnable slice, ClientKey address, long neededNanos) {
+        LoopScheduler scheduler = OF_LOOP.get();
+        assert loop.inEventLoop();
+        scheduler.queue.add(slice, address, neededNanos);
+        scheduler.schedule(loop);
     }
 
     /** A task that is scheduled, not executed, lets the loop look at its sockets first. */
@@ -118,25 +125,25 @@ final class LoopScheduler {
         latest = null;
         shared = false;
         try {
-            while (waiting.size() > 0 && usedNanos <= TURN_NANOS / 2) {
+            while (queue.size() > 0 && usedNanos <= SLICE_NANOS / 2) {
                 next();
             }
         } catch (Throwable t) { // nobody looks at the result of a scheduled task
             LOG.error("The turn of a client failed", t);
         } finally {
-            endNanos = TURN_NANOS;
-            if (waiting.size() > 0) {
+            endNanos = SLICE_NANOS;
+            if (queue.size() > 0) {
                 schedule(loop);
             }
         }
     }
 
     private void next() {
-        FairQueue.Entry<Runnable> next = waiting.next();
+        FairQueue.Entry<Runnable> next = queue.next();
         long startNanos = usedNanos;
-        endNanos = startNanos + TURN_NANOS / Math.min(MAX_PARTS, 1 + waiting.size() / FEW);
+        endNanos = startNanos + SLICE_NANOS / Math.min(MAX_PARTS, 1 + queue.size() / FEW);
         next.item().run();
         // A client cannot help it if the process pauses, or if Java loads classes for it.
-        waiting.charge(next, Math.min(usedNanos - startNanos, TURN_NANOS));
+        queue.charge(next, Math.min(usedNanos - startNanos, SLICE_NANOS));
     }
 }

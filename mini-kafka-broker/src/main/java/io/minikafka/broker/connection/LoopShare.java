@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Divides the time of an event loop among its clients. Busy clients, which have needed much time lately, share a few
- * milliseconds. Then they wait in line until the loop has served everybody else. So those who need little time hardly
- * wait, however many clients need much.
+ * Fair queue: one client's share of the time of its event loop. An exponential moving average of the time that the client uses in
+ * each period tells whether it is busy. A light client runs at once. Busy clients share a time slice of a few milliseconds, and then queue
+ * in the {@link LoopScheduler} until the loop has served everybody else. So light clients hardly wait, however many busy ones there are.
  *
  * <p>Threads: the client's event loop, unless a method says something else.
  */
@@ -28,7 +28,7 @@ public final class LoopShare {
     /** Longer requests, apart from records, may need much time. A thousand new clients may send one at the same time. */
     public static final int MAX_QUICK_BYTES = 4 << 10;
 
-    /** To copy a longer answer into the socket takes more than a tenth of a millisecond. */
+    /** To copy a longer response into the socket takes more than a tenth of a millisecond. */
     private static final int MAX_QUICK_ANSWER_BYTES = 256 << 10;
 
     private static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -42,7 +42,7 @@ public final class LoopShare {
     /** Until then, a client may be one of thousands that come again and again. */
     private static final int KNOWN_PERIODS = 8;
 
-    /** Clients whose large requests take longer leave room for those of others. */
+    /** Clients whose large requests take longer leave capacity for those of others. */
     private static final long SLOW_REQUEST_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     static final AttributeKey<LoopShare> OF_CHANNEL = AttributeKey.valueOf(LoopShare.class, "of channel");
@@ -50,10 +50,10 @@ public final class LoopShare {
     private final EventExecutor loop;
     private final SocketAddress peer;
     private final LongSupplier nanoTime;
-    private final CostEstimate slowReads = new CostEstimate();
-    private final CostEstimate slowWrites = new CostEstimate();
-    private final Deque<Runnable> tasks = new ArrayDeque<>(); // that wait for the client's turn
-    private Runnable turn = this::runWaiting;
+    private final CostEstimate readCost = new CostEstimate();
+    private final CostEstimate writeCost = new CostEstimate();
+    private final Deque<Runnable> tasks = new ArrayDeque<>(); // that wait for the client's time slice
+    private Runnable sliceWork = this::runWaiting;
     private long neededNanos; // in a period, on average
     private long usedNanos; // in this period
     private int periods; // until this one
@@ -63,19 +63,19 @@ public final class LoopShare {
     private long periodNanos; // when the period began
     private long startNanos; // of the work that is not counted yet
     private int depth; // of begun work inside other work
-    private long lineNanos; // since when the client waits in line
-    private boolean inLine;
+    private long queuedSinceNanos; // since when the client is queued
+    private boolean queued;
     private volatile ClientKey address; // null until somebody asks
     private int longPeriods; // until it counts as one that sends no long requests
     private boolean slowWithLargeRequests = true; // until it has sent one
 
-    /** Those of a connection: whatever is done for it counts together. */
+    /** The share of a connection: whatever is done for it counts together. */
     public static LoopShare of(Channel channel) {
-        Attribute<LoopShare> turns = channel.attr(OF_CHANNEL);
-        if (turns.get() == null) {
-            turns.set(new LoopShare(channel));
+        Attribute<LoopShare> share = channel.attr(OF_CHANNEL);
+        if (share.get() == null) {
+            share.set(new LoopShare(channel));
         }
-        return turns.get();
+        return share.get();
     }
 
     private LoopShare(Channel channel) {
@@ -90,7 +90,7 @@ public final class LoopShare {
         this.periodNanos = nanoTime.getAsLong();
     }
 
-    /** Whose clients take turns together. On any thread. */
+    /** The clients of one address share a position in the fair queues. On any thread. */
     public ClientKey address() {
         if (address == null) { // most clients never wait
             address = ClientKey.of(peer);
@@ -115,20 +115,21 @@ public final class LoopShare {
         }
     }
 
-    /** Has {@code work} called when it is the client's turn. It has to call {@link #runWaiting}, too. */
-    public void onTurn(Runnable work) {
-        turn = work;
+    /** Has {@code work} called in each time slice that the client has waited for. It has to call {@link #runWaiting}, too. */
+    public void onSlice(Runnable work) {
+        sliceWork = work;
     }
 
     /** Begins to count time, until {@link #end}. */
     public void begin() {
+        assert loop.inEventLoop();
         if (depth++ == 0) {
             startNanos = nanoTime.getAsLong();
             long sinceNanos = startNanos - periodNanos;
-            if (!inLine && sinceNanos > PERIOD_NANOS) {
+            if (!queued && sinceNanos > PERIOD_NANOS) {
                 // A pause of the process, or of the machine, counts as time of the client that it hits: hence the
                 // average.
-                long used = Math.min(usedNanos, LoopScheduler.TURN_NANOS) * PERIOD_NANOS / sinceNanos;
+                long used = Math.min(usedNanos, LoopScheduler.SLICE_NANOS) * PERIOD_NANOS / sinceNanos;
                 neededNanos += (used - neededNanos) / 8;
                 periods++;
                 usedNanos = 0;
@@ -145,11 +146,12 @@ public final class LoopShare {
     }
 
     private void use() {
+        assert loop.inEventLoop();
         long now = nanoTime.getAsLong();
         long nanos = now - startNanos;
         startNanos = now;
         if (!isBusy()) {
-            LoopScheduler.useQuickly(nanos, now);
+            LoopScheduler.useLightly(nanos, now);
         }
         usedNanos += nanos;
         totalNanos += nanos;
@@ -170,14 +172,14 @@ public final class LoopShare {
         return LoopScheduler.isBusy(Math.max(neededNanos, usedNanos));
     }
 
-    /** What it needs besides, for reading. On any thread. */
-    public CostEstimate slowReads() {
-        return slowReads;
+    /** The cost of its offloaded reads. On any thread. */
+    public CostEstimate readCost() {
+        return readCost;
     }
 
-    /** The same for writing. */
-    public CostEstimate slowWrites() {
-        return slowWrites;
+    /** The cost of its offloaded writes. On any thread. */
+    public CostEstimate writeCost() {
+        return writeCost;
     }
 
     public void largeRequestTook(long nanos) {
@@ -191,56 +193,57 @@ public final class LoopShare {
     /** The client will need much time. To be called after {@link #begin}. */
     public void expectMuch() {
         startNanos -= READ_NANOS;
-        usedNanos = Math.max(usedNanos, LoopScheduler.QUICK_NANOS + 1);
+        usedNanos = Math.max(usedNanos, LoopScheduler.BUSY_NANOS + 1);
         longPeriods = KNOWN_PERIODS;
     }
 
-    /** Whether the client may use the loop now. If not, it is told when it is its turn. */
+    /** Whether the client may use the loop now. If not, it is queued for a time slice. */
     public boolean mayBegin() {
         if (depth > 1) { // it has begun with something else
             return hasTime();
         }
-        if (!inLine && isBusy()) {
+        if (!queued && isBusy()) {
             LoopScheduler.beginAlone(this);
         }
-        return mayUse(
-                LoopScheduler.TURN_NANOS / 2); // with half a turn left, requests that came together are served together
+        // With half a slice left, requests that came together are served together.
+        return mayUse(LoopScheduler.SLICE_NANOS / 2);
     }
 
-    /** The same for who may be using it already: a client that reads an answer at once makes room for the next one. */
-    public boolean mayGoOn() {
+    /** As {@link #mayBegin}, for a client that may be using the loop already: reading a response at once frees its next request. */
+    public boolean mayResume() {
         return depth > 0 ? hasTime() : mayBegin();
     }
 
-    /** The same after a part of the work. */
+    /** Whether the client may continue after a part of its work. If not, it is queued for a time slice. */
     public boolean hasTime() {
         use();
-        return mayUse(LoopScheduler.TURN_NANOS);
+        return mayUse(LoopScheduler.SLICE_NANOS);
     }
 
     private boolean mayUse(long limitNanos) {
-        if (!inLine && isBusy() && LoopScheduler.areOver(limitNanos)) {
-            inLine = true;
-            lineNanos = startNanos;
-            LoopScheduler.add(loop, this::next, address(), need());
+        assert loop.inEventLoop();
+        if (!queued && isBusy() && LoopScheduler.areOver(limitNanos)) {
+            queued = true;
+            queuedSinceNanos = startNanos;
+            LoopScheduler.add(loop, this::next, address(), estimatedCost());
         }
-        return !inLine;
+        return !queued;
     }
 
-    /** How much it needs, as far as that is known. What a new one has used says little: Java may have loaded classes for it. */
-    private long need() {
+    /** Its estimated cost. What a new one has used says little: Java may have loaded classes for it. */
+    private long estimatedCost() {
         if (longPeriods > 0) {
-            return LoopScheduler.TURN_NANOS;
+            return LoopScheduler.SLICE_NANOS;
         }
-        return Math.min(usedNanos, periods >= KNOWN_PERIODS ? neededNanos : LoopScheduler.QUICK_NANOS);
+        return Math.min(usedNanos, periods >= KNOWN_PERIODS ? neededNanos : LoopScheduler.BUSY_NANOS);
     }
 
-    /** Runs {@code task} now, or when it is the client's turn. */
+    /** Runs {@code task} now, or in the client's next time slice. */
     public void run(Runnable task) {
         run(0, task);
     }
 
-    /** The same for a task that sends so many bytes. */
+    /** As {@link #run(Runnable)}, for a task that sends so many bytes. */
     public void run(int bytes, Runnable task) {
         begin();
         try {
@@ -257,7 +260,7 @@ public final class LoopShare {
         }
     }
 
-    /** Runs {@code task} even if it is not the client's turn. The time counts. */
+    /** Runs {@code task} even if the client has no time left. The time counts. */
     public void runNow(Runnable task) {
         begin();
         try {
@@ -267,7 +270,7 @@ public final class LoopShare {
         }
     }
 
-    /** Runs all {@code more} tasks together, now or when it is the client's turn. */
+    /** Runs all {@code more} tasks together, now or in the client's next time slice. */
     public void runAll(Queue<Runnable> more) {
         begin();
         try {
@@ -275,7 +278,7 @@ public final class LoopShare {
                 tasks.add(task);
             }
             if (mayBegin()) {
-                turn.run();
+                sliceWork.run();
             }
         } finally {
             end();
@@ -283,17 +286,17 @@ public final class LoopShare {
     }
 
     private void next() {
-        inLine = false;
-        periodNanos += nanoTime.getAsLong() - lineNanos; // the period goes on where the client had to stop
+        queued = false;
+        periodNanos += nanoTime.getAsLong() - queuedSinceNanos; // the period resumes where the client had to stop
         begin();
         try {
-            turn.run();
+            sliceWork.run();
         } finally {
             end();
         }
     }
 
-    /** Runs the tasks that have waited for this turn, as far as there is time. */
+    /** Runs the tasks that have waited for this time slice, as far as there is time. */
     public void runWaiting() {
         while (!tasks.isEmpty() && hasTime()) {
             try {

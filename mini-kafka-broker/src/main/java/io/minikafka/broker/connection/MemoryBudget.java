@@ -9,16 +9,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the memory outside the heap that clients can make the broker hold: for requests that arrive, and for answers
- * that they do not read. Without this limit, a few clients could use up all of it, and each failed allocation makes an
- * event loop sleep for half a second.
+ * Backpressure: three pools, as bulkheads, limit the memory outside the heap that clients can make the broker hold: for requests
+ * that arrive, and for responses that they do not read. Without this limit, a few clients could use up all of it, and each failed
+ * allocation makes an event loop sleep for half a second.
  *
  * <p>As with Kafka's {@code queued.max.request.bytes}, a connection is not read while there is no memory for it. In
  * Kafka, clients that begin requests and do not finish them keep their memory. Here they lose it when others need it,
- * see {@link MemoryPool}. Short requests, long requests and answers have a pool each, so that none of them has to wait
+ * see {@link MemoryPool}. Short requests, long requests and responses have a pool each, so that none of them has to wait
  * for the others.
  *
- * <p>Small messages that arrive with one read, and answers that fit into the socket, do not count.
+ * <p>Small messages that arrive with one read, and responses that fit into the socket, do not count.
  *
  * <p>Threads: any.
  */
@@ -27,7 +27,7 @@ public final class MemoryBudget {
 
     private final MemoryPool shortRequests;
     private final MemoryPool longRequests;
-    private final MemoryPool answers;
+    private final MemoryPool responses;
     private final LongAdder closed = new LongAdder();
     private final OncePerMinute log = new OncePerMinute();
 
@@ -36,7 +36,7 @@ public final class MemoryBudget {
         long all = bytes > 0 ? bytes : PlatformDependent.maxDirectMemory() / 3 * 2;
         shortRequests = new MemoryPool(all / 4, all / 4 / 4 * 3);
         longRequests = new MemoryPool(all / 8 * 5, all / 8 * 5);
-        answers = MemoryPool.ofAnswers(all / 8, List.of(shortRequests, longRequests));
+        responses = MemoryPool.ofResponses(all / 8, List.of(shortRequests, longRequests));
     }
 
     MemoryPool shortRequests() {
@@ -47,8 +47,8 @@ public final class MemoryBudget {
         return longRequests;
     }
 
-    MemoryPool answers() {
-        return answers;
+    MemoryPool responses() {
+        return responses;
     }
 
     /** What requests may hold together while they wait for a thread that needs long for each. */
@@ -56,9 +56,9 @@ public final class MemoryBudget {
         return shortRequests.limit() / 2;
     }
 
-    /** The memory that is left for new answers. */
+    /** The memory that is left for new responses. */
     public long answerRoom() {
-        return Math.max(0, answers.limit() - answers.held());
+        return Math.max(0, responses.limit() - responses.held());
     }
 
     /** A connection is closed because others need its memory. There may be thousands in a second, so few are logged. */
@@ -69,11 +69,11 @@ public final class MemoryBudget {
     }
 
     public long limit() {
-        return shortRequests.limit() + longRequests.limit() + answers.limit();
+        return shortRequests.limit() + longRequests.limit() + responses.limit();
     }
 
     public long held() {
-        return shortRequests.held() + longRequests.held() + answers.held();
+        return shortRequests.held() + longRequests.held() + responses.held();
     }
 
     /** How many connections were closed because others needed their memory. */

@@ -14,12 +14,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Memory that all connections share. A connection that needs more than is left has to wait. As long as one waits, the
- * pool checks all connections that hold memory, and closes those whose clients send or read almost nothing, the slowest
- * first.
+ * Backpressure: a counting semaphore of bytes that all connections share, with eviction of slow clients. A connection that needs more
+ * than is left queues, in FIFO order. As long as one is queued, the pool checks all connections that hold memory, and closes those whose
+ * clients send or read almost nothing, the slowest first.
  *
- * <p>A newcomer is a client that has not got an answer yet. Newcomers can only have a part of the memory, and wait
- * until all others are served: an attacker whose connections are closed is always a newcomer.
+ * <p>A connection is new until it has got a response. New connections can only have a part of the memory, and wait until all others
+ * are served: an attacker whose connections are closed always has new ones.
  *
  * <p>An address whose clients hold little together gets memory before all others, and even a little above the limit. So nobody can
  * use up the memory of other addresses.
@@ -45,18 +45,18 @@ final class MemoryPool {
     /** An address has little if its clients hold at most such a part together. */
     private static final int SMALL_PART = 16;
 
-    /** Thousands may have to leave room for others, so not all of them are looked at whenever some memory is free. */
+    /** Thousands may have to leave memory for others, so not all of them are checked whenever some memory is free. */
     private static final int MAX_PASSED_OVER = 4;
 
     private final long limit;
-    private final long newcomersLimit;
-    private final List<MemoryPool> requests; // the pools for them, if this one is for answers
+    private final long newConnectionsLimit;
+    private final List<MemoryPool> requests; // the pools for them, if this one is for responses
     private final AtomicLong held = new AtomicLong();
     private final Map<ClientKey, Long> heldBy = new ConcurrentHashMap<>(); // the same by address
     private final AtomicLong served = new AtomicLong(); // the part for requests that are complete
     private final Set<ConnectionMemory> holders = ConcurrentHashMap.newKeySet();
     private final Set<Wait> waiting = new LinkedHashSet<>(); // each is equal only to itself
-    private final Set<Wait> newcomers = new LinkedHashSet<>();
+    private final Set<Wait> newConnections = new LinkedHashSet<>();
     private final AtomicBoolean watching = new AtomicBoolean();
     private final AtomicReference<ConnectionMemory> aboveLimit = new AtomicReference<>(); // see mayExceed
     private volatile boolean anyWaits; // written with that monitor
@@ -76,18 +76,18 @@ final class MemoryPool {
         }
     }
 
-    MemoryPool(long limit, long newcomersLimit) {
-        this(limit, newcomersLimit, List.of());
+    MemoryPool(long limit, long newConnectionsLimit) {
+        this(limit, newConnectionsLimit, List.of());
     }
 
-    private MemoryPool(long limit, long newcomersLimit, List<MemoryPool> requests) {
+    private MemoryPool(long limit, long newConnectionsLimit, List<MemoryPool> requests) {
         this.limit = limit;
-        this.newcomersLimit = newcomersLimit;
+        this.newConnectionsLimit = newConnectionsLimit;
         this.requests = requests;
     }
 
-    /** Clients that do not read their answers can also hold memory of {@code requests}, which wait until the answers are read. */
-    static MemoryPool ofAnswers(long limit, List<MemoryPool> requests) {
+    /** Clients that do not read their responses can also hold memory of {@code requests}, which wait until the responses are read. */
+    static MemoryPool ofResponses(long limit, List<MemoryPool> requests) {
         return new MemoryPool(limit, limit, requests);
     }
 
@@ -106,7 +106,7 @@ final class MemoryPool {
         long now;
         do {
             now = held.get();
-            if (now + bytes > allowed || !(hasLittle || leavesRoom(connection, now))) {
+            if (now + bytes > allowed || !(hasLittle || leavesCapacity(connection, now))) {
                 return false;
             }
         } while (!held.compareAndSet(now, now + bytes));
@@ -117,7 +117,7 @@ final class MemoryPool {
     /** How much all may hold for this connection to get so many bytes. */
     long limitFor(ConnectionMemory connection, long bytes) {
         boolean hasLittle = heldByAddressOf(connection) + bytes <= limit / SMALL_PART;
-        return hasLittle ? limit / 4 * 5 : connection.isNewcomer() ? newcomersLimit : limit;
+        return hasLittle ? limit / 4 * 5 : connection.isNew() ? newConnectionsLimit : limit;
     }
 
     private void countFor(ConnectionMemory connection, long bytes) {
@@ -127,7 +127,7 @@ final class MemoryPool {
         heldBy.merge(connection.address(), bytes, (before, more) -> before + more == 0 ? null : before + more);
     }
 
-    private boolean leavesRoom(ConnectionMemory connection, long inUse) {
+    private boolean leavesCapacity(ConnectionMemory connection, long inUse) {
         return (inUse <= limit / 2 || !connection.isServed()) && (inUse <= limit / 4 || !connection.isSlow());
     }
 
@@ -138,35 +138,35 @@ final class MemoryPool {
     }
 
     /**
-     * Counts answers, whose size is known only when they are made. An event loop can make them faster than the checks close clients that
-     * do not read. So there is a hard limit, too: answers may also use half of the memory that requests do not use. Above it,
+     * Counts responses, whose size is known only when they are made. An event loop can make them faster than the checks close clients that
+     * do not read. So there is a hard limit, too: responses may also use half of the memory that requests do not use. Above it,
      * connections are closed at once. On the event loop of {@code connection}.
      */
-    void takeForAnswers(ConnectionMemory connection, long bytes) {
+    void takeForResponses(ConnectionMemory connection, long bytes) {
         takeAnyway(connection, bytes);
         add(connection);
         while (held.get() > limit && held.get() > hardLimit()) {
-            Optional<ConnectionMemory> worst = worstHolder(connection, connection.unreadAnswers() - bytes > limit);
+            Optional<ConnectionMemory> worst = worstHolder(connection, connection.unreadResponses() - bytes > limit);
             if (worst.isEmpty()) {
                 break;
             }
-            worst.get().dropAnswers();
+            worst.get().dropResponses();
         }
         watch(connection);
     }
 
     /**
-     * Chooses the connection to close: the one with the oldest answers, of the address that holds the most. It must be on the event loop
+     * Chooses the connection to close: the one with the oldest responses, of the address that holds the most. It must be on the event loop
      * of {@code latest}, because only then is its memory free at once. Addresses that hold far less are spared.
      *
-     * @param hadTooMuch whether {@code latest} held too much before its new answer. Only then can it be chosen
+     * @param hadTooMuch whether {@code latest} held too much before its new response. Only then can it be chosen
      */
     private Optional<ConnectionMemory> worstHolder(ConnectionMemory latest, boolean hadTooMuch) {
         long most = heldBy.values().stream().mapToLong(Long::longValue).max().orElse(0);
         long spared = held.get() - most > hardLimit() ? 0 : most / 2; // unless many addresses hold too much together
         return holders.stream()
                 .filter(holder -> holder.loop() == latest.loop() && (holder != latest || hadTooMuch))
-                .filter(holder -> holder.mayLoseAnswers() && heldByAddressOf(holder) > spared)
+                .filter(holder -> holder.mayLoseResponses() && heldByAddressOf(holder) > spared)
                 .max(Comparator.comparingLong(this::heldByAddressOf)
                         .thenComparingLong(holder -> -holder.unreadSinceNanos()));
     }
@@ -217,7 +217,7 @@ final class MemoryPool {
             return;
         }
         synchronized (waiting) {
-            (wait.connection.isNewcomer() ? newcomers : waiting).add(wait);
+            (wait.connection.isNew() ? newConnections : waiting).add(wait);
             anyWaits = true;
         }
         serveWaiting(MAX_PASSED_OVER);
@@ -227,24 +227,24 @@ final class MemoryPool {
     void remove(Wait wait) {
         synchronized (waiting) {
             if (!waiting.remove(wait)) {
-                newcomers.remove(wait);
+                newConnections.remove(wait);
             }
-            anyWaits = !waiting.isEmpty() || !newcomers.isEmpty();
+            anyWaits = !waiting.isEmpty() || !newConnections.isEmpty();
         }
     }
 
     private void serveWaiting(int maxPassedOver) {
         synchronized (waiting) {
             if (serve(waiting, maxPassedOver)) {
-                serve(newcomers, maxPassedOver);
+                serve(newConnections, maxPassedOver);
             }
-            anyWaits = !waiting.isEmpty() || !newcomers.isEmpty();
+            anyWaits = !waiting.isEmpty() || !newConnections.isEmpty();
         }
     }
 
     /**
-     * Who has to leave room for others goes to the end of the queue. Returns false if there is too little memory for those that
-     * follow.
+     * A connection that has to leave memory for others goes to the end of the queue. Returns false if there is too little memory
+     * for those that follow.
      */
     private boolean serve(Set<Wait> queue, int maxPassedOver) {
         int passedOver = 0;
@@ -253,7 +253,7 @@ final class MemoryPool {
             if (!take(next.connection, next.bytes)) {
                 if (mayExceed(next)) {
                     takeAnyway(next.connection, next.bytes);
-                } else if (leavesRoom(next.connection, held.get())) {
+                } else if (leavesCapacity(next.connection, held.get())) {
                     return false;
                 } else {
                     queue.remove(next);
@@ -269,12 +269,12 @@ final class MemoryPool {
     }
 
     /**
-     * If all who hold a part of the memory wait for more of it, one has to get on. It gets all that its request needs, and nobody else
-     * exceeds the limit until then. If they took turns, each would get a little more, and no request would be complete.
+     * If all who hold a part of the memory wait for more of it, one has to proceed. It gets all that its request needs, and nobody else
+     * exceeds the limit until then. With round robin, each would get a little more, and no request would be complete.
      */
     private boolean mayExceed(Wait first) {
         return served.get() < limit / 2
-                && waiting.size() + newcomers.size() >= holders.size()
+                && waiting.size() + newConnections.size() >= holders.size()
                 && holders.contains(first.connection)
                 && aboveLimit.compareAndSet(null, first.connection);
     }
@@ -307,11 +307,11 @@ final class MemoryPool {
     /** Watches the holders as long as there is too little memory, on the event loop of {@code connection}. */
     void watch(ConnectionMemory connection) {
         if (isShort() && watching.compareAndSet(false, true)) {
-            look(connection, MAX_PATIENCE_MS);
+            check(connection, MAX_PATIENCE_MS);
         }
     }
 
-    private void look(ConnectionMemory connection, long patienceMs) {
+    private void check(ConnectionMemory connection, long patienceMs) {
         if (anyWaits) {
             serveWaiting(Integer.MAX_VALUE);
         }
@@ -324,11 +324,11 @@ final class MemoryPool {
         boolean isFull = isFull();
         holders.stream()
                 .filter(holder -> isFull || keepsRequests(holder))
-                .forEach(holder -> holder.look(nowNanos, patienceMs));
+                .forEach(holder -> holder.check(nowNanos, patienceMs));
         connection
                 .loop()
                 .schedule(
-                        () -> look(connection, Math.max(MIN_PATIENCE_MS, patienceMs / 2)),
+                        () -> check(connection, Math.max(MIN_PATIENCE_MS, patienceMs / 2)),
                         WATCH_MS,
                         TimeUnit.MILLISECONDS);
     }

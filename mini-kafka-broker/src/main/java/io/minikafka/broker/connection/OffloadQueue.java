@@ -10,23 +10,24 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
- * Runs slow tasks of clients on other threads. They take turns by how long their tasks have taken.
+ * Offload: runs tasks of clients on two other threads, as a feedback queue with two levels. A client whose {@link CostEstimate} is
+ * high moves to the thread for long tasks. On each thread, a {@link FairExecutor} orders the tasks by address and estimated cost.
  *
  * <p>Threads: any.
  */
 public final class OffloadQueue {
-    private static final int TURNS_BY_AGE = 4;
+    private static final int AGING_INTERVAL = 4;
 
     /** Each may need some megabytes of the heap until it is written. */
-    private static final int FEW_ANSWERS = 4;
+    private static final int FEW_RESPONSES = 4;
 
     /** Event loops can find results faster than this thread writes them. Above so many, they write them themselves, and so slow down. */
-    private static final int MAX_ANSWERS = 16;
+    private static final int MAX_RESPONSES = 16;
 
     private final FairExecutor<ClientKey> thread;
     private final FairExecutor<ClientKey> longThread;
-    private final Function<LoopShare, CostEstimate> needs;
-    private final AtomicInteger waitingAnswers = new AtomicInteger();
+    private final Function<LoopShare, CostEstimate> costs;
+    private final AtomicInteger queuedResponses = new AtomicInteger();
 
     /** The processor time of the calling thread. A client cannot help it if the process pauses. The first task loads this class. */
     private static final class Processor {
@@ -39,29 +40,29 @@ public final class OffloadQueue {
 
     /**
      * @param longThread for clients whose tasks take very long
-     * @param needs knows what a client needs here
+     * @param costs gives the estimated cost of a client in this queue
      */
-    public OffloadQueue(Executor thread, Executor longThread, Function<LoopShare, CostEstimate> needs) {
-        this.thread = new FairExecutor<>(thread, () -> Processor.usedNanos(), TURNS_BY_AGE);
-        this.longThread = new FairExecutor<>(longThread, () -> Processor.usedNanos(), TURNS_BY_AGE);
-        this.needs = needs;
+    public OffloadQueue(Executor thread, Executor longThread, Function<LoopShare, CostEstimate> costs) {
+        this.thread = new FairExecutor<>(thread, () -> Processor.usedNanos(), AGING_INTERVAL);
+        this.longThread = new FairExecutor<>(longThread, () -> Processor.usedNanos(), AGING_INTERVAL);
+        this.costs = costs;
     }
 
     /** Runs the tasks of one client. Throws a {@link RejectedExecutionException} if too many wait. */
     public Executor of(LoopShare client) {
-        CostEstimate need = needs.apply(client);
+        CostEstimate cost = costs.apply(client);
         return task -> {
-            need.begin();
-            run(client, need.nanos(), task);
+            cost.begin();
+            run(client, cost.nanos(), task);
         };
     }
 
-    /** The same, but if too many wait, runs the task on the calling thread. */
-    public Executor orHere(LoopShare client) {
-        return orHere(of(client));
+    /** As {@link #of}, but if too many are queued, runs the task on the calling thread. */
+    public Executor orInline(LoopShare client) {
+        return orInline(of(client));
     }
 
-    private static Executor orHere(Executor tasks) {
+    private static Executor orInline(Executor tasks) {
         return task -> {
             try {
                 tasks.execute(task);
@@ -72,27 +73,27 @@ public final class OffloadQueue {
     }
 
     /**
-     * The same for writing an answer. That comes before the tasks of others that take as long, because memory is free after it, and
-     * before all others while several answers wait. It runs on the thread of the client's latest other task: if another one wrote the
-     * answers, this one could make them faster than they are written.
+     * As {@link #orInline}, for writing a response. That comes before the tasks of others that take as long, because memory is
+     * free after it, and before all others while several responses wait. It runs on the thread of the client's latest other task: if
+     * another one wrote the responses, this one could make them faster than they are written.
      */
     public Executor writing(LoopShare client) {
-        return orHere(task -> {
-            if (waitingAnswers.get() >= MAX_ANSWERS) {
+        return orInline(task -> {
+            if (queuedResponses.get() >= MAX_RESPONSES) {
                 task.run();
                 return;
             }
-            boolean isFirst = waitingAnswers.get() > FEW_ANSWERS;
-            run(client, isFirst ? 0 : needs.apply(client).nanos() / 2, () -> {
-                waitingAnswers.decrementAndGet();
+            boolean isFirst = queuedResponses.get() > FEW_RESPONSES;
+            run(client, isFirst ? 0 : costs.apply(client).nanos() / 2, () -> {
+                queuedResponses.decrementAndGet();
                 task.run();
             });
-            waitingAnswers.incrementAndGet(); // last: nobody runs a task that was refused
+            queuedResponses.incrementAndGet(); // last: nobody runs a task that was refused
         });
     }
 
     private void run(LoopShare client, long nanos, Runnable task) {
-        CostEstimate need = needs.apply(client);
-        (need.isLong() ? longThread : thread).execute(client.address(), nanos, task, need::took);
+        CostEstimate cost = costs.apply(client);
+        (cost.isLong() ? longThread : thread).execute(client.address(), nanos, task, cost::took);
     }
 }

@@ -8,7 +8,9 @@ import io.netty.channel.epoll.EpollSocketChannel;
 import java.util.function.IntSupplier;
 
 /**
- * Limits the answers that wait for a client without counting in the {@link MemoryBudget}: 64 KiB in Netty, and up to 4 MiB in the socket.
+ * Backpressure: write watermarks in inverse proportion to the number of connections.
+ *
+ * <p>Some responses wait for a client without counting in the {@link MemoryBudget}: 64 KiB in Netty, and up to 4 MiB in the socket.
  * With thousands of clients that do not read, that would be more than the broker has, and more than Linux allows for all sockets of the
  * machine. Linux then drops packets of everybody. So the more connections there are, the less a new one gets. It gets more again when
  * others have left.

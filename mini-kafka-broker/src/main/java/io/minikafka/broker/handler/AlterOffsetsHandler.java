@@ -55,7 +55,7 @@ public final class AlterOffsetsHandler implements Handler<AlterOffsets.Request, 
             List<CompletableFuture<OffsetMove>> moves) {
         Access access = exchange.client().access();
         access.require(AclOperation.READ, ResourceType.GROUP, request.groupId);
-        search.beginTurn(exchange.client().mayTakeLong());
+        search.beginSlice(exchange.client().mayTakeLong());
         while (moves.size() < request.partitions.size()) {
             moves.add(find(access, request.partitions.get(moves.size()), search));
         }

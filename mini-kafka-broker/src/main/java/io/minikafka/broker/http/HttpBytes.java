@@ -7,8 +7,10 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.ByteToMessageDecoder;
 
 /**
- * What a connection has read, until it is decoded piece by piece. One read can bring more than a thousand short requests, and
- * decoding them takes time in which other clients wait. The handler before the codec, on the event loop.
+ * Fair queue: holds what an HTTP connection has read, so that {@link HttpInbox} can decode it lazily, chunk by chunk. One read can bring
+ * more than a thousand short requests, and other clients wait while they are decoded. It stands before the codec.
+ *
+ * <p>Threads: the channel's event loop.
  */
 final class HttpBytes extends ChannelInboundHandlerAdapter {
     /** What waits may have a buffer with so many other bytes. */

@@ -77,7 +77,7 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter implement
             take(part);
             return current != null && !current.isReceived();
         });
-        loopShare.onTurn(() -> {
+        loopShare.onSlice(() -> {
             loopShare.runWaiting();
             takeNext();
         });

@@ -9,12 +9,17 @@ import java.util.Deque;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
-/** What a connection has read but not processed: parts of requests, and bytes that are not decoded yet. On its event loop. */
+/**
+ * Fair queue: processes what an HTTP connection has read in the client's time slices, in FIFO order. It holds parts of requests, and
+ * bytes that are not decoded yet.
+ *
+ * <p>Threads: the channel's event loop.
+ */
 final class HttpInbox {
     /** What a part takes in the heap, without its headers. */
     private static final int BYTES_PER_PART = 500;
 
-    /** One or two short requests. Until its turn, a decoded request would take ten times as much as its bytes. */
+    /** One or two short requests. While it is queued, a decoded request would take ten times as much as its bytes. */
     private static final int HEAD_PIECE_BYTES = 128;
 
     private static final int BODY_PIECE_BYTES = 16 << 10;
@@ -28,7 +33,7 @@ final class HttpInbox {
     private boolean taking;
 
     /**
-     * @param bytes which become parts when it is the client's turn
+     * @param bytes which become parts in the client's time slices
      * @param mayTake whether the next part can be processed now
      * @param taker processes one part, which is a borrow, and says whether more parts of its request are to come
      */
@@ -53,7 +58,7 @@ final class HttpInbox {
     void countWaiting() {
         if (!taking && !isEmpty()) {
             bytes.shrink();
-            memory.keepWaiting(bytes.size() + (long) parts.size() * BYTES_PER_PART);
+            memory.keepQueued(bytes.size() + (long) parts.size() * BYTES_PER_PART);
         }
     }
 
@@ -72,23 +77,23 @@ final class HttpInbox {
             if (bytes.size() > LoopShare.MAX_QUICK_BYTES) {
                 loopShare.expectMuch();
             }
-            boolean mayGoOn = !isEmpty() && loopShare.mayBegin();
+            boolean mayResume = !isEmpty() && loopShare.mayBegin();
             boolean isReceiving = false;
-            while (mayGoOn && mayTake.getAsBoolean() && hasPart(isReceiving)) {
+            while (mayResume && mayTake.getAsBoolean() && hasPart(isReceiving)) {
                 HttpObject part = parts.poll();
                 try {
                     isReceiving = taker.test(part);
                 } finally {
                     ReferenceCountUtil.release(part);
                 }
-                // Finish a request that has begun. Ask for time only if more is left: that could put it in line.
-                mayGoOn = isReceiving || isEmpty() || loopShare.hasTime();
+                // Finish a request that has begun. Ask for time only if more is left: that could queue the client.
+                mayResume = isReceiving || isEmpty() || loopShare.hasTime();
             }
         } finally {
             taking = false;
             loopShare.end();
             if (isEmpty()) {
-                memory.noneWaits();
+                memory.noneQueued();
             }
         }
         return true;
@@ -108,6 +113,6 @@ final class HttpInbox {
         bytes.clear();
         parts.forEach(ReferenceCountUtil::release);
         parts.clear();
-        memory.noneWaits();
+        memory.noneQueued();
     }
 }

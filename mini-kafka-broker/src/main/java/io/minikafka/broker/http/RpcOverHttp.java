@@ -123,6 +123,6 @@ public final class RpcOverHttp implements JsonRpc.Incoming, JsonRpc.Outgoing, On
 
     @Override
     public void writable() {
-        client.inFlight().answersRead();
+        client.inFlight().responsesRead();
     }
 }

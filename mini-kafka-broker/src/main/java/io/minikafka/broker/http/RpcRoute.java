@@ -17,7 +17,7 @@ final class RpcRoute implements RouteHandler {
 
     @Override
     public void handle(HttpCall call) {
-        RpcOverHttp exchange = new RpcOverHttp(call, rpc.dispatcher().offload().longAnswers());
+        RpcOverHttp exchange = new RpcOverHttp(call, rpc.dispatcher().offload().largeResponses());
         call.attach(exchange);
         int bytes = call.body().readableBytes();
         exchange.client().requested(bytes);

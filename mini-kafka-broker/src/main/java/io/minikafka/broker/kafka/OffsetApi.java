@@ -85,7 +85,7 @@ final class OffsetApi {
     }
 
     private void find(ListOffsetsRequest request, KafkaCall<ListOffsetsResponse> call, OffsetSearch search) {
-        search.beginTurn(call.client().mayTakeLong());
+        search.beginSlice(call.client().mayTakeLong());
         IsolationLevel isolation = FetchSession.isolation(request.isolationLevel);
         Set<TopicPartition> repeated = Elements.repeated(request.topics.stream()
                 .flatMap(topic ->

@@ -64,28 +64,28 @@ public final class BatchWriter {
      *
      * @param transaction has got the answer of the coordinator, or is NONE
      * @throws BrokerException that names what is wrong with the batches or with the partition
-     * @throws SlowWriteException if that takes too long for this turn; nothing is written
+     * @throws SlowWriteException if that takes too long for this budget; nothing is written
      */
     public Written write(
-            Client client, Partition partition, ByteBuffer batches, WorkBudget turn, TransactionalWrites transaction)
+            Client client, Partition partition, ByteBuffer batches, WorkBudget work, TransactionalWrites transaction)
             throws SlowWriteException {
-        if (!turn.isOnLoop()) {
-            return write(client::onLoop, partition, batches, turn.budget(), transaction);
+        if (!work.isOnLoop()) {
+            return write(client::onLoop, partition, batches, work.budget(), transaction);
         }
-        requireQuick(partition, batches, turn);
+        requireQuick(partition, batches, work);
         try {
-            return write(client::afterRead, partition, batches, turn.budget(), transaction);
+            return write(client::afterRead, partition, batches, work.budget(), transaction);
         } catch (BrokerException e) {
-            if (turn.isLoopBudgetSpent()) {
+            if (work.isLoopBudgetSpent()) {
                 throw new SlowWriteException();
             }
             throw e;
         }
     }
 
-    /** @throws SlowWriteException if the batches have to be compressed, and that takes too long for this turn */
-    void requireQuick(Partition partition, ByteBuffer batches, WorkBudget turn) throws SlowWriteException {
-        if (turn.isOnLoop() && recompression.isSlow(partition, batches)) {
+    /** @throws SlowWriteException if the batches have to be compressed, and that takes too long for this budget */
+    void requireQuick(Partition partition, ByteBuffer batches, WorkBudget work) throws SlowWriteException {
+        if (work.isOnLoop() && recompression.isSlow(partition, batches)) {
             throw new SlowWriteException();
         }
     }

@@ -7,8 +7,8 @@ import io.minikafka.common.record.InflateBudget;
 import io.minikafka.common.record.RecordBatch;
 
 /**
- * Limits the records of one answer, by their size in JSON and as stored. An answer that may not take long has narrow limits until
- * it has a record.
+ * Offload: the work budget of one response with records, by their size in JSON and as stored. Off the thread for long work, the limits
+ * are narrow until the response has a record; above them, the work yields.
  *
  * <p>Threads: one at a time.
  */
@@ -56,19 +56,19 @@ final class JsonBudget {
     }
 
     /**
-     * Reserves room for a record, and returns false if there is none. Then there is none for later records either. The
+     * Reserves capacity for a record, and returns false if there is none. Then there is none for later records either. The
      * first record may exceed the limit of stored bytes.
      */
     boolean take(long jsonBytes, long recordBytes) {
-        boolean roomForRecord = recordBytes <= leftAsRecords || !anyTaken;
-        boolean roomForJson = leftAsJson >= 0 && jsonBytes <= (anyTaken ? leftAsJson : firstAsJson);
-        leftAsJson = roomForJson && roomForRecord ? Math.max(0, leftAsJson - jsonBytes) : -1;
+        boolean recordFits = recordBytes <= leftAsRecords || !anyTaken;
+        boolean jsonFits = leftAsJson >= 0 && jsonBytes <= (anyTaken ? leftAsJson : firstAsJson);
+        leftAsJson = jsonFits && recordFits ? Math.max(0, leftAsJson - jsonBytes) : -1;
         leftAsRecords -= recordBytes;
         anyTaken |= leftAsJson >= 0;
         return leftAsJson >= 0;
     }
 
-    /** Whether the answer has records. */
+    /** Whether the response has records. */
     boolean anyTaken() {
         return anyTaken;
     }

@@ -41,7 +41,7 @@ final class ListOffsetsHandler implements Handler<ListOffsets.Request, ListOffse
 
     private void find(ListOffsets.Request request, Exchange<ListOffsets.Result> exchange, OffsetSearch search) {
         Access access = exchange.client().access();
-        search.beginTurn(exchange.client().mayTakeLong());
+        search.beginSlice(exchange.client().mayTakeLong());
         List<ListOffsets.Found> found = new ArrayList<>();
         for (ListOffsets.Partition asked : request.partitions) {
             try {

@@ -17,9 +17,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The searches by time of one request. Each may have to decompress a large batch. So the same one is made only once, and
- * the request is served in several turns of {@link Offload}: its handler begins anew in each of them, and gets at once
- * what was found before.
+ * Offload: the searches by time of one request, memoized. Each may have to decompress a large batch, so the request yields after a time
+ * slice of {@link Offload}. Its handler starts again in the next slice, and gets the earlier results at once.
  *
  * <p>Threads: the one that serves the request.
  */
@@ -27,13 +26,13 @@ public final class OffsetSearch {
     /** A search by time decompresses one batch for each partition. This limits their sum in one request. */
     private static final long MAX_INFLATED_BYTES = 1 << 30;
 
-    private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final LongSupplier nanoTime;
     private final InflateBudget budget;
     private final Map<Sought, Supplier<Optional<TimestampOffset>>> found = new HashMap<>(); // or why it was not
     private long leftBytes = MAX_INFLATED_BYTES;
-    private long usedNanos; // in this turn
+    private long usedNanos; // in this time slice
     private boolean mayTakeLong;
 
     record Sought(Partition partition, Optional<Long> timestampMs) {}
@@ -56,7 +55,7 @@ public final class OffsetSearch {
      *
      * @param mayTakeLong if not, a search that does throws a {@link LongWorkException}
      */
-    public void beginTurn(boolean mayTakeLong) {
+    public void beginSlice(boolean mayTakeLong) {
         this.mayTakeLong = mayTakeLong;
         usedNanos = 0;
     }
@@ -77,7 +76,7 @@ public final class OffsetSearch {
 
     Optional<TimestampOffset> find(Sought sought, Supplier<Optional<TimestampOffset>> search) {
         if (!found.containsKey(sought)) {
-            if (usedNanos > TURN_NANOS) {
+            if (usedNanos > SLICE_NANOS) {
                 throw new TurnOverException();
             }
             long startNanos = nanoTime.getAsLong();

@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Limits the work that a request with records may do at once. On the event loop this is little. If the request needs
- * more, it continues on the thread for slow writes, in turns of some milliseconds.
+ * Offload: cooperative yielding for a request with records. The request may do little work inline, on the event loop. If it needs more,
+ * it resumes on the thread for offloaded writes, in time slices of some milliseconds.
  *
  * <p>Threads: the one that writes now.
  */
@@ -55,12 +55,12 @@ public final class WorkBudget {
         return new WorkBudget(true, isSmall ? ofRequest : quick, ofRequest, nanoTime);
     }
 
-    /** The turns on the thread for slow writes. */
-    WorkBudget elsewhere() {
+    /** The budget of each time slice on the thread for offloaded writes. */
+    WorkBudget offloaded() {
         return new WorkBudget(false, ofRequest, ofRequest, nanoTime);
     }
 
-    /** Whether the event loop has decompressed its part, so that the thread for slow writes has to do the rest. */
+    /** Whether the event loop has decompressed its part, so that the thread for offloaded writes has to do the rest. */
     boolean isLoopBudgetSpent() {
         return budget != ofRequest && budget.isSpent();
     }
@@ -81,7 +81,7 @@ public final class WorkBudget {
      * To be called before each element of a request.
      *
      * @param bytes of its batches
-     * @throws SlowWriteException if it is the turn of others
+     * @throws SlowWriteException if the budget is spent
      */
     public void requireTime(int bytes) throws SlowWriteException {
         if (onLoop ? isLongOnLoop(bytes) : nanoTime.getAsLong() - begunNanos > NANOS) {

@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves the requests that write records, in order for each client. They write on the client's event loop, because a
- * copy into the page cache costs less than a hand-off to another thread. If much has to be compressed or decompressed,
- * a thread for slow writes does it, and the clients take turns there.
+ * Offload: serves the requests that write records, in order for each client. They write inline, on the client's event loop, because a
+ * copy into the page cache costs less than a hand-off to another thread. A request that exceeds its {@link WorkBudget}, as when much has
+ * to be compressed or decompressed, yields and resumes in an {@link OffloadQueue}.
  *
  * <p>Threads: the methods are for the client's event loop.
  */
@@ -29,13 +29,13 @@ public final class WriteOrder {
     /** The best compression makes about a megabyte a second. */
     private static final int MAX_NANOS_PER_BYTE = 1000;
 
-    private final OffloadQueue slowWriter;
-    private final Budget slowBytes; // of the requests that wait for the thread for slow writes
+    private final OffloadQueue writer;
+    private final Budget queuedBytes; // of the requests that wait for the thread for offloaded writes
     private final Supplier<InflateBudget> budgets;
 
     /** The writes of one request. */
     public interface Writes {
-        /** Whether they are done even if the client has gone: with {@code acks=0}, it does not wait for the answer. */
+        /** Whether they are done even if the client has disconnected: with {@code acks=0}, it does not wait for the response. */
         boolean outliveClient();
 
         /** Begins what has to be done before the writes. Later writes of the client wait until the future completes. */
@@ -44,20 +44,20 @@ public final class WriteOrder {
         /**
          * Writes everything that is not written yet. Returns a task that answers the request on the event loop.
          *
-         * @throws SlowWriteException if it must be called again on the thread for slow writes
+         * @throws SlowWriteException if it must be called again on the thread for offloaded writes
          */
-        Runnable write(WorkBudget turn) throws SlowWriteException;
+        Runnable write(WorkBudget work) throws SlowWriteException;
     }
 
     /**
-     * @param slowWriter has one thread
+     * @param writer has one thread
      * @param longWriter has another one, for clients whose writes take very long
-     * @param maxSlowBytes of the requests that may wait for it. Others need the rest of the memory
+     * @param maxQueuedBytes of the requests that may wait for it. Others need the rest of the memory
      * @param budgets limit what the batches of one request may inflate to
      */
-    WriteOrder(Executor slowWriter, Executor longWriter, long maxSlowBytes, Supplier<InflateBudget> budgets) {
-        this.slowWriter = new OffloadQueue(slowWriter, longWriter, LoopShare::slowWrites);
-        this.slowBytes = new Budget(maxSlowBytes);
+    WriteOrder(Executor writer, Executor longWriter, long maxQueuedBytes, Supplier<InflateBudget> budgets) {
+        this.writer = new OffloadQueue(writer, longWriter, LoopShare::writeCost);
+        this.queuedBytes = new Budget(maxQueuedBytes);
         this.budgets = budgets;
     }
 
@@ -77,7 +77,7 @@ public final class WriteOrder {
         CompletableFuture<?> prepared;
         try {
             prepared = writes.prepare();
-        } catch (Throwable t) { // errors too: those behind it go on
+        } catch (Throwable t) { // errors too: those behind it continue
             failure(exchange, t).run();
             return CompletableFuture.completedFuture(null);
         }
@@ -92,34 +92,34 @@ public final class WriteOrder {
     }
 
     private CompletableFuture<?> write(Exchange<?> exchange, Writes writes, long bytes) {
-        WorkBudget turn = WorkBudget.onLoop(budgets.get());
+        WorkBudget work = WorkBudget.onLoop(budgets.get());
         try {
-            writes.write(turn).run();
+            writes.write(work).run();
         } catch (SlowWriteException e) {
-            return writeSlowly(exchange, writes, turn.elsewhere(), bytes);
-        } catch (Throwable t) { // errors too: those behind it go on
+            return offload(exchange, writes, work.offloaded(), bytes);
+        } catch (Throwable t) { // errors too: those behind it continue
             failure(exchange, t).run();
         }
         return CompletableFuture.completedFuture(null);
     }
 
-    private CompletableFuture<?> writeSlowly(Exchange<?> exchange, Writes writes, WorkBudget turn, long bytes) {
-        long counted = Math.min(bytes, slowBytes.limit() / 2); // very large ones have memory of their own
-        long before = slowBytes.add(counted) - counted;
+    private CompletableFuture<?> offload(Exchange<?> exchange, Writes writes, WorkBudget work, long bytes) {
+        long counted = Math.min(bytes, queuedBytes.limit() / 2); // very large ones have memory of their own
+        long before = queuedBytes.add(counted) - counted;
         CompletableFuture<Void> written = new CompletableFuture<>();
-        if (before > 0 && before + 2 * counted > slowBytes.limit()) { // large ones leave room for small ones
+        if (before > 0 && before + 2 * counted > queuedBytes.limit()) { // large ones leave capacity for small ones
             refuse(
                     exchange,
                     "writes of " + before + " bytes wait already until batches are compressed, and this one has "
-                            + bytes + "; allowed: " + slowBytes.limit()
+                            + bytes + "; allowed: " + queuedBytes.limit()
                             + ", an eighth of queued.max.request.bytes; try again later",
                     null);
             written.complete(null);
         } else {
-            exchange.client().loopShare().slowWrites().expect(bytes * MAX_NANOS_PER_BYTE);
-            goOnLater(exchange, writes, turn, written);
+            exchange.client().loopShare().writeCost().expect(bytes * MAX_NANOS_PER_BYTE);
+            resumeLater(exchange, writes, work, written);
         }
-        return written.thenRun(() -> slowBytes.add(-counted));
+        return written.thenRun(() -> queuedBytes.add(-counted));
     }
 
     private static void refuse(Exchange<?> exchange, String reason, Throwable cause) {
@@ -131,28 +131,28 @@ public final class WriteOrder {
         return () -> exchange.fail(BrokerException.of(t));
     }
 
-    private void goOnLater(Exchange<?> exchange, Writes writes, WorkBudget turn, CompletableFuture<Void> written) {
+    private void resumeLater(Exchange<?> exchange, Writes writes, WorkBudget work, CompletableFuture<Void> written) {
         exchange.beginWaiting();
         try {
-            slowWriter.of(exchange.client().loopShare()).execute(() -> goOn(exchange, writes, turn, written));
+            writer.of(exchange.client().loopShare()).execute(() -> resume(exchange, writes, work, written));
         } catch (RejectedExecutionException e) {
             refuse(exchange, "100,000 writes wait already until batches are compressed, or the broker stops", e);
             written.complete(null);
         }
     }
 
-    private void goOn(Exchange<?> exchange, Writes writes, WorkBudget turn, CompletableFuture<Void> written) {
-        Runnable answer;
+    private void resume(Exchange<?> exchange, Writes writes, WorkBudget work, CompletableFuture<Void> written) {
+        Runnable response;
         try {
-            turn.begin();
-            answer = writes.outliveClient() || exchange.endWaiting() ? writes.write(turn) : () -> {};
+            work.begin();
+            response = writes.outliveClient() || exchange.endWaiting() ? writes.write(work) : () -> {};
         } catch (SlowWriteException e) {
-            goOnLater(exchange, writes, turn, written);
+            resumeLater(exchange, writes, work, written);
             return;
         } catch (Throwable t) { // errors too: memory that ran out for one request is there for the next
-            answer = failure(exchange, t);
+            response = failure(exchange, t);
         }
-        Runnable last = answer;
+        Runnable last = response;
         exchange.client().onLoop(() -> {
             try {
                 last.run();

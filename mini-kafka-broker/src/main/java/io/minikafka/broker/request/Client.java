@@ -126,7 +126,7 @@ public final class Client implements MemberConnection {
      * {@link LongWorkException}. On that thread.
      */
     public boolean mayTakeLong() {
-        return loopShare.slowReads().isLong();
+        return loopShare.readCost().isLong();
     }
 
     /** The connection on which the client sends its requests; over HTTP, the one of this request. */
@@ -221,7 +221,7 @@ public final class Client implements MemberConnection {
     }
 
     /**
-     * Sends a finished answer with {@code task}, on the event loop. The task does not wait for the client's turn: thousands of waiting
+     * Sends a finished answer with {@code task}, on the event loop. The task does not wait for the client's time slice: thousands of waiting
      * answers would fill the memory.
      */
     void onLoopNow(Runnable task) {
@@ -232,7 +232,7 @@ public final class Client implements MemberConnection {
         }
     }
 
-    /** Runs {@code task} on the event loop, after the task that runs there now, and when it is this client's turn. */
+    /** Runs {@code task} on the event loop, after the task that runs there now, and in a time slice of this client. */
     public void later(Runnable task) {
         execute(() -> loopShare.run(task));
     }
@@ -297,7 +297,7 @@ public final class Client implements MemberConnection {
         return schedule(() -> loopShare.run(task), delayNanos);
     }
 
-    /** Runs {@code task} on the event loop after some time, even if it is not the client's turn. On any thread. */
+    /** Runs {@code task} on the event loop after some time, even if the client has no time left. On any thread. */
     Future<?> schedule(Runnable task, long delayNanos) {
         try {
             return channel.eventLoop().schedule(task, delayNanos, TimeUnit.NANOSECONDS);
@@ -408,7 +408,7 @@ public final class Client implements MemberConnection {
         waits.add(end);
     }
 
-    /** Answers all requests that wait, with what is there: a later request needs its turn, or the broker stops. */
+    /** Answers all requests that wait, with what is there: a later request needs its slot, or the broker stops. */
     public void answerWaiting() {
         assertOnLoop();
         new ArrayList<>(waits).forEach(end -> end.complete(null));

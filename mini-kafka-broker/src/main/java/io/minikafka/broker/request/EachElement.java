@@ -9,8 +9,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * Serves the elements of a request, a hundred at a time. More of them would fill the queue of the thread that serves them, and the
- * requests of others would be refused.
+ * Offload in steps: serves the elements of a request in windows of a hundred. More of them would fill the queue of the thread that serves
+ * them, and the requests of others would be refused.
  *
  * <p>Threads: any. The action also runs on the thread that serves the elements.
  */
@@ -28,13 +28,13 @@ public final class EachElement {
         return from(0, AT_ONCE, elements, () -> true, action, new ArrayList<>());
     }
 
-    /** The same, but fails before the next hundred if {@code client} has gone. Others need the thread that serves them. */
+    /** Also fails before the next hundred if {@code client} has disconnected. Others need the thread that serves them. */
     public static <T, R> CompletableFuture<List<R>> all(
             Client client, List<T> elements, Function<T, CompletableFuture<R>> action) {
         return from(0, AT_ONCE, elements, client::isOpen, action, new ArrayList<>());
     }
 
-    /** The same, but starts one element at a time. For elements that take milliseconds each. */
+    /** Starts one element at a time, while {@code client} is connected. For elements that take milliseconds each. */
     public static <T, R> CompletableFuture<List<R>> oneByOne(
             Client client, List<T> elements, Function<T, CompletableFuture<R>> action) {
         return from(0, 1, elements, client::isOpen, action, new ArrayList<>());

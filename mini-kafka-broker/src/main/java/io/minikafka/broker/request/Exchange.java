@@ -22,7 +22,7 @@ import java.util.function.ToIntFunction;
  * everything else is for the client's event loop.
  */
 public final class Exchange<R> {
-    /** For how long a request waits for its turns if nobody knows whether its client is still there. */
+    /** For how long a request may be queued if nobody knows whether its client is still there. */
     private static final int MAX_WAIT_SECONDS = 5;
 
     private final Client client;
@@ -40,8 +40,8 @@ public final class Exchange<R> {
     private boolean hasScriptedFailure;
     private WaitingRequests waiting; // null unless the request waits for its answer
     private long heapBytes;
-    private long inLineNanos; // since when it waits for its turn
-    private long waitedNanos; // for all its turns until then
+    private long queuedSinceNanos; // since when it is queued
+    private long waitedNanos; // in all queues until then
     private ToIntFunction<List<LogRegion>> quotas; // null unless there are some; counts the answer
 
     /**
@@ -79,13 +79,13 @@ public final class Exchange<R> {
         return isForwarded;
     }
 
-    /** The request begins to wait for its turn behind those of other clients. On the thread that has served it until now. */
+    /** The request is queued behind those of other clients. On the thread that has served it until now. */
     public void beginWaiting() {
-        inLineNanos = client.loop().ticker().nanoTime();
+        queuedSinceNanos = client.loop().ticker().nanoTime();
     }
 
     /**
-     * It is the turn of the request. Returns false, and ends the request, if it is not to be served. On the thread that would serve it.
+     * The request leaves the queue. Returns false, and ends the request, if it is not to be served. On the thread that would serve it.
      *
      * <p>If a client has sent more than the broker reads, the broker does not see when it disconnects. So after a long wait it closes the
      * connection. Otherwise it would work for minutes after hundreds of clients have gone. It sends no error, for two
@@ -96,7 +96,7 @@ public final class Exchange<R> {
             client.onLoop(this::abandon);
             return false;
         }
-        waitedNanos += client.loop().ticker().nanoTime() - inLineNanos;
+        waitedNanos += client.loop().ticker().nanoTime() - queuedSinceNanos;
         if (waitedNanos > TimeUnit.SECONDS.toNanos(MAX_WAIT_SECONDS) && client.mayHaveGone()) {
             client.onLoop(() -> {
                 client.disconnect("its " + method() + " has waited for " + TimeUnit.NANOSECONDS.toMillis(waitedNanos)
@@ -117,9 +117,9 @@ public final class Exchange<R> {
         }
     }
 
-    /** Another thread makes a long answer: until it is there, the client gets no others. */
+    /** Another thread makes a large response: until it is there, the client gets no others. */
     public void holdAnswers() {
-        client.inFlight().beginLongAnswer();
+        client.inFlight().beginLargeResponse();
         holdsAnswers = true;
     }
 
@@ -294,7 +294,7 @@ public final class Exchange<R> {
         try {
             if (holdsAnswers) {
                 holdsAnswers = false;
-                client.inFlight().endLongAnswer();
+                client.inFlight().endLargeResponse();
             }
         } finally {
             if (holdsRequests) {

@@ -18,7 +18,7 @@ public final class InFlight {
     private final Deque<Runnable> waiting = new ArrayDeque<>(); // for room
     private int requests; // that hold up the next one
     private boolean hasLargeRequest;
-    private int longAnswers; // that another thread makes
+    private int largeResponses; // that another thread makes
     private CompletableFuture<Void> end = NOTHING; // of all that
 
     /** @param next serves the next request; it may be called too often */
@@ -29,10 +29,10 @@ public final class InFlight {
 
     /** Whether the next request may be served. */
     boolean isOver() {
-        return requests == 0 && longAnswers == 0;
+        return requests == 0 && largeResponses == 0;
     }
 
-    /** Completes when the client has the answers to all requests that hold up the next one. */
+    /** Completes when the client has the responses to all requests that hold up the next one. */
     CompletableFuture<Void> end() {
         return end;
     }
@@ -47,7 +47,7 @@ public final class InFlight {
         endIfOver();
     }
 
-    /** Whether the request that begins now was read by {@link Offload#read}, which has reserved memory for it and its answer. */
+    /** Whether the request that begins now was read by {@link Offload#read}, which has reserved memory for it and its response. */
     boolean hasLargeRequest() {
         return hasLargeRequest;
     }
@@ -62,16 +62,16 @@ public final class InFlight {
         }
     }
 
-    /** Another thread makes a long answer. */
-    void beginLongAnswer() {
+    /** Another thread makes a large response. */
+    void beginLargeResponse() {
         begin();
-        longAnswers++;
+        largeResponses++;
     }
 
-    void endLongAnswer() {
-        longAnswers--;
-        endIfOver(); // first: a fetch that has waited may begin another long answer, and so do a thousand
-        answersRead();
+    void endLargeResponse() {
+        largeResponses--;
+        endIfOver(); // first: a fetch that has waited may begin another large response, and so do a thousand
+        responsesRead();
     }
 
     private void begin() {
@@ -87,9 +87,9 @@ public final class InFlight {
         }
     }
 
-    /** Whether a fetch that has waited may be answered: not while the client does not read the answers that it has. */
+    /** Whether a fetch that has waited may be answered: not while the client does not read the responses that it has. */
     boolean hasRoom() {
-        return longAnswers == 0 && channel.isWritable();
+        return largeResponses == 0 && channel.isWritable();
     }
 
     /** Runs {@code task} once there is room, or when the client has gone. */
@@ -97,8 +97,8 @@ public final class InFlight {
         waiting.add(task);
     }
 
-    /** The client has read answers: to be called by the protocol. */
-    public void answersRead() {
+    /** The client has read responses: to be called by the protocol. */
+    public void responsesRead() {
         while (hasRoom() && !waiting.isEmpty()) {
             waiting.poll().run();
         }

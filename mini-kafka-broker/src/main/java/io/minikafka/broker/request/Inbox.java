@@ -7,9 +7,10 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Requests that were read together and wait for their turn: earlier ones are not answered yet, or the peer does not
- * read its answers. Nothing more is read until the inbox is empty, so it holds at most what one read has brought. Owns
- * its frames. On the event loop.
+ * Backpressure: a FIFO queue of requests that were read together and cannot be served yet, because earlier ones have no response or the
+ * peer does not read its responses. The socket is not read until the inbox is empty, so it holds at most one read. Owns its frames.
+ *
+ * <p>Threads: the channel's event loop.
  */
 final class Inbox<F> {
     private final Deque<F> frames = new ArrayDeque<>();

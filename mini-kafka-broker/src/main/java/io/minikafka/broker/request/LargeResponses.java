@@ -9,8 +9,8 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
- * Writes answers in JSON. How long one gets is known only when it is written: the event loop begins, and if the answer gets long,
- * the worker's thread writes it from the start.
+ * Offload: writes responses in JSON, inline if possible. The size of one is known only when it is written. So the event loop begins, and
+ * if the response grows large, the worker's thread writes it again from the start.
  *
  * <p>Threads: the client's event loop.
  */
@@ -25,25 +25,25 @@ public final class LargeResponses {
     }
 
     /**
-     * Has {@code writing} write an answer, and {@code sending} send it, on the event loop. Until a long one is sent, the client
-     * gets no further ones. Other brokers need no such limit: they ask for many clients, which would wait for each other.
+     * Has {@code writing} write a response, and {@code sending} send it, on the event loop. Until a large one is sent, the client
+     * gets no further ones. Other brokers need no such limit: they call for many clients, which would wait for each other.
      *
      * @param writing is called with the number of bytes that it may write, and throws a {@link LongJsonException} if there are more
-     * @param sending gets what {@code writing} returns or throws; no bytes if the client has gone
+     * @param sending gets what {@code writing} returns or throws; no bytes if the client has disconnected
      */
     public void write(Client client, IntFunction<ByteBuf> writing, Consumer<Supplier<ByteBuf>> sending) {
         Supplier<ByteBuf> written;
         try {
             written = written(writing, client.isBroker() ? Integer.MAX_VALUE : MAX_BYTES_ON_LOOP);
         } catch (LongJsonException e) {
-            writeLong(client, writing, sending);
+            offload(client, writing, sending);
             return;
         }
         sending.accept(written);
     }
 
-    private void writeLong(Client client, IntFunction<ByteBuf> writing, Consumer<Supplier<ByteBuf>> sending) {
-        client.inFlight().beginLongAnswer();
+    private void offload(Client client, IntFunction<ByteBuf> writing, Consumer<Supplier<ByteBuf>> sending) {
+        client.inFlight().beginLargeResponse();
         Runnable task = () -> {
             Supplier<ByteBuf> written =
                     client.isOpen() ? written(writing, Integer.MAX_VALUE) : () -> Unpooled.EMPTY_BUFFER;
@@ -51,7 +51,7 @@ public final class LargeResponses {
                 try {
                     sending.accept(written);
                 } finally {
-                    client.inFlight().endLongAnswer();
+                    client.inFlight().endLargeResponse();
                 }
             });
         };
@@ -60,11 +60,11 @@ public final class LargeResponses {
 
     private static Supplier<ByteBuf> written(IntFunction<ByteBuf> writing, int maxBytes) {
         try {
-            ByteBuf answer = writing.apply(maxBytes);
-            return () -> answer;
+            ByteBuf response = writing.apply(maxBytes);
+            return () -> response;
         } catch (LongJsonException e) {
             throw e;
-        } catch (RuntimeException | Error e) { // errors too: memory that ran out for one answer is there for the next
+        } catch (RuntimeException | Error e) { // errors too: memory that ran out for one response is there for the next
             return () -> {
                 throw e;
             };

@@ -17,11 +17,11 @@ import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
 /**
- * Does on the worker's thread what would hold up an event loop, and with it other clients: searches by time, records in JSON and
- * in streams, large requests and long answers. Work for disconnected clients is dropped.
+ * Offload: a worker's thread does what would hold up an event loop, and with it other clients: searches by time, records in JSON and
+ * in streams, large requests and large responses. Work for disconnected clients is dropped.
  *
- * <p>How much work it is to read records shows only when they are decompressed. So that begins on the worker's thread, which
- * others need, too, and what turns out to be long begins anew on another one ({@link LongWorkException}).
+ * <p>How much work it is to read records shows only when they are decompressed. So scheduling is cooperative: that begins on the
+ * worker's thread, and work that proves long yields and starts again on a second thread ({@link LongWorkException}).
  *
  * <p>Threads: the client's event loop; the methods that look for it are also for the worker's thread.
  */
@@ -35,7 +35,7 @@ public final class Offload {
     /** The smallest element of a list is a name of one letter. */
     private static final int BYTES_PER_ELEMENT = 3;
 
-    /** What an element, its error and its part of the answer take in the heap. */
+    /** What an element, its error and its part of the response take in the heap. */
     private static final int HEAP_BYTES_PER_ELEMENT = 300;
 
     private static final int MAX_ELEMENTS = 25_000;
@@ -43,7 +43,7 @@ public final class Offload {
     private static final int FEW_RECORDS_BYTES = 10 << 10;
 
     private final OffloadQueue worker;
-    private final LargeResponses longAnswers;
+    private final LargeResponses largeResponses;
     private final LargeRequestLimiter largeReads = new LargeRequestLimiter(HeapBudgets.LARGE_REQUESTS.bytes());
     private final HandlerFailures failures = new HandlerFailures();
 
@@ -52,18 +52,18 @@ public final class Offload {
      * @param longWorker has another one, for clients whose work takes very long
      */
     public Offload(Executor worker, Executor longWorker) {
-        this.worker = new OffloadQueue(worker, longWorker, LoopShare::slowReads);
-        this.longAnswers = new LargeResponses(this.worker);
+        this.worker = new OffloadQueue(worker, longWorker, LoopShare::readCost);
+        this.largeResponses = new LargeResponses(this.worker);
     }
 
-    /** Writes answers in JSON. */
-    public LargeResponses longAnswers() {
-        return longAnswers;
+    /** Writes responses in JSON. */
+    public LargeResponses largeResponses() {
+        return largeResponses;
     }
 
     /**
      * Runs {@code work} on the worker's thread, at once if that is the calling one. The work answers the request. If it throws, the
-     * exception is the answer; but with a {@link TurnOverException} or {@link LongWorkException}, the work is called again.
+     * exception is the response; but with a {@link TurnOverException} or {@link LongWorkException}, the work is called again.
      */
     public void run(Exchange<?> exchange, Runnable work) {
         if (exchange.client().loop().inEventLoop()) {
@@ -75,7 +75,7 @@ public final class Offload {
 
     /** The next work of this client may take a second, so it has to run on the thread for long work. */
     public void expectLong(Client client) {
-        client.loopShare().slowReads().becameLong();
+        client.loopShare().readCost().becameLong();
     }
 
     /** As {@link #run} if the work is for many topics; otherwise runs it at once. */
@@ -105,18 +105,18 @@ public final class Offload {
 
     /** Runs work that reads so many bytes of batches. */
     public void readRecords(Exchange<?> exchange, long bytes, Runnable work) {
-        exchange.client().loopShare().slowReads().expectRecords(bytes);
+        exchange.client().loopShare().readCost().expectRecords(bytes);
         run(exchange, work);
     }
 
-    /** The same for a client that gets them part by part. Calls {@code part} even if the client has gone. */
+    /** The same for a client that gets them part by part. Calls {@code part} even if the client has disconnected. */
     public void readRecords(Client client, Runnable part) {
-        client.loopShare().slowReads().expectRecords(FEW_RECORDS_BYTES);
-        worker.orHere(client.loopShare()).execute(() -> {
+        client.loopShare().readCost().expectRecords(FEW_RECORDS_BYTES);
+        worker.orInline(client.loopShare()).execute(() -> {
             try {
                 part.run();
             } catch (LongWorkException e) {
-                client.loopShare().slowReads().becameLong();
+                client.loopShare().readCost().becameLong();
                 readRecords(client, part);
             }
         });
@@ -144,7 +144,7 @@ public final class Offload {
         } catch (TurnOverException e) {
             submit(exchange, work);
         } catch (LongWorkException e) {
-            exchange.client().loopShare().slowReads().becameLong();
+            exchange.client().loopShare().readCost().becameLong();
             submit(exchange, work);
         } catch (Throwable t) { // errors too: memory that ran out for one request is there for the next
             failures.answer(exchange, t);
@@ -161,7 +161,7 @@ public final class Offload {
                     }
                     return making.apply(found);
                 },
-                worker.orHere(client.loopShare())));
+                worker.orInline(client.loopShare())));
     }
 
     /**
@@ -174,7 +174,7 @@ public final class Offload {
     public void read(Client client, int bytes, Supplier<Runnable> reading) {
         // The clients of another broker have waited there. Waiting here, too, two brokers could wait for each other.
         long heapBytes = client.isBroker() ? 0 : heapBytesOf(bytes);
-        client.loopShare().slowReads().expectJson(bytes);
+        client.loopShare().readCost().expectJson(bytes);
         client.inFlight().beginRequest();
         AtomicLong startNanos = new AtomicLong();
         LargeRequestLimiter.Permit read = largeReads.acquire(
@@ -185,7 +185,7 @@ public final class Offload {
                             startNanos.set(System.nanoTime());
                             return reading.get();
                         },
-                        worker.orHere(client.loopShare()))
+                        worker.orInline(client.loopShare()))
                 .thenAccept(request -> client.onLoop(() -> {
                     try {
                         client.inFlight().beginLarge(request);
@@ -193,7 +193,7 @@ public final class Offload {
                         CompletableFuture<Void> end = client.inFlight().end();
                         client.inFlight().endRequest();
                         end.thenRun(
-                                () -> { // when the answer is written
+                                () -> { // when the response is written
                                     client.loopShare().largeRequestTook(System.nanoTime() - startNanos.get());
                                     largeReads.release(read);
                                 });

@@ -7,8 +7,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Runs the tasks of one connection in their order. If a task has to wait, for example a write for a new topic, the later
- * ones wait, too; otherwise nothing is queued. The limit of unanswered requests also limits the queue. On the event loop.
+ * Backpressure: a serial executor for the asynchronous tasks of one connection. If a task has to wait, for example a write for a new
+ * topic, the later ones queue behind it; otherwise nothing is queued. The limit of requests in flight also limits the queue.
+ *
+ * <p>Threads: the channel's event loop.
  */
 public final class OrderedTasks {
     private final Deque<Supplier<CompletableFuture<?>>> waiting = new ArrayDeque<>();
@@ -20,7 +22,7 @@ public final class OrderedTasks {
      * Runs {@code task} when the tasks before it are complete. It is complete when its future is. A task that answers its request
      * may cause the next call: that one has to wait behind the tasks that wait already.
      *
-     * @param later runs a task that has waited, in its own turn: there may be a thousand, of some milliseconds each
+     * @param later runs a task that has waited, in a time slice of its own: there may be a thousand, of some milliseconds each
      */
     public void run(Supplier<CompletableFuture<?>> task, Consumer<Runnable> later) {
         if (busy) {
@@ -35,7 +37,7 @@ public final class OrderedTasks {
         CompletableFuture<?> done;
         try {
             done = task.get();
-        } catch (Throwable t) { // the caller answers the request, and those behind it go on
+        } catch (Throwable t) { // the caller answers the request, and those behind it continue
             later.accept(() -> startNext(later));
             throw t;
         }

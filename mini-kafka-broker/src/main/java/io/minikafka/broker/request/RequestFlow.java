@@ -33,7 +33,7 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
 
     /**
      * After so many bytes of requests the answers are sent at once: the peer prepares its next requests while the broker
-     * goes on. Otherwise the two would wait for each other in turn. With 32 KiB, each answer to a request of 60 KiB woke
+     * goes on. Otherwise the two would wait for each other alternately. With 32 KiB, each answer to a request of 60 KiB woke
      * the peer: 1.8 million records of 1 KiB a second instead of 2.1.
      */
     private static final int FLUSH_AFTER_BYTES = 128 << 10;
@@ -50,7 +50,7 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
     private int inFlight;
     private boolean flushNeeded;
     private long bytesSinceFlush; // of requests
-    private boolean servedInTurn; // whether a request was
+    private boolean servedInSlice; // whether a request was
     private boolean broken;
     private boolean gone;
 
@@ -68,7 +68,7 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
         this.service = service.apply(this);
         this.inbox = new Inbox<>(() -> mayServe() && hasTime(), this::serve, this.service::discard);
         this.ended = channel.eventLoop().newPromise();
-        client.loopShare().onTurn(this::goOn);
+        client.loopShare().onSlice(this::resume);
         client.onResume(this::serveNext);
     }
 
@@ -80,13 +80,13 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
             service.discard(frame);
             return;
         }
-        beginTurn();
+        beginSlice();
         if (service.needsMuchTime(frame)) {
             client.loopShare().expectMuch();
         }
         inbox.add(frame);
         if (!inbox.isEmpty() && inFlight + inbox.size() > 1) { // it has not waited for answers
-            memory.keepWaiting();
+            memory.keepQueued();
         }
         updateReading();
     }
@@ -101,16 +101,16 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
         return inFlight < MAX_IN_FLIGHT && client.mayAsk() && channel.isWritable() && service.hasRoom();
     }
 
-    /** Requests that are read together have one turn. So have those of them that are left for later. */
-    private void beginTurn() {
+    /** Requests that are read together have one time slice. So have those of them that are left for later. */
+    private void beginSlice() {
         if (!client.isInRead()) {
             client.loopShare().begin();
             client.beginRead();
-            servedInTurn = false;
+            servedInSlice = false;
         }
     }
 
-    private void endTurn() {
+    private void endSlice() {
         if (client.isInRead()) {
             try {
                 client.endRead();
@@ -123,24 +123,24 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
         }
     }
 
-    /** What had to wait for this turn is done, and answered together. */
-    private void goOn() {
-        beginTurn();
+    /** What had to wait for this time slice is done, and answered together. */
+    private void resume() {
+        beginSlice();
         try {
             client.loopShare().runWaiting();
             serveNext();
         } finally {
-            endTurn();
+            endSlice();
         }
     }
 
-    /** Whether the turn has time for one more request. Does not read the clock for a request that came alone. */
+    /** Whether the time slice has time for one more request. Does not read the clock for a request that came alone. */
     private boolean hasTime() {
-        return servedInTurn ? client.loopShare().hasTime() : client.loopShare().mayBegin();
+        return servedInSlice ? client.loopShare().hasTime() : client.loopShare().mayBegin();
     }
 
     private void serve(F frame) {
-        servedInTurn = true;
+        servedInSlice = true;
         int bytes = service.sizeInBytes(frame);
         inFlight++;
         peer.requested();
@@ -161,7 +161,7 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
             peer.sent(bytes);
             flush();
             if (!channel.isWritable()) {
-                memory.countAnswers();
+                memory.countResponses();
             }
         } catch (Throwable t) { // errors too: memory outside the heap runs out with one
             LOG.error("An answer to {} could not be written: {}", channel.remoteAddress(), t.getMessage(), t);
@@ -172,7 +172,7 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
 
     /** Answers of so many bytes are ready, and wait for an earlier one. */
     public void answersWait(long bytes) {
-        memory.answersWait(bytes);
+        memory.responsesQueued(bytes);
     }
 
     /** Ends one request, without an answer if {@link #answer} does not call it. */
@@ -201,12 +201,12 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
     public void serveNext() {
         if (client.isInRead()) {
             inbox.serve();
-        } else if (!inbox.isEmpty() && client.loopShare().mayGoOn()) {
-            beginTurn();
+        } else if (!inbox.isEmpty() && client.loopShare().mayResume()) {
+            beginSlice();
             try {
                 inbox.serve();
             } finally {
-                endTurn();
+                endSlice();
             }
         }
         updateReading();
@@ -240,7 +240,7 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
 
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
-        endTurn();
+        endSlice();
         if (broken) {
             client.loopShare().dropped(memory);
         }
@@ -248,7 +248,7 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
 
     private void updateReading() {
         if (inbox.isEmpty()) {
-            memory.noneWaits();
+            memory.noneQueued();
         }
         // What follows a broken frame is read and dropped: closing a socket with unread bytes resets the connection,
         // and the peer might never see the reason.
@@ -257,7 +257,7 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext ctx) {
-        client.inFlight().answersRead();
+        client.inFlight().responsesRead();
         serveNext();
     }
 
@@ -266,7 +266,7 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
         gone = true;
         boolean mayStay = memory.outlivesClient();
         inbox.retain(frame -> mayStay && service.outlivesSender(frame));
-        endTurn();
+        endSlice();
         client.gone();
         service.gone();
         serveNext();

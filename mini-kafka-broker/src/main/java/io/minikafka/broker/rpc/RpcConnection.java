@@ -86,7 +86,7 @@ final class RpcConnection implements FrameService<Frame>, JsonRpc.Outgoing {
         long attachmentBytes = AnswerWriter.sizeOf(regions);
         rpc.dispatcher()
                 .offload()
-                .longAnswers()
+                .largeResponses()
                 .write(
                         client,
                         maxBytes -> Frame.writeAnswer(client.channel().alloc(), envelope, maxBytes, attachmentBytes),

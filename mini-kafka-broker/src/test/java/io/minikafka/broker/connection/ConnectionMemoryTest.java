@@ -225,16 +225,16 @@ final class ConnectionMemoryTest {
     void requestsThatWaitForTheirTurnTakeMemory() {
         Connection eager = new Connection().answered();
         eager.readRequests(100 * KB);
-        eager.memory.keepWaiting();
+        eager.memory.keepQueued();
         assertThat(budget.held()).isEqualTo(100 * KB);
         assertThat(eager.memory.outlivesClient()).isTrue();
         assertThat(new Connection().memory.outlivesClient()).isFalse();
 
         eager.readRequests(400 * KB);
 
-        assertThatThrownBy(() -> eager.memory.keepWaiting())
+        assertThatThrownBy(() -> eager.memory.keepQueued())
                 .hasMessageContaining("memory for short requests is used up");
-        eager.memory.noneWaits();
+        eager.memory.noneQueued();
         assertThat(budget.held()).isZero();
     }
 

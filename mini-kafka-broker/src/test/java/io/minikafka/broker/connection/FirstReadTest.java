@@ -39,7 +39,7 @@ final class FirstReadTest {
     /** As thousands of other new clients would. */
     private void fillTheLoop() {
         for (int i = 0; i < 20; i++) {
-            LoopScheduler.useQuickly(TimeUnit.MILLISECONDS.toNanos(10), TimeUnit.MILLISECONDS.toNanos(10L * i));
+            LoopScheduler.useLightly(TimeUnit.MILLISECONDS.toNanos(10), TimeUnit.MILLISECONDS.toNanos(10L * i));
         }
         LoopScheduler.use(this, TimeUnit.MILLISECONDS.toNanos(10));
     }

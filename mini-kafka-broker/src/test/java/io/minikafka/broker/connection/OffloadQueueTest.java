@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 final class OffloadQueueTest {
     private final Deque<Runnable> thread = new ArrayDeque<>();
     private final Deque<Runnable> longThread = new ArrayDeque<>();
-    private final OffloadQueue turns = new OffloadQueue(thread::add, longThread::add, LoopShare::slowReads);
+    private final OffloadQueue turns = new OffloadQueue(thread::add, longThread::add, LoopShare::readCost);
     private final List<String> ran = new ArrayList<>();
 
     private static LoopShare newClient() {
@@ -24,7 +24,7 @@ final class OffloadQueueTest {
 
     private static LoopShare client(long neededMs) {
         LoopShare client = newClient();
-        client.slowReads().expect(TimeUnit.MILLISECONDS.toNanos(neededMs));
+        client.readCost().expect(TimeUnit.MILLISECONDS.toNanos(neededMs));
         return client;
     }
 
@@ -118,18 +118,18 @@ final class OffloadQueueTest {
 
         runNext();
 
-        assertThat(client.slowReads().nanos()).isLessThan(TimeUnit.MILLISECONDS.toNanos(30));
+        assertThat(client.readCost().nanos()).isLessThan(TimeUnit.MILLISECONDS.toNanos(30));
     }
 
     @Test
     void aNewClientThatAsksForLittleDoesNotWaitForThoseThatAskForMuch() {
         for (int i = 0; i < 30; i++) {
             LoopShare reader = newClient();
-            reader.slowReads().expectRecords(1 << 20);
+            reader.readCost().expectRecords(1 << 20);
             add(reader, "page");
         }
         LoopShare reader = newClient();
-        reader.slowReads().expectRecords(100);
+        reader.readCost().expectRecords(100);
         add(reader, "record");
 
         runNext();
@@ -157,7 +157,7 @@ final class OffloadQueueTest {
         LoopShare client = client(20);
         turns.of(client).execute(() -> {
             ran.add("made");
-            client.slowReads().becameLong();
+            client.readCost().becameLong();
         });
         runNext();
 

@@ -5,7 +5,7 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.util.concurrent.FastThreadLocal;
 import java.util.function.LongSupplier;
 
-/** The turns of a client for which a test decides how long something takes. */
+/** The loop share of a client for which a test decides how long something takes. */
 public final class TestShares {
     private TestShares() {}
 
@@ -13,7 +13,7 @@ public final class TestShares {
         return new LoopShare(channel.eventLoop(), channel.remoteAddress(), nanoTime);
     }
 
-    /** A channel on an unused event loop. Its work takes no time, so a slow machine does not put it off to a later turn. */
+    /** A channel on an unused event loop. Its work takes no time, so a slow machine does not put it off to a later time slice. */
     public static EmbeddedChannel channel() {
         return timeless(new EmbeddedChannel());
     }
@@ -25,7 +25,8 @@ public final class TestShares {
 
     /** The work for {@code channel} takes as long as {@code nanoTime} says. */
     static EmbeddedChannel withClock(EmbeddedChannel channel, LongSupplier nanoTime) {
-        FastThreadLocal.removeAll(); // all embedded channels of a thread share one line, also those of earlier tests
+        FastThreadLocal
+                .removeAll(); // all embedded channels of a thread share one scheduler, also those of earlier tests
         channel.attr(LoopShare.OF_CHANNEL).set(of(channel, nanoTime));
         return channel;
     }

@@ -81,7 +81,7 @@ final class UnreadAnswersTest {
         EmbeddedChannel channel = answer("10.0.0.1", 500 * KB);
 
         channel.write(Unpooled.wrappedBuffer(new byte[500 * KB]));
-        channel.pipeline().get(ConnectionMemory.class).countAnswers();
+        channel.pipeline().get(ConnectionMemory.class).countResponses();
 
         assertThat(channel.isOpen()).isFalse();
     }

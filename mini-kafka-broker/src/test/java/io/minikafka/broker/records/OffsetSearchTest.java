@@ -31,11 +31,11 @@ final class OffsetSearchTest {
     @Test
     void theSameIsSearchedOnceWhetherOrNotItIsFound() {
         for (int i = 0; i < 3; i++) {
-            search.beginTurn(true);
+            search.beginSlice(true);
             assertThat(find(1)).contains(new TimestampOffset(1, 7));
         }
         for (int i = 0; i < 3; i++) {
-            search.beginTurn(true);
+            search.beginSlice(true);
             assertThatThrownBy(() -> find(-1)).isInstanceOf(BrokerException.class);
         }
 
@@ -46,7 +46,7 @@ final class OffsetSearchTest {
     void othersHaveTheirTurnAfterALongSearch() {
         find(1);
         assertThatThrownBy(() -> find(2)).isInstanceOf(TurnOverException.class);
-        search.beginTurn(true);
+        search.beginSlice(true);
         find(1);
         find(2);
 

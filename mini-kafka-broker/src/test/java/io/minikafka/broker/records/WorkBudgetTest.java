@@ -48,9 +48,9 @@ final class WorkBudgetTest {
     @Test
     void theOtherThreadHasTimeForAll() {
         assertThatThrownBy(() -> turn.requireTime(100 << 20)).isInstanceOf(SlowWriteException.class);
-        WorkBudget elsewhere = turn.elsewhere();
-        elsewhere.begin();
+        WorkBudget offloaded = turn.offloaded();
+        offloaded.begin();
 
-        assertThatCode(() -> elsewhere.requireTime(100 << 20)).doesNotThrowAnyException();
+        assertThatCode(() -> offloaded.requireTime(100 << 20)).doesNotThrowAnyException();
     }
 }

@@ -16,12 +16,12 @@ final class InFlightTest {
         serving.beginRequest();
         CompletableFuture<Void> end = serving.end();
 
-        serving.beginLongAnswer();
+        serving.beginLargeResponse();
         serving.endRequest();
         assertThat(serving.isOver()).isFalse();
         assertThat(end).isNotDone();
         assertThat(next).hasValue(0);
-        serving.endLongAnswer();
+        serving.endLargeResponse();
 
         assertThat(serving.isOver()).isTrue();
         assertThat(end).isDone();
@@ -34,10 +34,10 @@ final class InFlightTest {
         serving.beginRequest();
         assertThat(serving.hasRoom()).isTrue();
 
-        serving.beginLongAnswer();
+        serving.beginLargeResponse();
         assertThat(serving.hasRoom()).isFalse();
         serving.whenRoom(answered::incrementAndGet);
-        serving.endLongAnswer();
+        serving.endLargeResponse();
 
         assertThat(answered).hasValue(1);
     }
@@ -47,11 +47,11 @@ final class InFlightTest {
     void fetchesThatHaveWaitedDoNotDelayTheEndOfARequest() {
         serving.beginRequest();
         CompletableFuture<Void> end = serving.end();
-        serving.beginLongAnswer();
-        serving.whenRoom(serving::beginLongAnswer);
+        serving.beginLargeResponse();
+        serving.whenRoom(serving::beginLargeResponse);
         serving.endRequest();
 
-        serving.endLongAnswer();
+        serving.endLargeResponse();
 
         assertThat(end).isDone();
         assertThat(serving.isOver()).isFalse();

@@ -88,10 +88,10 @@ final class ListingLimiterTest {
         assertThat(served).hasSize(2);
         InFlight first = clients.get(0).client.inFlight();
 
-        first.beginLongAnswer();
+        first.beginLargeResponse();
         answer(0);
         assertThat(served).hasSize(2);
-        first.endLongAnswer();
+        first.endLargeResponse();
         runTasks();
 
         assertThat(served).hasSize(3);

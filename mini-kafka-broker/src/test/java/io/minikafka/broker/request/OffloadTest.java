@@ -206,7 +206,7 @@ final class OffloadTest {
 
     private void writeJson(int characters) {
         String text = "x".repeat(characters);
-        offload.longAnswers().write(client, maxBytes -> json(out -> out.writeString(text), maxBytes), written -> {
+        offload.largeResponses().write(client, maxBytes -> json(out -> out.writeString(text), maxBytes), written -> {
             ByteBuf answer = written.get();
             answers.add(answer.readableBytes());
             answer.release();

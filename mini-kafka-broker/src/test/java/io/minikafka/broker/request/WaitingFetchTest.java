@@ -79,7 +79,7 @@ final class WaitingFetchTest {
     /** Thousands of tasks would hold up what other threads have for the event loop, and each answer would be sent alone. */
     @Test
     void whatOneAppendWakesIsDoneTogether() {
-        client.loopShare().onTurn(() -> {
+        client.loopShare().onSlice(() -> {
             ends.add("turn");
             client.loopShare().runWaiting();
         });

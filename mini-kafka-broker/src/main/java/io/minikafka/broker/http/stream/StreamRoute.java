@@ -92,7 +92,7 @@ public final class StreamRoute implements RouteHandler {
             StreamRequest request = StreamRequest.of(call);
             OffsetSearch search = new OffsetSearch("stream");
             Runnable finding = () -> {
-                search.beginTurn(exchange.client().mayTakeLong());
+                search.beginSlice(exchange.client().mayTakeLong());
                 exchange.reply(answer(call, exchange.client(), request, search));
             };
             if (request.searchesByTime()) {

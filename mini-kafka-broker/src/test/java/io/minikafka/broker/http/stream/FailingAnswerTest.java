@@ -68,7 +68,7 @@ final class FailingAnswerTest {
     @Test
     void anAnswerOfTheProtocolThatCannotBeWrittenIsAnError() {
         String answer = answerOf(call -> channel.eventLoop()
-                .execute(() -> new RpcOverHttp(call, new Offload(Runnable::run, Runnable::run).longAnswers())
+                .execute(() -> new RpcOverHttp(call, new Offload(Runnable::run, Runnable::run).largeResponses())
                         .reply(
                                 out -> {
                                     throw new OutOfMemoryError("too long");
