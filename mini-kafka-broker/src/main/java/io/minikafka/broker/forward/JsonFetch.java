@@ -40,7 +40,7 @@ final class JsonFetch {
     CompletableFuture<JsonObject> ask(Runnable waits) {
         boolean wantsRecords = params.int32("minBytes", 0, Integer.MAX_VALUE, 1) > 0;
         int maxWaitMs = params.int32("maxWaitMs", 0, Integer.MAX_VALUE, 500);
-        client.waitFor(end);
+        client.inFlight().waitFor(end);
         CompletableFuture<JsonObject> now = parts(0).askAll(brokers, client, 0);
         Future<?> slow = client.channel().eventLoop().schedule(waits, MAX_WAIT_MS, TimeUnit.MILLISECONDS);
         now.whenComplete((result, failure) -> slow.cancel(false));
@@ -68,7 +68,7 @@ final class JsonFetch {
     }
 
     private void await(JsonObject nothing, long leftMs) {
-        if (leftMs <= 0 || end.isDone() || !client.isOpen() || client.isDraining()) {
+        if (leftMs <= 0 || end.isDone() || !client.isOpen() || client.inFlight().isDraining()) {
             answer.complete(nothing);
             return;
         }

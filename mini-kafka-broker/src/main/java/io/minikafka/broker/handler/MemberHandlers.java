@@ -90,7 +90,7 @@ public final class MemberHandlers implements HandlerSet {
             exchange.client().access().requireCluster(AclOperation.CLUSTER_ACTION);
         }
         CompletableFuture<Void> end = new CompletableFuture<>();
-        exchange.client().waitFor(end);
+        exchange.client().inFlight().waitFor(end);
         exchange.replyWith(requests.follow(request, end));
     }
 }

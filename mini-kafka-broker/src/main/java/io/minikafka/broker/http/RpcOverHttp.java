@@ -113,12 +113,12 @@ public final class RpcOverHttp implements JsonRpc.Incoming, JsonRpc.Outgoing, On
 
     @Override
     public void gone() {
-        client.gone();
+        client.inFlight().disconnected();
     }
 
     @Override
     public void drain() {
-        client.drain();
+        client.inFlight().drain();
     }
 
     @Override

@@ -179,7 +179,7 @@ final class ClassicGroupApi {
             CompletableFuture<Void> wanted = new CompletableFuture<>();
             wanted.thenRun(() -> groups.endClassicHeartbeat(access, sender));
             answered.whenComplete((done, failure) -> wanted.cancel(false));
-            call.client().waitFor(wanted);
+            call.client().inFlight().waitFor(wanted);
         }
         call.replyWith(answered, done -> new HeartbeatResponse());
     }

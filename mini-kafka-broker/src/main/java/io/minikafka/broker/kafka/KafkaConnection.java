@@ -121,7 +121,7 @@ final class KafkaConnection implements FrameService<ByteBuf> {
     @Override
     public void serve(ByteBuf frame) {
         if (!answers.isEmpty()) {
-            client.answerWaiting(); // the answer to this request has to wait for theirs
+            client.inFlight().answerWaiting(); // the answer to this request has to wait for theirs
         }
         AnswerQueue.Turn turn = answers.next();
         if (bareTokens) {

@@ -74,7 +74,7 @@ public final class BatchWriter {
         }
         requireQuick(partition, batches, work);
         try {
-            return write(client::afterRead, partition, batches, work.budget(), transaction);
+            return write(client.inFlight()::afterRead, partition, batches, work.budget(), transaction);
         } catch (BrokerException e) {
             if (work.isLoopBudgetSpent()) {
                 throw new SlowWriteException();

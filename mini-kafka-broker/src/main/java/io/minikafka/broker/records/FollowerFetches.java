@@ -37,7 +37,7 @@ public final class FollowerFetches implements Handler<Fetch.Request, Fetch.Resul
     public void handle(Fetch.Request request, Exchange<Fetch.Result> exchange) {
         Client client = exchange.client();
         Access access = client.access().ofCluster(AclOperation.CLUSTER_ACTION);
-        client.answerWaiting(); // the follower has news, and then waits with this request
+        client.inFlight().answerWaiting(); // the follower has news, and then waits with this request
         FollowerSession session = session(access, client, request.replica.orElseThrow());
         session.update(request);
         client.channel().attr(WATCH).get().fetched();
@@ -45,7 +45,7 @@ public final class FollowerFetches implements Handler<Fetch.Request, Fetch.Resul
         if (attempt.answerIfEnough()) {
             return;
         }
-        if (client.isDraining()) { // an empty answer would bring the next request at once
+        if (client.inFlight().isDraining()) { // an empty answer would bring the next request at once
             exchange.fail(new BrokerException(ErrorCode.NOT_LEADER_OR_FOLLOWER, "the broker stops"));
         } else {
             WaitingFetch.start(client, attempt, request.maxWaitMs);

@@ -65,7 +65,7 @@ public final class WriteOrder {
     public void add(Exchange<?> exchange, Writes writes) {
         Client client = exchange.client();
         long bytes = client.requestBytes() + exchange.attachment().readableBytes();
-        client.writes().run(() -> prepareThenWrite(exchange, writes, bytes), client::later);
+        client.inFlight().writes().run(() -> prepareThenWrite(exchange, writes, bytes), client::later);
     }
 
     /** The future completes when the next writes of the client may follow. */

@@ -13,13 +13,8 @@ import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who sends requests: a connection, or one request over HTTP. Knows which of its requests wait.
+ * Who sends requests: a connection, or one request over HTTP. {@link InFlight} schedules its requests.
  *
  * <p>Threads: the channel's event loop owns everything, unless a method says something else; {@link #onLoop}, {@link #later} and
  * the methods of {@link MemberConnection} are for any thread.
@@ -54,25 +49,16 @@ public final class Client implements MemberConnection {
     private final boolean trustsNames;
     private final Notifier notifier;
     private final LoopShare loopShare;
-    private final OrderedTasks writes = new OrderedTasks();
-    private final Set<WaitingFetch> waitingFetches = new LinkedHashSet<>();
     private final Queue<Runnable> woken = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean waking = new AtomicBoolean(); // whether a task will look at them
-    private final InFlight serving;
-    private final List<CompletableFuture<Void>> waits = new ArrayList<>();
+    private final InFlight inFlight;
     private volatile Access access; // written on the event loop
     private boolean mustLogIn;
     private ClientLogin login; // null until it is needed
     private Throttle throttle; // null unless there were quotas
     private int throttleMs;
-    private Runnable onResume = () -> {};
     private ClientName name = ClientName.UNKNOWN;
-    private final Set<Runnable> afterRead = new LinkedHashSet<>();
-    private boolean inRead;
     private long requestBytes;
-    private long waitingBytes;
-    private boolean mayAsk = true;
-    private boolean draining;
 
     private Client(
             Channel channel,
@@ -83,7 +69,7 @@ public final class Client implements MemberConnection {
             LoopShare loopShare) {
         this.channel = channel;
         this.peer = peer;
-        this.serving = new InFlight(channel, this::resume);
+        this.inFlight = new InFlight(channel, loopShare);
         this.access = peer.initialAccess();
         this.mustLogIn = peer.mustLogIn();
         this.provedBroker = access.isBroker();
@@ -256,42 +242,6 @@ public final class Client implements MemberConnection {
         }
     }
 
-    /**
-     * Runs {@code task} after all requests that were read together are served, and only once if it is given several
-     * times. Runs it at once if nothing is being read.
-     */
-    public void afterRead(Runnable task) {
-        assertOnLoop();
-        if (inRead) {
-            afterRead.add(task);
-        } else {
-            task.run();
-        }
-    }
-
-    /** Whether more requests may follow that were read together with the current one. */
-    boolean isInRead() {
-        return inRead;
-    }
-
-    void beginRead() {
-        inRead = true;
-    }
-
-    void endRead() {
-        inRead = false;
-        runAfterRead();
-    }
-
-    /** Runs what waits for the end of the read. */
-    void runAfterRead() {
-        if (!afterRead.isEmpty()) {
-            List<Runnable> tasks = List.copyOf(afterRead);
-            afterRead.clear();
-            tasks.forEach(Runnable::run);
-        }
-    }
-
     /** The same after some time. */
     public Future<?> later(Runnable task, long delayNanos) {
         return schedule(() -> loopShare.run(task), delayNanos);
@@ -316,30 +266,12 @@ public final class Client implements MemberConnection {
         return requestBytes;
     }
 
-    /** What its requests that wait take in the heap. */
-    long waitingBytes() {
-        return waitingBytes;
-    }
-
-    void waitingBytesChanged(long difference) {
-        assertOnLoop();
-        waitingBytes += difference;
-    }
-
-    /** Whether its next request may be served before one of those that wait is answered. */
-    boolean mayAsk() {
-        return mayAsk && (login == null || !login.isChecking()) && (throttle == null || throttle.hasRoom());
-    }
-
-    void mayAsk(boolean allowed) {
-        mayAsk = allowed;
-    }
-
     /** Applies quotas to it. */
     Throttle throttle(Quotas quotas) {
         assertOnLoop();
         if (throttle == null) {
             throttle = new Throttle(this, quotas);
+            inFlight.throttledBy(throttle);
         }
         return throttle;
     }
@@ -360,85 +292,15 @@ public final class Client implements MemberConnection {
         }
     }
 
-    /** Has {@code task} look whether the next request can be served, each time when something has ended. */
-    void onResume(Runnable task) {
-        onResume = task;
+    /** Whether its next request has to wait for the result of its login. */
+    boolean isLoggingIn() {
+        return login != null && login.isChecking();
     }
 
-    void resume() {
-        onResume.run();
-    }
-
-    private void endThrottle() {
-        if (throttle != null) {
-            throttle.end();
-        }
-    }
-
-    /** What is being done for it. */
+    /** Its requests that are not answered yet. */
     public InFlight inFlight() {
         assertOnLoop();
-        return serving;
-    }
-
-    /** Keeps the writes of this client in the order in which they were sent. */
-    public OrderedTasks writes() {
-        return writes;
-    }
-
-    void add(WaitingFetch fetch) {
-        assertOnLoop();
-        waitingFetches.add(fetch);
-    }
-
-    void remove(WaitingFetch fetch) {
-        assertOnLoop();
-        waitingFetches.remove(fetch);
-    }
-
-    /** Whether the broker stops. Then no request may wait any more. */
-    public boolean isDraining() {
-        return draining;
-    }
-
-    /** Remembers a request that waits. {@link #answerWaiting} completes {@code end}, and the request is answered. */
-    public void waitFor(CompletableFuture<Void> end) {
-        assertOnLoop();
-        waits.removeIf(CompletableFuture::isDone);
-        waits.add(end);
-    }
-
-    /** Answers all requests that wait, with what is there: a later request needs its slot, or the broker stops. */
-    public void answerWaiting() {
-        assertOnLoop();
-        new ArrayList<>(waits).forEach(end -> end.complete(null));
-        new ArrayList<>(waitingFetches).forEach(fetch -> loopShare.run(fetch::answerNow)); // there may be a thousand
-    }
-
-    /** The heap for all requests that wait is used up. */
-    void freeHeap() {
-        answerWaiting();
-        if (throttle != null) {
-            throttle.serveNow();
-        }
-    }
-
-    /** The broker stops: answers all requests that wait. To be called by the protocol. */
-    public void drain() {
-        assertOnLoop();
-        draining = true;
-        endThrottle();
-        answerWaiting();
-    }
-
-    /** The client has disconnected: ends all requests that wait. To be called by the protocol. */
-    public void gone() {
-        assertOnLoop();
-        endRead();
-        endThrottle();
-        new ArrayList<>(waits).forEach(end -> end.complete(null));
-        new ArrayList<>(waitingFetches).forEach(WaitingFetch::abandon);
-        serving.gone();
+        return inFlight;
     }
 
     @Override

@@ -1,30 +1,46 @@
 package io.minikafka.broker.request;
 
+import io.minikafka.broker.connection.LoopShare;
 import io.netty.channel.Channel;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What is being done for a client, and what has to wait until then. A client has one request served at a time, as with Kafka, so it
- * cannot fill the queues of other threads. Only requests that may wait for somebody else, such as fetches, do not hold up the next
- * one. On the client's event loop.
+ * Backpressure: the requests of one client that have no response yet. The window is one request, as with Kafka's muted channels, so a
+ * client cannot fill the queues of other threads. Only requests that may wait for somebody else, such as fetches, do not hold up the next
+ * one. They are registered here, and end when the client disconnects or the broker stops.
+ *
+ * <p>Threads: the client's event loop, which {@link Client#inFlight} asserts.
  */
 public final class InFlight {
     private static final CompletableFuture<Void> NOTHING = CompletableFuture.completedFuture(null);
 
     private final Channel channel;
-    private final Runnable next;
-    private final Deque<Runnable> waiting = new ArrayDeque<>(); // for room
+    private final LoopShare loopShare;
+    private final OrderedTasks writes = new OrderedTasks();
+    private final Set<WaitingFetch> waitingFetches = new LinkedHashSet<>();
+    private final List<CompletableFuture<Void>> waits = new ArrayList<>();
+    private final Set<Runnable> afterRead = new LinkedHashSet<>();
+    private final Deque<Runnable> blocked = new ArrayDeque<>(); // until the client can take a response
     private int requests; // that hold up the next one
     private boolean hasLargeRequest;
     private int largeResponses; // that another thread makes
     private CompletableFuture<Void> end = NOTHING; // of all that
+    private Runnable onResume = () -> {};
+    private boolean inRead;
+    private long waitingBytes;
+    private boolean heapAvailable = true; // for further requests that wait
+    private boolean draining;
+    private Throttle throttle; // null unless there were quotas
 
-    /** @param next serves the next request; it may be called too often */
-    InFlight(Channel channel, Runnable next) {
+    InFlight(Channel channel, LoopShare loopShare) {
         this.channel = channel;
-        this.next = next;
+        this.loopShare = loopShare;
     }
 
     /** Whether the next request may be served. */
@@ -83,30 +99,153 @@ public final class InFlight {
     private void endIfOver() {
         if (isOver()) {
             end.complete(null);
-            next.run();
+            resume();
         }
     }
 
     /** Whether a fetch that has waited may be answered: not while the client does not read the responses that it has. */
-    boolean hasRoom() {
+    boolean isWritable() {
         return largeResponses == 0 && channel.isWritable();
     }
 
-    /** Runs {@code task} once there is room, or when the client has gone. */
-    void whenRoom(Runnable task) {
-        waiting.add(task);
+    /** Runs {@code task} once the client can take a response, or has disconnected. */
+    void whenWritable(Runnable task) {
+        blocked.add(task);
     }
 
     /** The client has read responses: to be called by the protocol. */
     public void responsesRead() {
-        while (hasRoom() && !waiting.isEmpty()) {
-            waiting.poll().run();
+        while (isWritable() && !blocked.isEmpty()) {
+            blocked.poll().run();
         }
     }
 
-    void gone() {
-        while (!waiting.isEmpty()) {
-            waiting.poll().run();
+    /** The quotas of the client may delay its requests from now on. */
+    void throttledBy(Throttle quotas) {
+        throttle = quotas;
+    }
+
+    /**
+     * Runs {@code task} after all requests that were read together are served, and only once if it is given several
+     * times. Runs it at once if nothing is being read.
+     */
+    public void afterRead(Runnable task) {
+        if (inRead) {
+            afterRead.add(task);
+        } else {
+            task.run();
+        }
+    }
+
+    /** Whether more requests may follow that were read together with the current one. */
+    boolean isInRead() {
+        return inRead;
+    }
+
+    void beginRead() {
+        inRead = true;
+    }
+
+    void endRead() {
+        inRead = false;
+        runAfterRead();
+    }
+
+    /** Runs what waits for the end of the read. */
+    void runAfterRead() {
+        if (!afterRead.isEmpty()) {
+            List<Runnable> tasks = List.copyOf(afterRead);
+            afterRead.clear();
+            tasks.forEach(Runnable::run);
+        }
+    }
+
+    /** What the requests that wait take in the heap. */
+    long waitingBytes() {
+        return waitingBytes;
+    }
+
+    void waitingBytesChanged(long difference) {
+        waitingBytes += difference;
+    }
+
+    /** Whether the next request may be served before one of those that wait is answered. */
+    boolean admitsNext() {
+        return heapAvailable && (throttle == null || throttle.hasRoom());
+    }
+
+    void setHeapAvailable(boolean available) {
+        heapAvailable = available;
+    }
+
+    /** Has {@code task} look whether the next request can be served, each time when something has ended. */
+    void onResume(Runnable task) {
+        onResume = task;
+    }
+
+    void resume() {
+        onResume.run();
+    }
+
+    /** Keeps the writes of this client in the order in which they were sent. */
+    public OrderedTasks writes() {
+        return writes;
+    }
+
+    void add(WaitingFetch fetch) {
+        waitingFetches.add(fetch);
+    }
+
+    void remove(WaitingFetch fetch) {
+        waitingFetches.remove(fetch);
+    }
+
+    /** Whether the broker stops. Then no request may wait any more. */
+    public boolean isDraining() {
+        return draining;
+    }
+
+    /** Remembers a request that waits. {@link #answerWaiting} completes {@code end}, and the request is answered. */
+    public void waitFor(CompletableFuture<Void> end) {
+        waits.removeIf(CompletableFuture::isDone);
+        waits.add(end);
+    }
+
+    /** Answers all requests that wait, with what is there: a later request needs its slot, or the broker stops. */
+    public void answerWaiting() {
+        new ArrayList<>(waits).forEach(end -> end.complete(null));
+        new ArrayList<>(waitingFetches).forEach(fetch -> loopShare.run(fetch::answerNow)); // there may be a thousand
+    }
+
+    /** The heap for all requests that wait is used up. */
+    void freeHeap() {
+        answerWaiting();
+        if (throttle != null) {
+            throttle.serveNow();
+        }
+    }
+
+    /** The broker stops: answers all requests that wait. To be called by the protocol. */
+    public void drain() {
+        draining = true;
+        endThrottle();
+        answerWaiting();
+    }
+
+    /** The client has disconnected: ends all requests that wait. To be called by the protocol. */
+    public void disconnected() {
+        endRead();
+        endThrottle();
+        new ArrayList<>(waits).forEach(end -> end.complete(null));
+        new ArrayList<>(waitingFetches).forEach(WaitingFetch::abandon);
+        while (!blocked.isEmpty()) {
+            blocked.poll().run();
+        }
+    }
+
+    private void endThrottle() {
+        if (throttle != null) {
+            throttle.end();
         }
     }
 }

@@ -69,14 +69,14 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
         this.inbox = new Inbox<>(() -> mayServe() && hasTime(), this::serve, this.service::discard);
         this.ended = channel.eventLoop().newPromise();
         client.loopShare().onSlice(this::resume);
-        client.onResume(this::serveNext);
+        client.inFlight().onResume(this::serveNext);
     }
 
     @Override
     @SuppressWarnings("unchecked") // the protocol's decoder stands before this handler
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         F frame = (F) message;
-        if (client.isDraining()) {
+        if (client.inFlight().isDraining()) {
             service.discard(frame);
             return;
         }
@@ -98,22 +98,26 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
 
     /** While a request is served, the broker reads on, or it would not notice that the client disconnects. */
     private boolean mayRead() {
-        return inFlight < MAX_IN_FLIGHT && client.mayAsk() && channel.isWritable() && service.hasRoom();
+        return inFlight < MAX_IN_FLIGHT
+                && client.inFlight().admitsNext()
+                && !client.isLoggingIn()
+                && channel.isWritable()
+                && service.hasRoom();
     }
 
     /** Requests that are read together have one time slice. So have those of them that are left for later. */
     private void beginSlice() {
-        if (!client.isInRead()) {
+        if (!client.inFlight().isInRead()) {
             client.loopShare().begin();
-            client.beginRead();
+            client.inFlight().beginRead();
             servedInSlice = false;
         }
     }
 
     private void endSlice() {
-        if (client.isInRead()) {
+        if (client.inFlight().isInRead()) {
             try {
-                client.endRead();
+                client.inFlight().endRead();
                 if (flushNeeded) {
                     flush();
                 }
@@ -199,7 +203,7 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
 
     /** The protocol may have room for one more request. */
     public void serveNext() {
-        if (client.isInRead()) {
+        if (client.inFlight().isInRead()) {
             inbox.serve();
         } else if (!inbox.isEmpty() && client.loopShare().mayResume()) {
             beginSlice();
@@ -228,12 +232,12 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
      * are woken first: that takes less time than sending.
      */
     private void flush() {
-        if (client.isInRead() && bytesSinceFlush < FLUSH_AFTER_BYTES) {
+        if (client.inFlight().isInRead() && bytesSinceFlush < FLUSH_AFTER_BYTES) {
             flushNeeded = true;
         } else {
             flushNeeded = false;
             bytesSinceFlush = 0;
-            client.runAfterRead();
+            client.inFlight().runAfterRead();
             channel.flush();
         }
     }
@@ -252,7 +256,8 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
         }
         // What follows a broken frame is read and dropped: closing a socket with unread bytes resets the connection,
         // and the peer might never see the reason.
-        memory.read(broken || (inbox.isEmpty() && mayRead() && !client.isDraining()));
+        memory.read(
+                broken || (inbox.isEmpty() && mayRead() && !client.inFlight().isDraining()));
     }
 
     @Override
@@ -267,7 +272,7 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
         boolean mayStay = memory.outlivesClient();
         inbox.retain(frame -> mayStay && service.outlivesSender(frame));
         endSlice();
-        client.gone();
+        client.inFlight().disconnected();
         service.gone();
         serveNext();
         endIfDone();
@@ -287,7 +292,7 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
             peer.closingIdle();
             ctx.close();
         } else if (!channel.config().isAutoRead()) { // the end of the connection may come behind the requests that wait
-            client.answerWaiting();
+            client.inFlight().answerWaiting();
         }
     }
 
@@ -313,14 +318,14 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
 
     @Override
     public void drain() {
-        client.drain();
+        client.inFlight().drain();
         updateReading();
         channel.flush();
         closeIfAnswered();
     }
 
     private void closeIfAnswered() {
-        if (!client.isDraining() || inFlight > 0 || !inbox.isEmpty() || !channel.isActive()) {
+        if (!client.inFlight().isDraining() || inFlight > 0 || !inbox.isEmpty() || !channel.isActive()) {
             return;
         }
         channel.writeAndFlush(channel.alloc().buffer(0)) // it goes after all that is not written yet

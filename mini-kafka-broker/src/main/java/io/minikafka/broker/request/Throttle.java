@@ -79,7 +79,7 @@ final class Throttle {
             waitingBytes -= next.bytes;
             next.serving.run();
         }
-        client.resume();
+        client.inFlight().resume();
     }
 
     /** Has {@code later} run one task that serves what waits. */

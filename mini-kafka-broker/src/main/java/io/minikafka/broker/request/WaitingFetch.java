@@ -52,11 +52,11 @@ public final class WaitingFetch implements Runnable {
     /** Answers {@code attempt} when there is enough, and after {@code maxWaitMs} at the latest. */
     public static void start(Client client, Attempt attempt, int maxWaitMs) {
         WaitingFetch fetch = new WaitingFetch(client, attempt);
-        client.add(fetch);
+        client.inFlight().add(fetch);
         fetch.timer = client.later(fetch::answerNow, TimeUnit.MILLISECONDS.toNanos(maxWaitMs));
         if (!client.isOpen()) { // it has gone while another thread read the request: nobody else would end it
             fetch.abandon();
-        } else if (client.isDraining()) {
+        } else if (client.inFlight().isDraining()) {
             fetch.answerNow();
         } else {
             fetch.lookAgain();
@@ -92,8 +92,8 @@ public final class WaitingFetch implements Runnable {
         if (done) {
             return;
         }
-        if (!client.inFlight().hasRoom()) {
-            client.inFlight().whenRoom(() -> client.loopShare().run(this::lookAgain)); // there may be a thousand
+        if (!client.inFlight().isWritable()) {
+            client.inFlight().whenWritable(() -> client.loopShare().run(this::lookAgain)); // there may be a thousand
             return;
         }
         woken.set(false);
@@ -115,8 +115,8 @@ public final class WaitingFetch implements Runnable {
         if (done) {
             return;
         }
-        if (!client.inFlight().hasRoom()) {
-            client.inFlight().whenRoom(() -> client.loopShare().run(this::answerNow));
+        if (!client.inFlight().isWritable()) {
+            client.inFlight().whenWritable(() -> client.loopShare().run(this::answerNow));
             return;
         }
         end();
@@ -146,7 +146,7 @@ public final class WaitingFetch implements Runnable {
             done = true;
             timer.cancel(false);
             attempt.stopListening(this);
-            client.remove(this);
+            client.inFlight().remove(this);
         }
     }
 }

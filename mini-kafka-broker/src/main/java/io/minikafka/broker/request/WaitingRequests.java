@@ -31,7 +31,7 @@ public final class WaitingRequests {
     /** A request of {@code client} got no response at once. */
     void add(Client client, long heapBytes) {
         if (!change(client, heapBytes)) {
-            client.freeHeap();
+            client.inFlight().freeHeap();
         }
     }
 
@@ -42,9 +42,9 @@ public final class WaitingRequests {
     /** Returns false if the client has to wait until there is capacity. */
     private boolean change(Client client, long bytes) {
         long all = budget.add(bytes);
-        client.waitingBytesChanged(bytes);
-        boolean hasCapacity = all <= budget.limit() || client.waitingBytes() <= MAX_SHARE_BYTES;
-        client.mayAsk(hasCapacity);
+        client.inFlight().waitingBytesChanged(bytes);
+        boolean hasCapacity = all <= budget.limit() || client.inFlight().waitingBytes() <= MAX_SHARE_BYTES;
+        client.inFlight().setHeapAvailable(hasCapacity);
         return hasCapacity;
     }
 }

@@ -44,7 +44,8 @@ final class ClientLoginTest {
         assertThat(client.login().next("\0ann\0password".getBytes(StandardCharsets.US_ASCII)))
                 .isCompletedExceptionally();
 
-        assertThat(client.mayAsk()).isTrue();
+        assertThat(client.isLoggingIn()).isFalse();
+        assertThat(client.inFlight().admitsNext()).isTrue();
         assertThat(client.mustLogIn()).isTrue();
     }
 }

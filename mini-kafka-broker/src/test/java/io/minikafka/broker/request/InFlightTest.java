@@ -2,14 +2,22 @@ package io.minikafka.broker.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.connection.LoopShare;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class InFlightTest {
     private final AtomicInteger next = new AtomicInteger();
-    private final InFlight serving = new InFlight(new EmbeddedChannel(), next::incrementAndGet);
+    private final EmbeddedChannel channel = new EmbeddedChannel();
+    private final InFlight serving = new InFlight(channel, LoopShare.of(channel));
+
+    @BeforeEach
+    void countResumes() {
+        serving.onResume(next::incrementAndGet);
+    }
 
     @Test
     void theNextRequestWaitsUntilTheLongAnswerToTheLastOneIsWritten() {
@@ -32,11 +40,11 @@ final class InFlightTest {
     void fetchesWaitForTheEndOfALongAnswerButNotOfARequest() {
         AtomicInteger answered = new AtomicInteger();
         serving.beginRequest();
-        assertThat(serving.hasRoom()).isTrue();
+        assertThat(serving.isWritable()).isTrue();
 
         serving.beginLargeResponse();
-        assertThat(serving.hasRoom()).isFalse();
-        serving.whenRoom(answered::incrementAndGet);
+        assertThat(serving.isWritable()).isFalse();
+        serving.whenWritable(answered::incrementAndGet);
         serving.endLargeResponse();
 
         assertThat(answered).hasValue(1);
@@ -48,7 +56,7 @@ final class InFlightTest {
         serving.beginRequest();
         CompletableFuture<Void> end = serving.end();
         serving.beginLargeResponse();
-        serving.whenRoom(serving::beginLargeResponse);
+        serving.whenWritable(serving::beginLargeResponse);
         serving.endRequest();
 
         serving.endLargeResponse();

@@ -160,7 +160,7 @@ final class OffloadTest {
         offload.run(exchange(), () -> answers.add("served"));
 
         channel.close();
-        client.gone();
+        client.inFlight().disconnected();
         while (!worker.isEmpty()) {
             worker.remove().run();
         }

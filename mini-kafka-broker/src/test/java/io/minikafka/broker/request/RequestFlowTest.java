@@ -94,7 +94,7 @@ final class RequestFlowTest {
             @Override
             public void write(ChannelHandlerContext ctx, Object answer, ChannelPromise promise) {
                 events.add("answer");
-                client.afterRead(woken); // as an append does
+                client.inFlight().afterRead(woken); // as an append does
                 ctx.write(answer, promise);
             }
 

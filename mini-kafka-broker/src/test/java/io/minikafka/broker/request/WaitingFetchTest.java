@@ -69,7 +69,7 @@ final class WaitingFetchTest {
     @Test
     void aFetchThatBeginsToWaitWhenItsClientHasGoneEnds() {
         channel.close();
-        client.gone();
+        client.inFlight().disconnected();
 
         WaitingFetch.start(client, new Attempt(), 1000);
 
