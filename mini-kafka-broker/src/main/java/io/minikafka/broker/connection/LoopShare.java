@@ -25,12 +25,6 @@ import org.slf4j.LoggerFactory;
 public final class LoopShare {
     private static final Logger LOG = LoggerFactory.getLogger(LoopShare.class);
 
-    /** Longer requests, apart from records, may need much time. A thousand new clients may send one at the same time. */
-    public static final int MAX_QUICK_BYTES = 4 << 10;
-
-    /** To copy a longer response into the socket takes more than a tenth of a millisecond. */
-    private static final int MAX_QUICK_ANSWER_BYTES = 256 << 10;
-
     private static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /** What it takes to read as much as is read at once, if the client sends at full speed. */
@@ -247,7 +241,7 @@ public final class LoopShare {
     public void run(int bytes, Runnable task) {
         begin();
         try {
-            if (bytes > MAX_QUICK_ANSWER_BYTES) {
+            if (bytes > Cost.MAX_LIGHT_RESPONSE_BYTES) {
                 expectMuch();
             }
             if (mayBegin()) {

@@ -1,5 +1,6 @@
 package io.minikafka.broker.handler;
 
+import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.group.LeaderOffsets;
 import io.minikafka.broker.group.OffsetMove;
@@ -44,7 +45,7 @@ public final class AlterOffsetsHandler implements Handler<AlterOffsets.Request, 
     public void handle(AlterOffsets.Request request, Exchange<AlterOffsets.Result> exchange) {
         OffsetSearch search = new OffsetSearch("alterOffsets");
         List<CompletableFuture<OffsetMove>> moves = new ArrayList<>();
-        offload.readRecords(exchange, () -> alter(request, exchange, search, moves));
+        offload.run(exchange, Cost.FEW_RECORDS, () -> alter(request, exchange, search, moves));
     }
 
     /** @param moves those that were found in earlier turns */

@@ -1,6 +1,7 @@
 package io.minikafka.broker.handler;
 
 import io.minikafka.broker.connection.ClientName;
+import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.metadata.BrokerIdentity;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Exchange;
@@ -26,8 +27,8 @@ public final class ClusterHandlers implements HandlerSet {
 
     @Override
     public void addTo(Dispatcher dispatcher) {
-        Handler<DescribeBroker.Request, DescribeBroker.Result> describeBroker =
-                (request, exchange) -> dispatcher.offload().run(exchange, () -> exchange.reply(description.now()));
+        Handler<DescribeBroker.Request, DescribeBroker.Result> describeBroker = (request, exchange) ->
+                dispatcher.offload().run(exchange, Cost.HIGH, () -> exchange.reply(description.now()));
         dispatcher
                 .with(ApiMethod.API_VERSIONS, this::apiVersions)
                 .with(ApiMethod.FIND_COORDINATOR, coordinators)

@@ -1,5 +1,6 @@
 package io.minikafka.broker.handler;
 
+import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.log.ActiveProducer;
 import io.minikafka.broker.log.OpenTransaction;
@@ -48,7 +49,7 @@ public final class ProducerHandlers implements HandlerSet {
                         groups.openTransactions(access),
                         inOffsets -> describe(access, request.partitions, inOffsets));
             } else {
-                offload.run(exchange, () -> exchange.reply(describe(access, request.partitions, Map.of())));
+                offload.run(exchange, Cost.HIGH, () -> exchange.reply(describe(access, request.partitions, Map.of())));
             }
         };
         dispatcher.with(ApiMethod.DESCRIBE_PRODUCERS, describe);

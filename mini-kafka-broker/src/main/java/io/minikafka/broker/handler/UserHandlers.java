@@ -1,5 +1,6 @@
 package io.minikafka.broker.handler;
 
+import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.EachElement;
 import io.minikafka.broker.request.Exchange;
@@ -71,6 +72,7 @@ public final class UserHandlers implements HandlerSet {
             Supplier<CompletableFuture<Secret>> change) {
         offload.run(
                 exchange,
+                Cost.HIGH,
                 () -> exchange.replyWith(change.get()
                         .thenApply(password ->
                                 new NewPassword(Optional.of(password).filter(made -> chosen.isEmpty())))));

@@ -1,6 +1,7 @@
 package io.minikafka.broker.http;
 
 import io.minikafka.broker.connection.ConnectionMemory;
+import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.connection.LoopShare;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.util.ReferenceCountUtil;
@@ -74,7 +75,7 @@ final class HttpInbox {
         taking = true;
         loopShare.begin();
         try {
-            if (bytes.size() > LoopShare.MAX_QUICK_BYTES) {
+            if (bytes.size() > Cost.MAX_LIGHT_REQUEST_BYTES) {
                 loopShare.expectMuch();
             }
             boolean mayResume = !isEmpty() && loopShare.mayBegin();

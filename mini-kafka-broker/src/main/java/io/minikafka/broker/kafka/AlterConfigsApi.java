@@ -1,5 +1,6 @@
 package io.minikafka.broker.kafka;
 
+import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.ConfigView;
 import io.minikafka.broker.topic.ConfigViews;
@@ -36,14 +37,16 @@ final class AlterConfigsApi {
         handlers.with(
                         KafkaApi.ALTER_CONFIGS,
                         AlterConfigsRequest::new,
-                        (request, call) -> call.slowlyIfMany(request.resources, () -> alter(request, call)),
+                        (request, call) ->
+                                call.run(Cost.ofTopics(request.resources.size()), () -> alter(request, call)),
                         (request, call, failure) ->
                                 answer(Elements.refused(request.resources, failure), List.of(), call),
                         AlterConfigsResponse::write)
                 .with(
                         KafkaApi.INCREMENTAL_ALTER_CONFIGS,
                         IncrementalAlterConfigsRequest::new,
-                        (request, call) -> call.slowlyIfMany(request.resources, () -> alterSome(request, call)),
+                        (request, call) ->
+                                call.run(Cost.ofTopics(request.resources.size()), () -> alterSome(request, call)),
                         (request, call, failure) ->
                                 someAnswer(Elements.refused(request.resources, failure), List.of(), call),
                         IncrementalAlterConfigsResponse::write);

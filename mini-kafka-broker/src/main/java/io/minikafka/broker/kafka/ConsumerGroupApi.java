@@ -1,5 +1,6 @@
 package io.minikafka.broker.kafka;
 
+import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.group.GroupDescription;
 import io.minikafka.broker.group.GroupState;
@@ -71,8 +72,7 @@ final class ConsumerGroupApi {
         if (request.subscribedTopicRegex == null || request.subscribedTopicRegex.isEmpty()) {
             serving.run();
         } else {
-            call.expectLongWork();
-            call.slowly(() -> {
+            call.run(Cost.LONG, () -> {
                 groups.prepareSubscription(call.client().access(), request.groupId, request.subscribedTopicRegex);
                 serving.run();
             });

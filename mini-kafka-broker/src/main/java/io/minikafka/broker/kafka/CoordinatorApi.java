@@ -34,7 +34,7 @@ final class CoordinatorApi {
         handlers.with(
                         KafkaApi.FIND_COORDINATOR,
                         FindCoordinatorRequest::new,
-                        (request, call) -> call.slowlyIfLarge(() -> findCoordinator(request, call)),
+                        (request, call) -> call.run(call.cost(), () -> findCoordinator(request, call)),
                         CoordinatorApi::notFound,
                         FindCoordinatorResponse::write)
                 .with(

@@ -1,5 +1,6 @@
 package io.minikafka.broker.kafka;
 
+import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.common.acl.AclOperation;
@@ -28,7 +29,8 @@ final class CreatePartitionsApi {
         handlers.with(
                 KafkaApi.CREATE_PARTITIONS,
                 CreatePartitionsRequest::new,
-                (request, call) -> call.slowlyIfMany(request.topics, () -> createPartitions(request, call)),
+                (request, call) ->
+                        call.run(Cost.ofTopics(request.topics.size()), () -> createPartitions(request, call)),
                 (request, call, failure) -> answer(Elements.refused(request.topics, failure), List.of(), call),
                 CreatePartitionsResponse::write);
     }

@@ -1,5 +1,6 @@
 package io.minikafka.broker.kafka;
 
+import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.metadata.TopicIds;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.ConfigViews;
@@ -41,7 +42,7 @@ final class CreateTopicsApi {
         handlers.with(
                 KafkaApi.CREATE_TOPICS,
                 CreateTopicsRequest::new,
-                (request, call) -> call.slowlyIfMany(request.topics, () -> createTopics(request, call)),
+                (request, call) -> call.run(Cost.ofTopics(request.topics.size()), () -> createTopics(request, call)),
                 (request, call, failure) -> answer(Elements.refused(request.topics, failure), List.of(), call),
                 CreateTopicsResponse::write);
     }

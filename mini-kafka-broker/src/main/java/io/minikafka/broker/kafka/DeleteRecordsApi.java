@@ -34,7 +34,7 @@ final class DeleteRecordsApi {
         handlers.with(
                 KafkaApi.DELETE_RECORDS,
                 DeleteRecordsRequest::new,
-                (request, call) -> call.slowlyIfLarge(() -> deleteRecords(request, call)),
+                (request, call) -> call.run(call.cost(), () -> deleteRecords(request, call)),
                 (request, call, failure) -> answer(Elements.refused(partitions(request), failure), List.of(), call),
                 DeleteRecordsResponse::write);
     }

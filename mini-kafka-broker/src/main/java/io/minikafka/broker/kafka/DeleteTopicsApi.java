@@ -1,5 +1,6 @@
 package io.minikafka.broker.kafka;
 
+import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.metadata.TopicIds;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.TopicRegistry;
@@ -59,7 +60,7 @@ final class DeleteTopicsApi {
 
     private void deleteTopics(DeleteTopicsRequest request, KafkaCall<DeleteTopicsResponse> call) {
         List<Asked> asked = asked(request, call);
-        call.slowlyIfMany(asked, () -> delete(asked, call));
+        call.run(Cost.ofTopics(asked.size()), () -> delete(asked, call));
     }
 
     private void delete(List<Asked> asked, KafkaCall<DeleteTopicsResponse> call) {

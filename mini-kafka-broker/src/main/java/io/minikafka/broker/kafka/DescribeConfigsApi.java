@@ -1,5 +1,6 @@
 package io.minikafka.broker.kafka;
 
+import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.handler.LogLevels;
 import io.minikafka.broker.network.Encryption;
 import io.minikafka.broker.request.BrokerAddresses;
@@ -47,7 +48,8 @@ final class DescribeConfigsApi {
         handlers.with(
                 KafkaApi.DESCRIBE_CONFIGS,
                 DescribeConfigsRequest::new,
-                (request, call) -> call.slowlyIfMany(request.resources, () -> describeConfigs(request, call)),
+                (request, call) ->
+                        call.run(Cost.ofTopics(request.resources.size()), () -> describeConfigs(request, call)),
                 DescribeConfigsApi::failed,
                 DescribeConfigsResponse::write);
     }

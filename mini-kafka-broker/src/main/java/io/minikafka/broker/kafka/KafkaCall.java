@@ -1,5 +1,6 @@
 package io.minikafka.broker.kafka;
 
+import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.health.OncePerMinute;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.request.Client;
@@ -38,12 +39,6 @@ final class KafkaCall<R> implements Responder<R> {
     /** Requests without records take several times their size in the heap. */
     private static final int MAX_BYTES = 16 << 20;
 
-    /** An event loop reads so much of a fetch, and refuses all its topics, in a millisecond or two. */
-    private static final int MAX_FETCH_BYTES_ON_LOOP = 64 << 10;
-
-    /** Any thread may read and serve a request of so many bytes, and make the answer. */
-    private static final int MAX_QUICK_BYTES = 16 << 10;
-
     private final KafkaConnection connection;
     private final RequestHead head;
     private final AnswerQueue.Turn turn;
@@ -77,7 +72,7 @@ final class KafkaCall<R> implements Responder<R> {
      */
     static boolean isLarge(KafkaApi api, ByteBuf frame) {
         int bytes = frame.readableBytes();
-        return bytes > (api == KafkaApi.FETCH ? MAX_FETCH_BYTES_ON_LOOP : MAX_QUICK_BYTES)
+        return bytes > (api == KafkaApi.FETCH ? Cost.MAX_INLINE_FETCH_BYTES : Cost.MAX_INLINE_REQUEST_BYTES)
                 && bytes <= MAX_BYTES
                 && api != KafkaApi.PRODUCE
                 && api != KafkaApi.SASL_AUTHENTICATE;
@@ -218,14 +213,14 @@ final class KafkaCall<R> implements Responder<R> {
 
     /** Answers with the result of the future, converted by {@code translation}, or with its failure. */
     <T> void replyWith(CompletableFuture<T> future, Function<T, R> translation) {
-        if (client().requestBytes() > MAX_QUICK_BYTES) {
-            replySlowlyWith(future, translation);
-        } else {
+        if (cost().isInline()) {
             exchange.replyWith(future.thenApply(translation));
+        } else {
+            replySlowlyWith(future, translation);
         }
     }
 
-    /** The same if the answer may be long: it is made and written where that does not delay others. */
+    /** As {@link #replyWith}, for a response that may be large: it is made and written where that does not delay others. */
     <T> void replySlowlyWith(CompletableFuture<T> future, Function<T, R> translation) {
         connection.dispatcher().offload().replyWith(exchange, future, translation.andThen(this::written));
     }
@@ -234,33 +229,19 @@ final class KafkaCall<R> implements Responder<R> {
         exchange.fail(failure);
     }
 
-    /** Runs {@code work}, which answers the request, on a thread where it does not delay others. */
-    void slowly(Runnable work) {
-        connection.dispatcher().offload().run(exchange, work);
+    /** Runs {@code work}, which answers the request: inline if its cost is low, or else on a thread where it does not delay others. */
+    void run(Cost cost, Runnable work) {
+        connection.dispatcher().offload().run(exchange, cost, work);
+    }
+
+    /** The cost of work that takes a microsecond for each element of this request. */
+    Cost cost() {
+        return Cost.ofRequest(client().requestBytes());
     }
 
     /** The request has a regular expression, which may take a millisecond for each of thousands of names. */
     void expectLongWork() {
-        connection.dispatcher().offload().expectLong(client());
-    }
-
-    /** As {@link #slowly}, but only if the request names many topics. */
-    void slowlyIfMany(List<?> topics, Runnable work) {
-        connection.dispatcher().offload().runIfMany(exchange, topics.size(), work);
-    }
-
-    /** The same, but only if the request names hundreds of elements, each of which takes a microsecond. */
-    void slowlyIfLarge(Runnable work) {
-        if (client().requestBytes() > MAX_QUICK_BYTES) {
-            slowly(work);
-        } else {
-            work.run();
-        }
-    }
-
-    /** Runs a search by time, which answers the request, on a thread where it does not delay others. */
-    void search(Runnable work) {
-        connection.dispatcher().offload().readRecords(exchange, work);
+        Cost.LONG.announceTo(client().loopShare().readCost());
     }
 
     /**

@@ -1,7 +1,7 @@
 package io.minikafka.broker.kafka;
 
 import io.minikafka.broker.connection.ClientName;
-import io.minikafka.broker.connection.LoopShare;
+import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.health.OncePerMinute;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.request.AnswerWriter;
@@ -91,7 +91,7 @@ final class KafkaConnection implements FrameService<ByteBuf> {
     /** Records take less time than lists of as many bytes, and a short request can ask for the metadata of all topics. */
     @Override
     public boolean needsMuchTime(ByteBuf frame) {
-        return frame.readableBytes() > LoopShare.MAX_QUICK_BYTES
+        return frame.readableBytes() > Cost.MAX_LIGHT_REQUEST_BYTES
                 ? !isFor(KafkaApi.PRODUCE, frame)
                 : isFor(KafkaApi.METADATA, frame);
     }

@@ -1,5 +1,6 @@
 package io.minikafka.broker.kafka;
 
+import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.log.TimestampOffset;
 import io.minikafka.broker.records.OffsetLookup;
@@ -61,7 +62,8 @@ final class OffsetApi {
                 .with(
                         KafkaApi.OFFSET_FOR_LEADER_EPOCH,
                         OffsetForLeaderEpochRequest::new,
-                        (request, call) -> call.slowlyIfLarge(
+                        (request, call) -> call.run(
+                                call.cost(),
                                 () -> call.reply(epochEnds(request, (topic, asked) -> epochEnd(topic, asked, call)))),
                         (request, call, failure) -> epochEnds(request, (topic, asked) -> {
                             EpochEndOffset answer = new EpochEndOffset();
@@ -78,9 +80,9 @@ final class OffsetApi {
                 .anyMatch(asked -> asked.timestamp >= 0 || asked.timestamp == MAX_TIMESTAMP);
         OffsetSearch search = new OffsetSearch("ListOffsets");
         if (searches) {
-            call.search(() -> find(request, call, search));
+            call.run(Cost.FEW_RECORDS, () -> find(request, call, search));
         } else {
-            call.slowlyIfLarge(() -> find(request, call, search));
+            call.run(call.cost(), () -> find(request, call, search));
         }
     }
 

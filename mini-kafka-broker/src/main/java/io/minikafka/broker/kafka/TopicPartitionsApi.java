@@ -1,5 +1,6 @@
 package io.minikafka.broker.kafka;
 
+import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.metadata.TopicIds;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.Metadata;
@@ -38,7 +39,7 @@ final class TopicPartitionsApi {
                     "the cursor is at partition " + request.cursor.partitionIndex + "; allowed: 0 or more");
         }
         if (request.topics.isEmpty()) {
-            call.slowly(() -> ask(Optional.empty(), request, call));
+            call.run(Cost.HIGH, () -> ask(Optional.empty(), request, call));
         } else {
             ask(Optional.of(names(request)), request, call);
         }

@@ -45,7 +45,7 @@ final class TransactionApi {
         handlers.with(
                         KafkaApi.ADD_PARTITIONS_TO_TXN,
                         AddPartitionsToTxnRequest::new,
-                        (request, call) -> call.slowlyIfLarge(() -> addPartitions(request, call)),
+                        (request, call) -> call.run(call.cost(), () -> addPartitions(request, call)),
                         (request, call, failure) -> {
                             int code = call.code(failure.code());
                             return added(request, (topic, partition) -> code);

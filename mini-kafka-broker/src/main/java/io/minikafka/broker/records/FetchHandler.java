@@ -1,5 +1,6 @@
 package io.minikafka.broker.records;
 
+import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Exchange;
@@ -86,7 +87,7 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
         fetched.close();
         boolean hasBatches = fetched.isEnough(1); // only this is kept while the request waits
         exchange.holdAnswers();
-        offload.readRecords(exchange, fetched.bytes(), () -> {
+        offload.run(exchange, Cost.ofRecords(fetched.bytes()), () -> {
             FetchedRecords json = readAsJson(exchange.client(), request);
             if (json.isEnough(1) || !hasBatches) {
                 json.replyTo(exchange);

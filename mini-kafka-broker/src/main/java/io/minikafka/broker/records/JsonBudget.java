@@ -1,8 +1,8 @@
 package io.minikafka.broker.records;
 
+import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.overload.HeapBudgets;
-import io.minikafka.broker.request.LongWorkException;
-import io.minikafka.broker.request.Offload;
+import io.minikafka.broker.request.YieldException;
 import io.minikafka.common.record.InflateBudget;
 import io.minikafka.common.record.RecordBatch;
 
@@ -16,9 +16,6 @@ final class JsonBudget {
     private static final int MAX_INFLATED_BYTES =
             (int) Math.min(RecordBatch.DEFAULT_MAX_INFLATED_BYTES, HeapBudgets.JSON_INFLATED.bytes());
 
-    /** To read so much from the log takes some milliseconds. */
-    private static final int QUICK_STORED_BYTES = 4 << 20;
-
     private final InflateBudget inflating;
     private final boolean mayTakeLong;
     private final long firstAsJson;
@@ -29,7 +26,7 @@ final class JsonBudget {
 
     /** @param firstJsonBytes what the first record may have, even if it is more than all together */
     JsonBudget(long firstJsonBytes, long jsonBytes, long recordBytes, boolean mayTakeLong) {
-        int inflated = mayTakeLong ? MAX_INFLATED_BYTES : Math.min(MAX_INFLATED_BYTES, Offload.QUICK_INFLATED_BYTES);
+        int inflated = mayTakeLong ? MAX_INFLATED_BYTES : Math.min(MAX_INFLATED_BYTES, Cost.MAX_SHORT_INFLATED_BYTES);
         this.inflating = new InflateBudget(inflated, inflated, "one answer in JSON");
         this.mayTakeLong = mayTakeLong;
         this.firstAsJson = firstJsonBytes;
@@ -43,10 +40,10 @@ final class JsonBudget {
         requireTime();
     }
 
-    /** @throws LongWorkException if there is no record yet, and it would take long to find one */
+    /** @throws YieldException if there is no record yet, and it would take long to find one */
     void requireTime() {
-        if (!mayTakeLong && !anyTaken && (inflating.isSpent() || stored > QUICK_STORED_BYTES)) {
-            throw new LongWorkException();
+        if (!mayTakeLong && !anyTaken && (inflating.isSpent() || stored > Cost.MAX_SHORT_STORED_BYTES)) {
+            throw YieldException.longWork();
         }
     }
 

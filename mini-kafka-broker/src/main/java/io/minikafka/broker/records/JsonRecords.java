@@ -4,7 +4,7 @@ import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.log.RegionTransactions;
 import io.minikafka.broker.log.RegionTransactions.Outcome;
 import io.minikafka.broker.overload.HeapBudgets;
-import io.minikafka.broker.request.LongWorkException;
+import io.minikafka.broker.request.YieldException;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.api.JsonRecord;
 import io.minikafka.common.error.BrokerException;
@@ -52,7 +52,7 @@ public final class JsonRecords {
     /**
      * The budget of one answer.
      *
-     * @param mayTakeLong if not, the budget throws a {@link LongWorkException} when an answer does
+     * @param mayTakeLong if not, the budget throws a {@link YieldException} when an answer does
      */
     JsonBudget newBudget(int elements, boolean mayTakeLong) {
         long max = maxFrameBytes - ENVELOPE_BYTES - (long) ELEMENT_BYTES * elements;
@@ -186,7 +186,7 @@ public final class JsonRecords {
         private void add(int bytes) {
             count += bytes;
             if (count > maxQuickBytes) {
-                throw new LongWorkException();
+                throw YieldException.longWork();
             }
         }
     }

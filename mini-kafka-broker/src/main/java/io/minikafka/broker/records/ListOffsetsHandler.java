@@ -1,5 +1,6 @@
 package io.minikafka.broker.records;
 
+import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.log.TimestampOffset;
 import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.Handler;
@@ -32,10 +33,12 @@ final class ListOffsetsHandler implements Handler<ListOffsets.Request, ListOffse
     public void handle(ListOffsets.Request request, Exchange<ListOffsets.Result> exchange) {
         OffsetSearch search = new OffsetSearch("listOffsets");
         if (request.partitions.stream().anyMatch(asked -> asked.timestamp >= 0)) {
-            offload.readRecords(exchange, () -> find(request, exchange, search));
+            offload.run(exchange, Cost.FEW_RECORDS, () -> find(request, exchange, search));
         } else {
-            offload.runIfMany(
-                    exchange, request.partitions.size() / PARTITIONS_PER_CHANGE, () -> find(request, exchange, search));
+            offload.run(
+                    exchange,
+                    Cost.ofTopics(request.partitions.size() / PARTITIONS_PER_CHANGE),
+                    () -> find(request, exchange, search));
         }
     }
 

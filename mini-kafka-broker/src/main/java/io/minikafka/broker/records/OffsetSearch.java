@@ -1,9 +1,9 @@
 package io.minikafka.broker.records;
 
+import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.log.TimestampOffset;
-import io.minikafka.broker.request.LongWorkException;
 import io.minikafka.broker.request.Offload;
-import io.minikafka.broker.request.TurnOverException;
+import io.minikafka.broker.request.YieldException;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.error.BrokerException;
@@ -12,7 +12,6 @@ import io.minikafka.common.record.RecordBatch;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -25,8 +24,6 @@ import java.util.function.Supplier;
 public final class OffsetSearch {
     /** A search by time decompresses one batch for each partition. This limits their sum in one request. */
     private static final long MAX_INFLATED_BYTES = 1 << 30;
-
-    private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final LongSupplier nanoTime;
     private final InflateBudget budget;
@@ -53,7 +50,7 @@ public final class OffsetSearch {
     /**
      * To be called by the handler before its first search.
      *
-     * @param mayTakeLong if not, a search that does throws a {@link LongWorkException}
+     * @param mayTakeLong if not, a search that does throws a {@link YieldException}
      */
     public void beginSlice(boolean mayTakeLong) {
         this.mayTakeLong = mayTakeLong;
@@ -76,8 +73,8 @@ public final class OffsetSearch {
 
     Optional<TimestampOffset> find(Sought sought, Supplier<Optional<TimestampOffset>> search) {
         if (!found.containsKey(sought)) {
-            if (usedNanos > SLICE_NANOS) {
-                throw new TurnOverException();
+            if (usedNanos > Cost.OFFLOADED_SLICE_NANOS) {
+                throw YieldException.sliceOver();
             }
             long startNanos = nanoTime.getAsLong();
             found.put(sought, outcomeInTime(search));
@@ -87,11 +84,11 @@ public final class OffsetSearch {
     }
 
     private Supplier<Optional<TimestampOffset>> outcomeInTime(Supplier<Optional<TimestampOffset>> search) {
-        long allowed = mayTakeLong ? leftBytes : Math.min(leftBytes, Offload.QUICK_INFLATED_BYTES);
+        long allowed = mayTakeLong ? leftBytes : Math.min(leftBytes, Cost.MAX_SHORT_INFLATED_BYTES);
         budget.renew(allowed);
         Supplier<Optional<TimestampOffset>> outcome = outcome(search);
         if (budget.isSpent() && allowed < leftBytes) {
-            throw new LongWorkException();
+            throw YieldException.longWork();
         }
         leftBytes -= allowed - budget.leftBytes();
         return outcome;

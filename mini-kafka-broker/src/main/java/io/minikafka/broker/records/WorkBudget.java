@@ -1,9 +1,9 @@
 package io.minikafka.broker.records;
 
+import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.request.SlowWriteException;
 import io.minikafka.common.record.InflateBudget;
 import io.minikafka.common.record.RecordBatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -13,21 +13,10 @@ import java.util.function.LongSupplier;
  * <p>Threads: the one that writes now.
  */
 public final class WorkBudget {
-    /** The event loop decompresses this much at most to check records, which takes some milliseconds. */
-    private static final int QUICK_BYTES = 4 << 20;
-
-    /** The event loop writes this much at most. That takes some milliseconds, too. */
-    private static final int QUICK_WRITTEN_BYTES = 4 << 20;
-
     /** An element takes as long as so many bytes. */
     private static final int ELEMENT_BYTES = 4 << 10;
 
     private static final int FEW_ELEMENTS = 16;
-
-    /** An event loop writes for so long, and a few elements more. */
-    private static final long LOOP_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
-
-    private static final long NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final LongSupplier nanoTime;
     private final boolean onLoop;
@@ -50,8 +39,9 @@ public final class WorkBudget {
     }
 
     static WorkBudget onLoop(InflateBudget ofRequest, LongSupplier nanoTime) {
-        boolean isSmall = ofRequest.totalBytes() <= QUICK_BYTES;
-        InflateBudget quick = new InflateBudget(RecordBatch.DEFAULT_MAX_INFLATED_BYTES, QUICK_BYTES, "an event loop");
+        boolean isSmall = ofRequest.totalBytes() <= Cost.MAX_INLINE_INFLATED_BYTES;
+        InflateBudget quick = new InflateBudget(
+                RecordBatch.DEFAULT_MAX_INFLATED_BYTES, Cost.MAX_INLINE_INFLATED_BYTES, "an event loop");
         return new WorkBudget(true, isSmall ? ofRequest : quick, ofRequest, nanoTime);
     }
 
@@ -84,7 +74,7 @@ public final class WorkBudget {
      * @throws SlowWriteException if the budget is spent
      */
     public void requireTime(int bytes) throws SlowWriteException {
-        if (onLoop ? isLongOnLoop(bytes) : nanoTime.getAsLong() - begunNanos > NANOS) {
+        if (onLoop ? isLongOnLoop(bytes) : nanoTime.getAsLong() - begunNanos > Cost.OFFLOADED_SLICE_NANOS) {
             throw new SlowWriteException();
         }
     }
@@ -93,10 +83,10 @@ public final class WorkBudget {
     private boolean isLongOnLoop(int bytes) {
         onLoopBytes += ELEMENT_BYTES + bytes;
         if (++elements % FEW_ELEMENTS != 0) {
-            return onLoopBytes > QUICK_WRITTEN_BYTES;
+            return onLoopBytes > Cost.MAX_INLINE_WRITTEN_BYTES;
         }
         long now = nanoTime.getAsLong();
         begunNanos = elements == FEW_ELEMENTS ? now : begunNanos;
-        return onLoopBytes > QUICK_WRITTEN_BYTES || now - begunNanos > LOOP_NANOS;
+        return onLoopBytes > Cost.MAX_INLINE_WRITTEN_BYTES || now - begunNanos > Cost.MAX_INLINE_WRITE_NANOS;
     }
 }

@@ -109,7 +109,7 @@ public final class Client implements MemberConnection {
 
     /**
      * Whether the reading that another thread does for it now may take long. If not, and it would, it has to throw a
-     * {@link LongWorkException}. On that thread.
+     * {@link YieldException}. On that thread.
      */
     public boolean mayTakeLong() {
         return loopShare.readCost().isLong();

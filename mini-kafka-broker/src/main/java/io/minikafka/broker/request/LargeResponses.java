@@ -1,5 +1,6 @@
 package io.minikafka.broker.request;
 
+import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.connection.OffloadQueue;
 import io.minikafka.common.rpc.LongJsonException;
 import io.netty.buffer.ByteBuf;
@@ -15,9 +16,6 @@ import java.util.function.Supplier;
  * <p>Threads: the client's event loop.
  */
 public final class LargeResponses {
-    /** An event loop writes so much in a fraction of a millisecond. */
-    private static final int MAX_BYTES_ON_LOOP = 64 << 10;
-
     private final OffloadQueue worker;
 
     LargeResponses(OffloadQueue worker) {
@@ -34,7 +32,7 @@ public final class LargeResponses {
     public void write(Client client, IntFunction<ByteBuf> writing, Consumer<Supplier<ByteBuf>> sending) {
         Supplier<ByteBuf> written;
         try {
-            written = written(writing, client.isBroker() ? Integer.MAX_VALUE : MAX_BYTES_ON_LOOP);
+            written = written(writing, client.isBroker() ? Integer.MAX_VALUE : Cost.MAX_INLINE_JSON_BYTES);
         } catch (LongJsonException e) {
             offload(client, writing, sending);
             return;

@@ -1,5 +1,6 @@
 package io.minikafka.broker.request;
 
+import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.connection.LoopShare;
 import io.minikafka.broker.connection.OffloadQueue;
 import io.minikafka.broker.overload.HeapBudgets;
@@ -21,17 +22,11 @@ import java.util.function.ToIntFunction;
  * in streams, large requests and large responses. Work for disconnected clients is dropped.
  *
  * <p>How much work it is to read records shows only when they are decompressed. So scheduling is cooperative: that begins on the
- * worker's thread, and work that proves long yields and starts again on a second thread ({@link LongWorkException}).
+ * worker's thread, and work that proves long yields and starts again on a second thread ({@link YieldException}).
  *
  * <p>Threads: the client's event loop; the methods that look for it are also for the worker's thread.
  */
 public final class Offload {
-    /** To decompress so much takes some milliseconds. The batches of most producers have a megabyte at most. */
-    public static final int QUICK_INFLATED_BYTES = 3 << 19;
-
-    /** An event loop changes or describes so many topics in a millisecond or two. */
-    private static final int MAX_TOPICS_ON_LOOP = 100;
-
     /** The smallest element of a list is a name of one letter. */
     private static final int BYTES_PER_ELEMENT = 3;
 
@@ -39,8 +34,6 @@ public final class Offload {
     private static final int HEAP_BYTES_PER_ELEMENT = 300;
 
     private static final int MAX_ELEMENTS = 25_000;
-
-    private static final int FEW_RECORDS_BYTES = 10 << 10;
 
     private final OffloadQueue worker;
     private final LargeResponses largeResponses;
@@ -62,64 +55,51 @@ public final class Offload {
     }
 
     /**
-     * Runs {@code work} on the worker's thread, at once if that is the calling one. The work answers the request. If it throws, the
-     * exception is the response; but with a {@link TurnOverException} or {@link LongWorkException}, the work is called again.
+     * Runs {@code work} on the worker's thread; at once if that is the calling one, or if the cost is low. The work answers the request.
+     * If it throws, the exception is the response; but after a {@link YieldException}, offloaded work is called again.
      */
-    public void run(Exchange<?> exchange, Runnable work) {
-        if (exchange.client().loop().inEventLoop()) {
+    public void run(Exchange<?> exchange, Cost cost, Runnable work) {
+        Client client = exchange.client();
+        cost.announceTo(client.loopShare().readCost());
+        if (cost.isInline() || !client.loop().inEventLoop()) {
+            work.run();
+        } else {
             submit(exchange, work);
-        } else {
-            work.run();
-        }
-    }
-
-    /** The next work of this client may take a second, so it has to run on the thread for long work. */
-    public void expectLong(Client client) {
-        client.loopShare().readCost().becameLong();
-    }
-
-    /** As {@link #run} if the work is for many topics; otherwise runs it at once. */
-    public void runIfMany(Exchange<?> exchange, int topics, Runnable work) {
-        if (topics > MAX_TOPICS_ON_LOOP) {
-            run(exchange, work);
-        } else {
-            work.run();
         }
     }
 
     /**
-     * Has {@code handler} serve its requests with {@link #runIfMany}.
+     * Has {@code handler} serve its requests with {@link #run}.
      *
      * @param topics how many topics a request is for
      */
     public <Q extends ApiRequest<R>, R extends ApiMessage> Handler<Q, R> ifMany(
             ToIntFunction<Q> topics, Handler<Q, R> handler) {
         return (request, exchange) ->
-                runIfMany(exchange, topics.applyAsInt(request), () -> handler.handle(request, exchange));
+                run(exchange, Cost.ofTopics(topics.applyAsInt(request)), () -> handler.handle(request, exchange));
     }
 
-    /** Runs work that looks for a few records, as {@link #run} does. */
-    public void readRecords(Exchange<?> exchange, Runnable work) {
-        readRecords(exchange, FEW_RECORDS_BYTES, work);
-    }
-
-    /** Runs work that reads so many bytes of batches. */
-    public void readRecords(Exchange<?> exchange, long bytes, Runnable work) {
-        exchange.client().loopShare().readCost().expectRecords(bytes);
-        run(exchange, work);
-    }
-
-    /** The same for a client that gets them part by part. Calls {@code part} even if the client has disconnected. */
+    /** Reads the next part of a stream on the worker's thread. Calls {@code part} even if the client has disconnected. */
     public void readRecords(Client client, Runnable part) {
-        client.loopShare().readCost().expectRecords(FEW_RECORDS_BYTES);
+        Cost.FEW_RECORDS.announceTo(client.loopShare().readCost());
         worker.orInline(client.loopShare()).execute(() -> {
-            try {
-                part.run();
-            } catch (LongWorkException e) {
-                client.loopShare().readCost().becameLong();
+            if (yields(client, part)) {
                 readRecords(client, part);
             }
         });
+    }
+
+    /** Runs {@code work}, and returns whether it has to be called again. */
+    private static boolean yields(Client client, Runnable work) {
+        try {
+            work.run();
+            return false;
+        } catch (YieldException e) {
+            if (e.isLong()) {
+                client.loopShare().readCost().becameLong();
+            }
+            return true;
+        }
     }
 
     private void submit(Exchange<?> exchange, Runnable work) {
@@ -140,12 +120,9 @@ public final class Offload {
         }
         exchange.servedElsewhere();
         try {
-            work.run();
-        } catch (TurnOverException e) {
-            submit(exchange, work);
-        } catch (LongWorkException e) {
-            exchange.client().loopShare().readCost().becameLong();
-            submit(exchange, work);
+            if (yields(exchange.client(), work)) {
+                submit(exchange, work);
+            }
         } catch (Throwable t) { // errors too: memory that ran out for one request is there for the next
             failures.answer(exchange, t);
         }

@@ -1,6 +1,6 @@
 package io.minikafka.broker.rpc;
 
-import io.minikafka.broker.connection.LoopShare;
+import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.request.AnswerWriter;
 import io.minikafka.broker.request.Client;
@@ -35,7 +35,7 @@ final class RpcConnection implements FrameService<Frame>, JsonRpc.Outgoing {
 
     @Override
     public boolean needsMuchTime(Frame frame) {
-        return frame.envelopeBytes() > LoopShare.MAX_QUICK_BYTES;
+        return frame.envelopeBytes() > Cost.MAX_LIGHT_REQUEST_BYTES;
     }
 
     @Override

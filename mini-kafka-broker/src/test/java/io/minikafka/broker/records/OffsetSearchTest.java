@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.log.TimestampOffset;
 import io.minikafka.broker.records.OffsetSearch.Sought;
-import io.minikafka.broker.request.TurnOverException;
+import io.minikafka.broker.request.YieldException;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.Optional;
@@ -45,7 +45,7 @@ final class OffsetSearchTest {
     @Test
     void othersHaveTheirTurnAfterALongSearch() {
         find(1);
-        assertThatThrownBy(() -> find(2)).isInstanceOf(TurnOverException.class);
+        assertThatThrownBy(() -> find(2)).isInstanceOf(YieldException.class).hasMessage("the time slice is over");
         search.beginSlice(true);
         find(1);
         find(2);

@@ -3,6 +3,7 @@ package io.minikafka.broker.request;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.connection.LoopShare;
 import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.connection.TestPeer;
@@ -73,8 +74,8 @@ final class ExchangeTest {
         List<Integer> served = new ArrayList<>();
 
         Offload offload = new Offload(worker::add, worker::add);
-        offload.runIfMany(exchange, 1000, () -> served.add(1000));
-        offload.runIfMany(exchange, 10, () -> served.add(10));
+        offload.run(exchange, Cost.ofTopics(1000), () -> served.add(1000));
+        offload.run(exchange, Cost.ofTopics(10), () -> served.add(10));
 
         assertThat(served).containsExactly(10);
         worker.forEach(Runnable::run);

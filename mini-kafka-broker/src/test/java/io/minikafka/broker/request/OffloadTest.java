@@ -3,6 +3,7 @@ package io.minikafka.broker.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.connection.ClientName;
+import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.connection.TestPeer;
 import io.minikafka.broker.connection.TestShares;
 import io.minikafka.broker.handler.AlterOffsetsHandler;
@@ -64,9 +65,9 @@ final class OffloadTest {
     void workThatTakesLongLetsOthersHaveTheirTurn() {
         Exchange<String> exchange = exchange();
         AtomicInteger turns = new AtomicInteger();
-        offload.run(exchange, () -> {
+        offload.run(exchange, Cost.HIGH, () -> {
             if (turns.incrementAndGet() < 3) {
-                throw new TurnOverException();
+                throw YieldException.sliceOver();
             }
             exchange.reply("done");
         });
@@ -84,9 +85,9 @@ final class OffloadTest {
         Deque<Runnable> longWorker = new ArrayDeque<>();
         Exchange<String> exchange = exchange();
 
-        new Offload(worker::add, longWorker::add).run(exchange, () -> {
+        new Offload(worker::add, longWorker::add).run(exchange, Cost.HIGH, () -> {
             if (!client.mayTakeLong()) {
-                throw new LongWorkException();
+                throw YieldException.longWork();
             }
             exchange.reply("done");
         });
@@ -104,7 +105,7 @@ final class OffloadTest {
         Offload work = new Offload(worker::add, longWorker::add);
         Runnable part = () -> {
             if (!client.mayTakeLong()) {
-                throw new LongWorkException();
+                throw YieldException.longWork();
             }
             answers.add("part");
         };
@@ -156,8 +157,8 @@ final class OffloadTest {
 
     @Test
     void whatWaitsForAClientThatHasGoneIsDropped() {
-        offload.run(exchange(), () -> answers.add("served"));
-        offload.run(exchange(), () -> answers.add("served"));
+        offload.run(exchange(), Cost.HIGH, () -> answers.add("served"));
+        offload.run(exchange(), Cost.HIGH, () -> answers.add("served"));
 
         channel.close();
         client.inFlight().disconnected();

@@ -1,10 +1,10 @@
 package io.minikafka.broker.http.stream;
 
+import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.log.RegionTransactions;
 import io.minikafka.broker.log.RegionTransactions.Outcome;
-import io.minikafka.broker.request.LongWorkException;
-import io.minikafka.broker.request.Offload;
+import io.minikafka.broker.request.YieldException;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 
 /**
  * Reads the records of one partition in small steps. The stream can pause after each step. A step that may not take long throws a
- * {@link LongWorkException} if it would; then the same step may.
+ * {@link YieldException} if it would; then the same step may.
  *
  * <p>Threads: the one that reads the stream now. The threads that append call {@link #run}.
  */
@@ -151,7 +151,7 @@ final class PartitionTail implements Runnable {
      * Reads from the log or moves to the next record, but not both.
      *
      * @param mayTakeLong whether it may be a long step
-     * @throws LongWorkException if it may not, and would be
+     * @throws YieldException if it may not, and would be
      * @throws BrokerException if the topic was deleted or the partition cannot be read
      */
     Step step(boolean mayTakeLong) {
@@ -166,7 +166,7 @@ final class PartitionTail implements Runnable {
             return openBatch();
         }
         if (batchIsLong && !mayTakeLong) { // a quick step would begin it anew at each long record
-            throw new LongWorkException();
+            throw YieldException.longWork();
         }
         if (!recordIsRead && !nextRecord(mayTakeLong)) {
             closeBatch();
@@ -179,7 +179,7 @@ final class PartitionTail implements Runnable {
         }
         if (!mayTakeLong && cursor.sizeInBytes() > QUICK_RECORD_BYTES) {
             recordIsRead = true;
-            throw new LongWorkException();
+            throw YieldException.longWork();
         }
         if (cursor.offset() >= untilOffset) {
             nextOffset = untilOffset;
@@ -190,7 +190,7 @@ final class PartitionTail implements Runnable {
     }
 
     private boolean nextRecord(boolean mayTakeLong) {
-        inflating.renew(mayTakeLong ? Long.MAX_VALUE : Offload.QUICK_INFLATED_BYTES);
+        inflating.renew(mayTakeLong ? Long.MAX_VALUE : Cost.MAX_SHORT_INFLATED_BYTES);
         try {
             return cursor.next();
         } catch (BrokerException e) {
@@ -199,7 +199,7 @@ final class PartitionTail implements Runnable {
             }
             cursor = RecordBatch.at(batches, position).records(inflating); // the long step begins the batch anew
             batchIsLong = true;
-            throw new LongWorkException();
+            throw YieldException.longWork();
         }
     }
 
@@ -221,7 +221,7 @@ final class PartitionTail implements Runnable {
                 return Step.PAUSE;
             }
             if (!mayTakeLong && region.sizeInBytes() > QUICK_READ_BYTES) {
-                throw new LongWorkException();
+                throw YieldException.longWork();
             }
             heap.take(region.sizeInBytes());
             heldBytes = region.sizeInBytes();

@@ -1,6 +1,6 @@
 package io.minikafka.broker.http.stream;
 
-import io.minikafka.broker.request.LongWorkException;
+import io.minikafka.broker.request.YieldException;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.netty.buffer.ByteBuf;
@@ -80,7 +80,7 @@ final class StreamReader {
     /**
      * Makes the next part.
      *
-     * @throws LongWorkException if that would take long, and it may not
+     * @throws YieldException if that would take long, and it may not
      */
     Part read(boolean mayTakeLong) {
         if (!inUse.compareAndSet(false, true)) {
@@ -110,7 +110,7 @@ final class StreamReader {
             if (!ended) {
                 addProgress();
             }
-        } catch (LongWorkException e) {
+        } catch (YieldException e) {
             if (events.isEmpty()) { // otherwise the client gets these first
                 throw e;
             }

@@ -1,5 +1,6 @@
 package io.minikafka.broker.http.stream;
 
+import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.http.HttpAnswer;
 import io.minikafka.broker.http.HttpCall;
 import io.minikafka.broker.http.HttpConfig;
@@ -96,7 +97,7 @@ public final class StreamRoute implements RouteHandler {
                 exchange.reply(answer(call, exchange.client(), request, search));
             };
             if (request.searchesByTime()) {
-                dispatcher.offload().readRecords(exchange, finding);
+                dispatcher.offload().run(exchange, Cost.FEW_RECORDS, finding);
             } else {
                 finding.run();
             }
