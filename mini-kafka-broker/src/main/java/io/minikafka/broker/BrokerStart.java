@@ -260,13 +260,13 @@ final class BrokerStart {
                 context.clock,
                 context.threads.start("mini-kafka-writer"),
                 context.threads.start("mini-kafka-compressor"),
-                port.memory().forSlowRequests());
+                port.memory().forOffloadedRequests());
         RecordHandlers records = new RecordHandlers(
                 state.topics(),
                 state.registry(),
                 writer,
                 routing.entry(state.transactions()),
-                new RecordHandlers.RecordLimits(config.autoCreateTopics(), maxBytes, port.memory()::answerRoom),
+                new RecordHandlers.RecordLimits(config.autoCreateTopics(), maxBytes, port.memory()::responseCapacity),
                 context.clock);
         if (cluster != null) {
             cluster.serveFollowers(records, state.registry());

@@ -20,7 +20,7 @@ public final class Cost {
     /** An event loop reads so much of a Kafka fetch, and refuses all its topics, in a millisecond or two. */
     public static final int MAX_INLINE_FETCH_BYTES = 64 << 10;
 
-    /** An event loop writes so much JSON in a fraction of a millisecond. */
+    /** An event loop reads so much JSON in a millisecond or two, and writes it in a fraction of that. */
     public static final int MAX_INLINE_JSON_BYTES = 64 << 10;
 
     /** An event loop changes or describes so many topics in a millisecond or two. */
@@ -28,6 +28,9 @@ public final class Cost {
 
     /** An event loop decompresses this much at most to check records, which takes some milliseconds. */
     public static final int MAX_INLINE_INFLATED_BYTES = 4 << 20;
+
+    /** An event loop compresses this much of a client's batches again. */
+    public static final int MAX_INLINE_RECOMPRESSED_BYTES = 8 << 10;
 
     /** An event loop writes this much to logs at most. That takes some milliseconds, too. */
     public static final int MAX_INLINE_WRITTEN_BYTES = 4 << 20;
@@ -43,6 +46,12 @@ public final class Cost {
 
     /** To read more from a log is long work. So much takes some milliseconds. */
     public static final int MAX_SHORT_STORED_BYTES = 4 << 20;
+
+    /** To search a longer record for a stream, or to write it in JSON, is long work. */
+    public static final int MAX_SHORT_RECORD_BYTES = 256 << 10;
+
+    /** A first record that exceeds the limit of its response is long work if it has more in JSON. */
+    public static final int MAX_SHORT_JSON_BYTES = 1 << 20;
 
     /** Work that is always offloaded. The client's earlier tasks tell how long it takes. */
     public static final Cost HIGH = new Cost(estimate -> {});

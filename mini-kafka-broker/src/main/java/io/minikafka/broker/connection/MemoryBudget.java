@@ -52,12 +52,12 @@ public final class MemoryBudget {
     }
 
     /** What requests may hold together while they wait for a thread that needs long for each. */
-    public long forSlowRequests() {
+    public long forOffloadedRequests() {
         return shortRequests.limit() / 2;
     }
 
     /** The memory that is left for new responses. */
-    public long answerRoom() {
+    public long responseCapacity() {
         return Math.max(0, responses.limit() - responses.held());
     }
 

@@ -141,7 +141,7 @@ final class ConsumerGroupApi {
     }
 
     private void describe(ConsumerGroupDescribeRequest request, KafkaCall<ConsumerGroupDescribeResponse> call) {
-        call.replySlowlyWith(groups.descriptions(call.client().access(), request.groupIds), described -> {
+        call.replyOffloadedWith(groups.descriptions(call.client().access(), request.groupIds), described -> {
             ConsumerGroupDescribeResponse answer = new ConsumerGroupDescribeResponse();
             answer.groups =
                     described.stream().map(group -> describe(group, call)).toList();

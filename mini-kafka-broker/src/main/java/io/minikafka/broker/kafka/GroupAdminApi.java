@@ -59,7 +59,7 @@ final class GroupAdminApi {
     }
 
     private void list(ListGroupsRequest request, KafkaCall<ListGroupsResponse> call) {
-        call.replySlowlyWith(groups.listings(call.client().access()), listed -> {
+        call.replyOffloadedWith(groups.listings(call.client().access()), listed -> {
             Set<GroupState> states = asked(request.statesFilter, GroupState.values(), GroupState::kafkaName);
             Set<GroupType> types = asked(request.typesFilter, GroupType.values(), GroupType::kafkaName);
             ListGroupsResponse answer = new ListGroupsResponse();
@@ -96,7 +96,7 @@ final class GroupAdminApi {
     }
 
     private void describe(DescribeGroupsRequest request, KafkaCall<DescribeGroupsResponse> call) {
-        call.replySlowlyWith(groups.descriptions(call.client().access(), request.groups), described -> {
+        call.replyOffloadedWith(groups.descriptions(call.client().access(), request.groups), described -> {
             DescribeGroupsResponse answer = new DescribeGroupsResponse();
             answer.groups =
                     described.stream().map(group -> described(group, call)).toList();

@@ -216,12 +216,12 @@ final class KafkaCall<R> implements Responder<R> {
         if (cost().isInline()) {
             exchange.replyWith(future.thenApply(translation));
         } else {
-            replySlowlyWith(future, translation);
+            replyOffloadedWith(future, translation);
         }
     }
 
     /** As {@link #replyWith}, for a response that may be large: it is made and written where that does not delay others. */
-    <T> void replySlowlyWith(CompletableFuture<T> future, Function<T, R> translation) {
+    <T> void replyOffloadedWith(CompletableFuture<T> future, Function<T, R> translation) {
         connection.dispatcher().offload().replyWith(exchange, future, translation.andThen(this::written));
     }
 

@@ -62,7 +62,7 @@ final class KafkaConnection implements FrameService<ByteBuf> {
         this.fetchSession = new FetchSession(sessions);
         this.frames = frames;
         this.flow = flow;
-        this.answers = new AnswerQueue(bytes -> flow.answersWait(bytes));
+        this.answers = new AnswerQueue(bytes -> flow.responsesQueued(bytes));
     }
 
     /** The next frames are tokens of a login without a head, as clients send them after SaslHandshake in version 0. */

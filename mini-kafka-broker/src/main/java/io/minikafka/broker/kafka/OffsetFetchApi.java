@@ -61,13 +61,13 @@ final class OffsetFetchApi {
                             .flatMap(topic -> partitions(topic.name, topic.partitionIndexes).stream())
                             .toList());
             OffsetFetch.Request fetch = new OffsetFetch.Request(request.groupId, asked, request.requireStable);
-            call.replySlowlyWith(groups.fetch(call.client().access(), fetch), result -> fetched(result, call));
+            call.replyOffloadedWith(groups.fetch(call.client().access(), fetch), result -> fetched(result, call));
             return;
         }
         Map<String, OffsetFetchRequestGroup> once = new LinkedHashMap<>();
         request.groups.forEach(group -> once.putIfAbsent(group.groupId, group));
         List<OffsetFetchRequestGroup> groupsOnce = List.copyOf(once.values());
-        call.replySlowlyWith(
+        call.replyOffloadedWith(
                 EachElement.all(groupsOnce, group -> fetch(group, request.requireStable, call)), fetched -> {
                     OffsetFetchResponse answer = new OffsetFetchResponse();
                     answer.groups = fetched.stream().map(Supplier::get).toList();

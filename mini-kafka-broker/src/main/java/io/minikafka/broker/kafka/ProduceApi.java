@@ -199,14 +199,14 @@ final class ProduceApi {
         }
 
         @Override
-        public Runnable write(WorkBudget turn) throws SlowWriteException {
+        public Runnable write(WorkBudget work) throws SlowWriteException {
             Iterator<PartitionProduceResponse> before = List.copyOf(written).iterator();
             ProduceResponse response = response(request, (topic, data) -> {
                 if (before.hasNext()) {
                     return before.next();
                 }
-                turn.requireTime(data.records == null ? 0 : data.records.readableBytes());
-                PartitionProduceResponse answer = write(topic, data, turn);
+                work.requireTime(data.records == null ? 0 : data.records.readableBytes());
+                PartitionProduceResponse answer = write(topic, data, work);
                 written.add(answer);
                 return answer;
             });
@@ -223,7 +223,7 @@ final class ProduceApi {
             }
         }
 
-        private PartitionProduceResponse write(TopicProduceData topic, PartitionProduceData data, WorkBudget turn)
+        private PartitionProduceResponse write(TopicProduceData topic, PartitionProduceData data, WorkBudget work)
                 throws SlowWriteException {
             Partition partition = null;
             try {
@@ -233,7 +233,7 @@ final class ProduceApi {
                 TopicNames.checkNotInternal(partition.id().topic(), "write");
                 ByteBuffer batches = data.records == null ? ByteBuffer.allocate(0) : data.records.nioBuffer();
                 AppendResult appended =
-                        writes.append(written.size(), partition, batches, turn).appended();
+                        writes.append(written.size(), partition, batches, work).appended();
                 PartitionProduceResponse answer = new PartitionProduceResponse();
                 answer.index = data.index;
                 answer.baseOffset = appended.baseOffset();

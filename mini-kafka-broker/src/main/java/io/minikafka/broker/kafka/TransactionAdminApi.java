@@ -77,7 +77,7 @@ final class TransactionAdminApi {
                 .filter(text -> !text.isEmpty())
                 .map(ClientRegex::compile);
         pattern.ifPresent(any -> call.expectLongWork());
-        call.replySlowlyWith(coordinator.listElsewhere(call.client().access(), request.durationFilter), listed -> {
+        call.replyOffloadedWith(coordinator.listElsewhere(call.client().access(), request.durationFilter), listed -> {
             ListTransactionsResponse answer = new ListTransactionsResponse();
             answer.unknownStateFilters = request.stateFilters.stream()
                     .filter(state -> !STATES.contains(state))

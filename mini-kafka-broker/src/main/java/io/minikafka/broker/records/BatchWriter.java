@@ -72,7 +72,7 @@ public final class BatchWriter {
         if (!work.isOnLoop()) {
             return write(client::onLoop, partition, batches, work.budget(), transaction);
         }
-        requireQuick(partition, batches, work);
+        requireInline(partition, batches, work);
         try {
             return write(client.inFlight()::afterRead, partition, batches, work.budget(), transaction);
         } catch (BrokerException e) {
@@ -84,7 +84,7 @@ public final class BatchWriter {
     }
 
     /** @throws SlowWriteException if the batches have to be compressed, and that takes too long for this budget */
-    void requireQuick(Partition partition, ByteBuffer batches, WorkBudget work) throws SlowWriteException {
+    void requireInline(Partition partition, ByteBuffer batches, WorkBudget work) throws SlowWriteException {
         if (work.isOnLoop() && recompression.isSlow(partition, batches)) {
             throw new SlowWriteException();
         }

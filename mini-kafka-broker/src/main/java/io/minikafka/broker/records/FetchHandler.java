@@ -86,7 +86,7 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
         }
         fetched.close();
         boolean hasBatches = fetched.isEnough(1); // only this is kept while the request waits
-        exchange.holdAnswers();
+        exchange.holdResponses();
         offload.run(exchange, Cost.ofRecords(fetched.bytes()), () -> {
             FetchedRecords json = readAsJson(exchange.client(), request);
             if (json.isEnough(1) || !hasBatches) {

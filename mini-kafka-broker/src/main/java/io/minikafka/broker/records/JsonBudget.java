@@ -48,7 +48,7 @@ final class JsonBudget {
     }
 
     /** The next record is long work if it has more in JSON. */
-    long maxQuickJson() {
+    long maxShortJson() {
         return mayTakeLong || anyTaken ? Long.MAX_VALUE : firstAsJson;
     }
 

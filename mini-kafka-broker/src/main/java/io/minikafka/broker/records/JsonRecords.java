@@ -1,5 +1,6 @@
 package io.minikafka.broker.records;
 
+import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.log.RegionTransactions;
 import io.minikafka.broker.log.RegionTransactions.Outcome;
@@ -34,9 +35,6 @@ public final class JsonRecords {
     /** A longer record is alone in its answer. */
     private static final int MAX_JSON_BYTES = 1 << 18;
 
-    /** If it is even longer than that, it is long work. */
-    private static final int MAX_QUICK_JSON_BYTES = 1 << 20;
-
     /** What a record, and each of its headers, takes in the heap beside its bytes. */
     private static final int OBJECT_BYTES = 64;
 
@@ -57,7 +55,7 @@ public final class JsonRecords {
     JsonBudget newBudget(int elements, boolean mayTakeLong) {
         long max = maxFrameBytes - ENVELOPE_BYTES - (long) ELEMENT_BYTES * elements;
         return new JsonBudget(
-                mayTakeLong ? max : Math.min(max, MAX_QUICK_JSON_BYTES),
+                mayTakeLong ? max : Math.min(max, Cost.MAX_SHORT_JSON_BYTES),
                 Math.min(Math.min(max, MAX_JSON_BYTES), room.getAsLong() / 2),
                 MAX_RECORD_BYTES,
                 mayTakeLong);
@@ -105,7 +103,7 @@ public final class JsonRecords {
                             cursor.value(),
                             cursor.headers(),
                             inJson(outcome));
-                    long size = sizeOf(record, budget.maxQuickJson());
+                    long size = sizeOf(record, budget.maxShortJson());
                     if (!budget.take(size, cursor.sizeInBytes() + OBJECT_BYTES * (1L + cursor.headerCount()))) {
                         requireRoomForFirst(records, record, size);
                         return new Page(records, record.offset);

@@ -171,19 +171,19 @@ final class ProduceHandler implements Handler<Produce.Request, Produce.Result> {
         }
 
         @Override
-        public Runnable write(WorkBudget turn) throws SlowWriteException {
+        public Runnable write(WorkBudget work) throws SlowWriteException {
             ByteBuffer attachment = exchange.attachment().nioBuffer();
             while (next < request.partitions.size()) {
                 Produce.Partition element = request.partitions.get(next);
-                turn.requireTime(element.size);
-                write(element, attachment.slice(position, element.size), turn);
+                work.requireTime(element.size);
+                write(element, attachment.slice(position, element.size), work);
                 position += element.size;
                 next++;
             }
             return this::reply;
         }
 
-        private void write(Produce.Partition element, ByteBuffer batches, WorkBudget turn) throws SlowWriteException {
+        private void write(Produce.Partition element, ByteBuffer batches, WorkBudget work) throws SlowWriteException {
             try {
                 if (notCreated.containsKey(element.topic)) {
                     throw notCreated.get(element.topic);
@@ -191,9 +191,9 @@ final class ProduceHandler implements Handler<Produce.Request, Produce.Result> {
                 TopicName.check(element.topic);
                 TopicNames.checkNotInternal(element.topic, "write");
                 if (element.records.isPresent()) {
-                    appendAll(jsonBatches.build(access, element, request.transaction), element.topicId, turn);
+                    appendAll(jsonBatches.build(access, element, request.transaction), element.topicId, work);
                 } else {
-                    append(new TopicPartition(element.topic, element.partition), element.topicId, batches, turn);
+                    append(new TopicPartition(element.topic, element.partition), element.topicId, batches, work);
                 }
             } catch (BrokerException e) {
                 written.add(failed(idOf(element), e));
@@ -205,25 +205,25 @@ final class ProduceHandler implements Handler<Produce.Request, Produce.Result> {
         }
 
         /** Writes the records of one element: all of them in this turn, or none. */
-        private void appendAll(Map<TopicPartition, ByteBuffer> built, Optional<String> topicId, WorkBudget turn)
+        private void appendAll(Map<TopicPartition, ByteBuffer> built, Optional<String> topicId, WorkBudget work)
                 throws SlowWriteException {
             for (Map.Entry<TopicPartition, ByteBuffer> one : built.entrySet()) {
                 TopicPartition id = one.getKey();
                 Optional<Partition> partition = registry.find(access, AclOperation.WRITE, id.topic(), id.partition());
                 if (partition.isPresent()) {
-                    writer.requireQuick(partition.get(), one.getValue(), turn);
+                    writer.requireInline(partition.get(), one.getValue(), work);
                 }
             }
             for (Map.Entry<TopicPartition, ByteBuffer> one : built.entrySet()) {
-                append(one.getKey(), topicId, one.getValue(), turn);
+                append(one.getKey(), topicId, one.getValue(), work);
             }
         }
 
-        private void append(TopicPartition id, Optional<String> topicId, ByteBuffer batches, WorkBudget turn)
+        private void append(TopicPartition id, Optional<String> topicId, ByteBuffer batches, WorkBudget work)
                 throws SlowWriteException {
             try {
                 Partition partition = registry.partition(access, AclOperation.WRITE, id, topicId);
-                BatchWriter.Written batch = writes.append(written.size(), partition, batches, turn);
+                BatchWriter.Written batch = writes.append(written.size(), partition, batches, work);
                 AppendResult appended = batch.appended();
                 written.add(new Produce.Written(
                         id, appended.baseOffset(), batch.count(), appended.logAppendTimeMs(), Optional.empty()));

@@ -1,5 +1,6 @@
 package io.minikafka.broker.records;
 
+import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicCompression;
 import io.minikafka.common.error.BrokerException;
@@ -28,8 +29,6 @@ final class Recompression {
     /** Limits the heap for a decompressed batch; a batch of {@code message.max.bytes} is always allowed. */
     private static final int MAX_HELD_BYTES = 8 << 20;
 
-    private static final int QUICK_BYTES = 8 << 10;
-
     private final FastThreadLocal<Recompressors> ofThread = new FastThreadLocal<>() {
         @Override
         protected Recompressors initialValue() {
@@ -50,7 +49,9 @@ final class Recompression {
         }
         for (RecordBatch batch : RecordBatches.in(batches)) {
             boolean changes = batch.compression() != wanted.get();
-            if (changes && (batch.compression() != Compression.NONE || batch.sizeInBytes() > QUICK_BYTES)) {
+            if (changes
+                    && (batch.compression() != Compression.NONE
+                            || batch.sizeInBytes() > Cost.MAX_INLINE_RECOMPRESSED_BYTES)) {
                 return true;
             }
         }

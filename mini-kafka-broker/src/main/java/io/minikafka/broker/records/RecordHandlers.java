@@ -29,9 +29,9 @@ public final class RecordHandlers implements HandlerSet {
      *
      * @param autoCreateTopics whether a record for a topic that does not exist creates it
      * @param maxAnswerBytes the longest answer in JSON
-     * @param answerRoom the memory that is left for such answers now
+     * @param responseCapacity the memory that is left for such answers now
      */
-    public record RecordLimits(boolean autoCreateTopics, int maxAnswerBytes, LongSupplier answerRoom) {}
+    public record RecordLimits(boolean autoCreateTopics, int maxAnswerBytes, LongSupplier responseCapacity) {}
 
     public RecordHandlers(
             Topics topics,
@@ -56,7 +56,7 @@ public final class RecordHandlers implements HandlerSet {
 
     @Override
     public void addTo(Dispatcher dispatcher) {
-        JsonRecords json = new JsonRecords(limits.maxAnswerBytes(), limits.answerRoom());
+        JsonRecords json = new JsonRecords(limits.maxAnswerBytes(), limits.responseCapacity());
         dispatcher
                 .with(
                         ApiMethod.PRODUCE,

@@ -40,9 +40,9 @@ public final class WorkBudget {
 
     static WorkBudget onLoop(InflateBudget ofRequest, LongSupplier nanoTime) {
         boolean isSmall = ofRequest.totalBytes() <= Cost.MAX_INLINE_INFLATED_BYTES;
-        InflateBudget quick = new InflateBudget(
+        InflateBudget inline = new InflateBudget(
                 RecordBatch.DEFAULT_MAX_INFLATED_BYTES, Cost.MAX_INLINE_INFLATED_BYTES, "an event loop");
-        return new WorkBudget(true, isSmall ? ofRequest : quick, ofRequest, nanoTime);
+        return new WorkBudget(true, isSmall ? ofRequest : inline, ofRequest, nanoTime);
     }
 
     /** The budget of each time slice on the thread for offloaded writes. */

@@ -34,7 +34,7 @@ public final class Exchange<R> {
     private boolean elsewhere; // written before another thread serves the request
     private boolean isTranslated;
     private boolean holdsRequests;
-    private boolean holdsAnswers;
+    private boolean holdsResponses;
     private boolean isForwarded;
     private boolean completed;
     private boolean hasScriptedFailure;
@@ -118,9 +118,9 @@ public final class Exchange<R> {
     }
 
     /** Another thread makes a large response: until it is there, the client gets no others. */
-    public void holdAnswers() {
+    public void holdResponses() {
         client.inFlight().beginLargeResponse();
-        holdsAnswers = true;
+        holdsResponses = true;
     }
 
     /** The method of the request, by its name in the statistics: {@code produce}, in whatever protocol it came. */
@@ -179,7 +179,7 @@ public final class Exchange<R> {
             return;
         }
         // These answers may be long. They come no faster than another thread, or another broker, makes them.
-        if (holdsRequests || holdsAnswers || isForwarded) {
+        if (holdsRequests || holdsResponses || isForwarded) {
             client.onLoopNow(() -> send(result, regions));
         } else {
             client.onLoop(() -> send(result, regions));
@@ -292,8 +292,8 @@ public final class Exchange<R> {
     /** Lets the next request be served. Call it after the answer is sent if the next answer must not overtake this one. */
     void endHolds() {
         try {
-            if (holdsAnswers) {
-                holdsAnswers = false;
+            if (holdsResponses) {
+                holdsResponses = false;
                 client.inFlight().endLargeResponse();
             }
         } finally {

@@ -175,7 +175,7 @@ public final class RequestFlow<F> extends ChannelInboundHandlerAdapter implement
     }
 
     /** Answers of so many bytes are ready, and wait for an earlier one. */
-    public void answersWait(long bytes) {
+    public void responsesQueued(long bytes) {
         memory.responsesQueued(bytes);
     }
 

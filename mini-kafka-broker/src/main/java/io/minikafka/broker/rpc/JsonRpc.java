@@ -1,5 +1,6 @@
 package io.minikafka.broker.rpc;
 
+import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Dispatcher;
@@ -25,9 +26,6 @@ import java.util.Optional;
 
 /** JSON-RPC 2.0 between its envelopes and the dispatcher, whatever carries the envelopes. Immutable. */
 public final class JsonRpc {
-    /** An event loop reads so much JSON in a millisecond or two. */
-    private static final int MAX_BYTES_ON_LOOP = 64 << 10;
-
     private final Dispatcher dispatcher;
 
     /** One request as it came. */
@@ -77,7 +75,7 @@ public final class JsonRpc {
 
     /** Whether an envelope of so many bytes is for {@link #serveLarge}. */
     public static boolean isLarge(int bytes) {
-        return bytes > MAX_BYTES_ON_LOOP;
+        return bytes > Cost.MAX_INLINE_JSON_BYTES;
     }
 
     /**

@@ -65,8 +65,8 @@ final class DroppedWritesTest {
             }
 
             @Override
-            public Runnable write(WorkBudget turn) throws SlowWriteException {
-                if (turn.isOnLoop()) {
+            public Runnable write(WorkBudget work) throws SlowWriteException {
+                if (work.isOnLoop()) {
                     throw new SlowWriteException();
                 }
                 return () -> exchange.reply("written");

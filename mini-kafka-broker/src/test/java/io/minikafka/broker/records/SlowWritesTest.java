@@ -60,8 +60,8 @@ final class SlowWritesTest {
             }
 
             @Override
-            public Runnable write(WorkBudget turn) throws SlowWriteException {
-                if (turn.isOnLoop()) {
+            public Runnable write(WorkBudget work) throws SlowWriteException {
+                if (work.isOnLoop()) {
                     throw new SlowWriteException();
                 }
                 return () -> exchange.reply("written");

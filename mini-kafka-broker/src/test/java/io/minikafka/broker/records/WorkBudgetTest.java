@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** What an event loop writes at once. The thread for slow writes does the rest. */
 final class WorkBudgetTest {
     private long nowNanos;
-    private final WorkBudget turn = WorkBudget.onLoop(new InflateBudget(1, 1, "test"), () -> nowNanos);
+    private final WorkBudget work = WorkBudget.onLoop(new InflateBudget(1, 1, "test"), () -> nowNanos);
 
     private int elements(int bytes) {
         return elements(bytes, 0);
@@ -21,7 +21,7 @@ final class WorkBudgetTest {
     private int elements(int bytes, int microsForEach) {
         for (int i = 0; ; i++) {
             try {
-                turn.requireTime(bytes);
+                work.requireTime(bytes);
                 nowNanos += TimeUnit.MICROSECONDS.toNanos(microsForEach);
             } catch (SlowWriteException e) {
                 return i;
@@ -47,8 +47,8 @@ final class WorkBudgetTest {
 
     @Test
     void theOtherThreadHasTimeForAll() {
-        assertThatThrownBy(() -> turn.requireTime(100 << 20)).isInstanceOf(SlowWriteException.class);
-        WorkBudget offloaded = turn.offloaded();
+        assertThatThrownBy(() -> work.requireTime(100 << 20)).isInstanceOf(SlowWriteException.class);
+        WorkBudget offloaded = work.offloaded();
         offloaded.begin();
 
         assertThatCode(() -> offloaded.requireTime(100 << 20)).doesNotThrowAnyException();

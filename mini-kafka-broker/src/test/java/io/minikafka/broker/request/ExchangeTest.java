@@ -59,7 +59,7 @@ final class ExchangeTest {
         Exchange<String> exchange =
                 new Exchange<>(client, responder, Unpooled.EMPTY_BUFFER, stats.of("metadata"), stats.nanos());
         exchange.holdRequests();
-        exchange.holdAnswers();
+        exchange.holdResponses();
 
         assertThatThrownBy(exchange::abandon).hasMessage("test");
 

@@ -31,12 +31,6 @@ final class PartitionTail implements Runnable {
     /** How much is read from the log at once. A larger batch is read as a whole. */
     private static final int READ_BYTES = 1 << 16;
 
-    /** What a quick step reads from the log at most. This takes some milliseconds. */
-    private static final int QUICK_READ_BYTES = 4 << 20;
-
-    /** The longest record that is searched, or written in JSON, in some milliseconds. */
-    private static final int QUICK_RECORD_BYTES = 1 << 18;
-
     /** The result of a step. */
     enum Step {
         /** {@link #record} returns the next record. */
@@ -177,7 +171,7 @@ final class PartitionTail implements Runnable {
             cursor.release();
             return Step.GO_ON;
         }
-        if (!mayTakeLong && cursor.sizeInBytes() > QUICK_RECORD_BYTES) {
+        if (!mayTakeLong && cursor.sizeInBytes() > Cost.MAX_SHORT_RECORD_BYTES) {
             recordIsRead = true;
             throw YieldException.longWork();
         }
@@ -220,7 +214,7 @@ final class PartitionTail implements Runnable {
                 nextOffset = end;
                 return Step.PAUSE;
             }
-            if (!mayTakeLong && region.sizeInBytes() > QUICK_READ_BYTES) {
+            if (!mayTakeLong && region.sizeInBytes() > Cost.MAX_SHORT_STORED_BYTES) {
                 throw YieldException.longWork();
             }
             heap.take(region.sizeInBytes());
