@@ -102,7 +102,7 @@ enum KafkaApi {
     final int key;
     final int lowestVersion;
     final int highestVersion;
-    private final RequestKind kind;
+    final RequestKind kind;
     final WhenServed whenServed;
     final Throttling throttling;
     final DependsOn dependsOn;
@@ -149,10 +149,6 @@ enum KafkaApi {
     /** Whether the answer's head has tagged fields: never for ApiVersions, whose client may not know that version yet. */
     boolean hasTagsInAnswerHead(int version) {
         return isFlexible(version) && this != API_VERSIONS;
-    }
-
-    RequestKind kind() {
-        return kind;
     }
 
     /** The method's name in statistics: that of the JSON-RPC method that does the same, if there is one. */

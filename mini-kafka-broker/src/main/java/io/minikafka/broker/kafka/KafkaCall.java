@@ -129,7 +129,8 @@ final class KafkaCall<R> implements Responder<R> {
                         sender,
                         request,
                         served,
-                        handler.api().kind(),
+                        handler.api().kind,
+                        handler.api().throttling,
                         by -> handler.handler().handle(request, by == served ? this : answering(by)));
     }
 

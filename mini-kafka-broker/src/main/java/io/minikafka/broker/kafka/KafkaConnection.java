@@ -167,7 +167,7 @@ final class KafkaConnection implements FrameService<ByteBuf> {
 
     /** Has another thread read the request. */
     private <Q, R> void serveLarge(ApiHandler<Q, R> handler, RequestHead head, AnswerQueue.Turn turn, ByteBuf frame) {
-        int leastBytes = handler.api().kind() == RequestKind.LISTING ? LISTING_BYTES : 0;
+        int leastBytes = handler.api().kind == RequestKind.LISTING ? LISTING_BYTES : 0;
         dispatcher().offload().read(client, Math.max(frame.readableBytes(), leastBytes), () -> {
             if (!client.isOpen() && !outlivesSender(frame)) {
                 return () -> {

@@ -133,11 +133,13 @@ public final class Dispatcher {
                 checkEmpty(attachment, method);
                 exchange.releaseAttachment(); // even an empty one keeps the buffer into which it was read
             }
+            MethodPolicy policy = MethodPolicy.of(method);
             run(
                     client.id(),
                     request,
                     exchange,
-                    MethodPolicy.of(method).kind(),
+                    policy.kind(),
+                    policy.throttling(),
                     served -> handle(method, request, served));
         });
     }
@@ -159,7 +161,7 @@ public final class Dispatcher {
                     exchange,
                     () -> exchange.replyWith(request.ask(client, exchange::endHolds)));
             if (hasQuotas(client)) {
-                throttle(client.id(), exchange, asking);
+                throttle(client.id(), exchange, MethodPolicy.of(method).throttling(), asking);
             } else {
                 asking.run();
             }
@@ -194,11 +196,16 @@ public final class Dispatcher {
 
     /** Has {@code handler} serve a request that was read, in whatever protocol, unless a hook decides otherwise. */
     public <R> void run(
-            String clientId, Object request, Exchange<R> exchange, RequestKind kind, Consumer<Exchange<R>> handler) {
+            String clientId,
+            Object request,
+            Exchange<R> exchange,
+            RequestKind kind,
+            Throttling throttling,
+            Consumer<Exchange<R>> handler) {
         Consumer<Exchange<R>> serving =
                 kind == RequestKind.WAITING ? handler : served -> serveAs(kind, served, () -> handler.accept(served));
         if (hasQuotas(exchange.client())) {
-            throttle(clientId, exchange, () -> runNow(clientId, request, exchange, serving));
+            throttle(clientId, exchange, throttling, () -> runNow(clientId, request, exchange, serving));
         } else {
             runNow(clientId, request, exchange, serving);
         }
@@ -225,8 +232,8 @@ public final class Dispatcher {
     }
 
     /** Runs {@code serving} when the quotas of the client allow it. */
-    private void throttle(String clientId, Exchange<?> exchange, Runnable serving) {
-        exchange.throttledBy(quotas, clientId, () -> serveAfterWait(exchange, serving));
+    private void throttle(String clientId, Exchange<?> exchange, Throttling throttling, Runnable serving) {
+        exchange.throttledBy(quotas, clientId, throttling, () -> serveAfterWait(exchange, serving));
     }
 
     private void serveAfterWait(Exchange<?> exchange, Runnable serving) {

@@ -129,11 +129,11 @@ public final class Exchange<R> {
     }
 
     /** Serves the request with {@code serving} when the quotas of its client allow it, and counts it. */
-    void throttledBy(Quotas current, String clientId, Runnable serving) {
+    void throttledBy(Quotas current, String clientId, Throttling throttling, Runnable serving) {
         Throttle throttle = client.throttle(current);
         long bytes = attachmentBytes > 0 ? attachmentBytes : client.requestBytes();
-        quotas = regions -> throttle.answered(clientId, stats.name(), bytes, regions);
-        throttle.serve(clientId, stats.name(), bytes, serving);
+        quotas = regions -> throttle.answered(clientId, throttling, bytes, regions);
+        throttle.serve(clientId, throttling, bytes, serving);
     }
 
     private void count(List<LogRegion> regions) {

@@ -6,7 +6,6 @@ import io.minikafka.broker.security.Quotas;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -15,12 +14,6 @@ import java.util.function.Consumer;
  * served when that time is over. On the client's event loop.
  */
 final class Throttle {
-    private static final String PRODUCE = "produce";
-    private static final String FETCH = "fetch";
-
-    /** Without heartbeats, the client would lose its partitions. Its first request says who it is. */
-    private static final Set<String> NEVER_WAIT = Set.of("consumerGroupHeartbeat", "heartbeat", "apiVersions");
-
     /** With more in requests that wait, the connection is not read. Those of consumers are short, so their heartbeats pass. */
     private static final long MAX_WAITING_BYTES = 64 << 10;
 
@@ -34,7 +27,7 @@ final class Throttle {
     private boolean goesOn; // a task will serve what waits
     private boolean ended;
 
-    private record Waiting(String clientId, String method, long bytes, Runnable serving) {}
+    private record Waiting(String clientId, Throttling throttling, long bytes, Runnable serving) {}
 
     Throttle(Client client, Quotas quotas) {
         this.client = client;
@@ -46,17 +39,13 @@ final class Throttle {
         return waitingBytes <= MAX_WAITING_BYTES;
     }
 
-    /**
-     * Serves a request now, or when the quotas allow it.
-     *
-     * @param method its name in the statistics
-     */
-    void serve(String clientId, String method, long bytes, Runnable serving) {
-        if (ended || NEVER_WAIT.contains(method) || (waiting.isEmpty() && waitNanos(clientId, method) == 0)) {
+    /** Serves a request now, or when the quotas allow it. */
+    void serve(String clientId, Throttling throttling, long bytes, Runnable serving) {
+        if (ended || throttling == Throttling.NEVER || (waiting.isEmpty() && waitNanos(clientId, throttling) == 0)) {
             serving.run();
             return;
         }
-        waiting.add(new Waiting(clientId, method, bytes, serving));
+        waiting.add(new Waiting(clientId, throttling, bytes, serving));
         waitingBytes += bytes;
         if (waiting.size() == 1) {
             serveWaiting();
@@ -70,7 +59,7 @@ final class Throttle {
                 goOn(task -> client.inFlight().end().thenRun(task));
                 return;
             }
-            long waitNanos = ended ? 0 : waitNanos(next.clientId, next.method);
+            long waitNanos = ended ? 0 : waitNanos(next.clientId, next.throttling);
             if (waitNanos > 0) {
                 goOn(task -> client.later(task, waitNanos));
                 break;
@@ -105,10 +94,12 @@ final class Throttle {
         ended = false;
     }
 
-    private long waitNanos(String clientId, String method) {
+    private long waitNanos(String clientId, Throttling throttling) {
         update(clientId);
         long now = quotas.nanos();
-        TokenBucket bytes = method.equals(PRODUCE) ? limits.produced : method.equals(FETCH) ? limits.consumed : null;
+        TokenBucket bytes = throttling == Throttling.BYTES_IN
+                ? limits.produced
+                : throttling == Throttling.BYTES_OUT ? limits.consumed : null;
         return Math.max(use(bytes, 0, now), use(limits.loopNanos, 0, now));
     }
 
@@ -126,17 +117,17 @@ final class Throttle {
      *
      * @param regions the records of the answer
      */
-    int answered(String clientId, String method, long requestBytes, List<LogRegion> regions) {
+    int answered(String clientId, Throttling throttling, long requestBytes, List<LogRegion> regions) {
         update(clientId);
         long now = quotas.nanos();
         long waitNanos = 0;
-        if (method.equals(PRODUCE)) {
+        if (throttling == Throttling.BYTES_IN) {
             waitNanos = use(limits.produced, requestBytes, now);
-        } else if (method.equals(FETCH)) {
+        } else if (throttling == Throttling.BYTES_OUT) {
             long bytes = regions.stream().mapToLong(LogRegion::sizeInBytes).sum();
             waitNanos = use(limits.consumed, bytes, now);
         }
-        unwritten = method.equals(FETCH) && regions.isEmpty() ? limits.consumed : null;
+        unwritten = throttling == Throttling.BYTES_OUT && regions.isEmpty() ? limits.consumed : null;
         long loopNanos = client.loopShare().neededNanos(limits.loopNanos);
         waitNanos = Math.max(waitNanos, use(limits.loopNanos, loopNanos, now));
         if (waitNanos > 0) {

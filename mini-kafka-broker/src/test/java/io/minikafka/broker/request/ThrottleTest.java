@@ -33,8 +33,8 @@ final class ThrottleTest {
 
     @Test
     void recordsInJsonCountForWhoHasAskedForThem() {
-        throttle.answered("ann", "fetch", 10, List.of());
-        throttle.serve("ben", "metadata", 10, () -> {});
+        throttle.answered("ann", Throttling.BYTES_OUT, 10, List.of());
+        throttle.serve("ben", Throttling.BY_TIME, 10, () -> {});
         throttle.written(3000);
         throttle.written(3000); // another answer
 
@@ -54,12 +54,12 @@ final class ThrottleTest {
     void requestsThatHaveWaitedAreServedOneAtATime() {
         List<String> served = new ArrayList<>();
         throttle.sent("ann", 3000);
-        throttle.serve("ann", "fetch", 10, () -> served.add("fetch"));
-        throttle.serve("ann", "offsetCommit", 10, () -> {
+        throttle.serve("ann", Throttling.BYTES_OUT, 10, () -> served.add("fetch"));
+        throttle.serve("ann", Throttling.BY_TIME, 10, () -> {
             served.add("offsetCommit");
             client.inFlight().beginRequest();
         });
-        throttle.serve("ann", "leaveGroup", 10, () -> served.add("leaveGroup"));
+        throttle.serve("ann", Throttling.BY_TIME, 10, () -> served.add("leaveGroup"));
         assertThat(served).isEmpty();
 
         nowNanos = TimeUnit.SECONDS.toNanos(10);
@@ -76,11 +76,11 @@ final class ThrottleTest {
     void whatWaitsIsServedWhenTheHeapForItIsUsedUp() {
         List<String> served = new ArrayList<>();
         throttle.sent("ann", 3000);
-        throttle.serve("ann", "fetch", 10, () -> served.add("fetch"));
+        throttle.serve("ann", Throttling.BYTES_OUT, 10, () -> served.add("fetch"));
         assertThat(served).isEmpty();
 
         throttle.serveNow();
-        throttle.serve("ann", "fetch", 10, () -> served.add("the next one"));
+        throttle.serve("ann", Throttling.BYTES_OUT, 10, () -> served.add("the next one"));
 
         assertThat(served).containsExactly("fetch");
     }
