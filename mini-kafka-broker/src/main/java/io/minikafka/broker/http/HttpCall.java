@@ -186,7 +186,7 @@ public final class HttpCall {
     }
 
     /** Ends the login with the sender that the headers of the request have proved. */
-    public void endLogin(Sender proved) {
+    void endLogin(Sender proved) {
         logsIn = false;
         sender = proved;
     }
@@ -218,7 +218,7 @@ public final class HttpCall {
      * Sends the response that {@code building} returns, or 500 if it throws. Callbacks use this method, because nobody catches
      * their exceptions. If even the 500 cannot be built, the connection is closed.
      */
-    public void answerWith(Supplier<HttpAnswer> building) {
+    void answerWith(Supplier<HttpAnswer> building) {
         try {
             answer(built(building));
         } catch (Throwable t) { // such as an OutOfMemoryError; the client must not wait for ever

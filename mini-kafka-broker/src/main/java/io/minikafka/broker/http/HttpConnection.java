@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Threads: the channel's event loop owns everything. {@link #onLoop} and {@link #ended} may be called from any thread.
  */
-public final class HttpConnection extends ChannelInboundHandlerAdapter implements ServedConnection {
+final class HttpConnection extends ChannelInboundHandlerAdapter implements ServedConnection {
     private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);
 
     private final Channel channel;
@@ -57,7 +57,7 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter implement
     private boolean draining;
     private boolean closing;
 
-    public HttpConnection(
+    HttpConnection(
             Channel channel,
             Peer peer,
             ConnectionMemory memory,
@@ -93,7 +93,7 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter implement
         return Client.ofRequest(channel, peer, loopShare);
     }
 
-    public RequestDeadline deadline() {
+    RequestDeadline deadline() {
         return deadline;
     }
 

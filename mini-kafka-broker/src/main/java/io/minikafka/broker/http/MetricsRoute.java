@@ -10,13 +10,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** {@code GET /metrics}. */
-public final class MetricsRoute implements RouteHandler {
+final class MetricsRoute implements RouteHandler {
     private static final Logger LOG = LoggerFactory.getLogger(MetricsRoute.class);
 
     private final MetricsSource metrics;
     private final SingleFlight<byte[]> text; // thousands of clients may ask together
 
-    public MetricsRoute(MetricsSource metrics) {
+    MetricsRoute(MetricsSource metrics) {
         this.metrics = metrics;
         this.text = new SingleFlight<>(() -> metrics.scrape().thenApply(all -> all.getBytes(StandardCharsets.UTF_8)));
     }

@@ -12,12 +12,12 @@ import java.util.Optional;
  *     the rest of the path
  * @param needsLogin whether the sender has to log in, if the broker has logins
  */
-public record Route(
+record Route(
         HttpMethod method, String prefix, String suffix, Senders senders, RouteHandler handler, boolean needsLogin) {
     private static final String REST = "*";
 
     /** Who may send the request. {@link SameOrigin} has the rules. */
-    public enum Senders {
+    enum Senders {
         /** Pages of this broker, and programs that call it by one of its names. */
         SAME_ORIGIN,
         /** The same, and programs that call it by any address or by any name without a dot. */
@@ -27,7 +27,7 @@ public record Route(
     }
 
     /** The pattern is a path with at most one variable part: {@code {name}}, or {@code *} at the end. */
-    public static Route get(String pattern, Senders senders, RouteHandler handler) {
+    static Route get(String pattern, Senders senders, RouteHandler handler) {
         return of(HttpMethod.GET, pattern, senders, handler);
     }
 

@@ -10,13 +10,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the route of a request. The first row whose path matches decides, with the other methods of that path. Immutable. */
-public final class Router {
+final class Router {
     private final List<Route> routes;
     private final SameOrigin sameOrigin;
     private final Optional<HttpLogins> logins;
 
     /** @param logins empty if the broker has none */
-    public Router(List<Route> routes, SameOrigin sameOrigin, Optional<HttpLogins> logins) {
+    Router(List<Route> routes, SameOrigin sameOrigin, Optional<HttpLogins> logins) {
         this.routes = List.copyOf(routes);
         this.sameOrigin = sameOrigin;
         this.logins = logins;

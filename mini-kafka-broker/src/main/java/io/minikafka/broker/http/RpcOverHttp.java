@@ -19,13 +19,13 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /** One JSON-RPC request that came over HTTP. On the connection's event loop. */
-public final class RpcOverHttp implements JsonRpc.Incoming, JsonRpc.Outgoing, Ongoing {
+final class RpcOverHttp implements JsonRpc.Incoming, JsonRpc.Outgoing, Ongoing {
     private final HttpCall call;
     private final Client client;
     private final LargeResponses answers;
     private boolean isFetch;
 
-    public RpcOverHttp(HttpCall call, LargeResponses answers) {
+    RpcOverHttp(HttpCall call, LargeResponses answers) {
         this.call = call;
         this.answers = answers;
         this.client = call.newClient();

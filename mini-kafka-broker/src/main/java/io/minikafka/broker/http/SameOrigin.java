@@ -21,14 +21,14 @@ import java.util.Set;
  *       both for the same site. {@code Host} then has his domain, which is no name of this broker.
  * </ul>
  */
-public final class SameOrigin {
+final class SameOrigin {
     private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]");
     private static final String ANY = "*";
 
     private final Set<String> names;
 
     /** @param names further names of this broker, besides the address that the client reached and localhost; "*" for any */
-    public SameOrigin(List<String> names) {
+    SameOrigin(List<String> names) {
         this.names = Set.copyOf(
                 names.stream().map(name -> name.toLowerCase(Locale.ROOT)).toList());
     }

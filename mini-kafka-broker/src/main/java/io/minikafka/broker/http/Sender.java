@@ -9,4 +9,4 @@ import java.util.function.BooleanSupplier;
  * @param hasCookie whether a browser sent the cookie that it got for his password
  * @param isValid whether he could prove it again: answers without end stop when he is removed or gets another password
  */
-public record Sender(Access access, boolean hasCookie, BooleanSupplier isValid) {}
+record Sender(Access access, boolean hasCookie, BooleanSupplier isValid) {}
