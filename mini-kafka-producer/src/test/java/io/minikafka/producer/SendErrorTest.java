@@ -205,7 +205,7 @@ final class SendErrorTest extends ProducerTestBase {
         broker.fail(call -> call.method().equals("metadata") && refused.compareAndSet(false, true)
                 ? Optional.of(ErrorCode.SASL_AUTHENTICATION_FAILED)
                 : Optional.empty());
-        broker.script(request -> request.number == 1
+        broker.script(request -> request.number == 1 || !refused.get() // the retry may come before the metadata
                 ? new ScriptedBroker.Plan().failAll(ErrorCode.NOT_LEADER_OR_FOLLOWER)
                 : new ScriptedBroker.Plan());
 
