@@ -17,6 +17,7 @@ import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.group.GroupLag;
 import io.minikafka.broker.group.MemberConnection;
 import io.minikafka.broker.metadata.MetadataStore;
+import io.minikafka.broker.overload.HeapBudgets;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.ConfigViews;
 import io.minikafka.broker.topic.LogDirs;
@@ -141,6 +142,18 @@ final class ArchitectureTest {
                 .filter(layer -> LAYERS.get(layer).contains(packageOf(type)))
                 .findAny()
                 .orElse(-1);
+    }
+
+    @Test
+    void oneTableDividesTheHeap() {
+        noClasses()
+                .that()
+                .resideInAPackage("..broker..")
+                .and()
+                .doNotBelongToAnyOf(HeapBudgets.class)
+                .should()
+                .callMethod(Runtime.class, "maxMemory")
+                .check(CLASSES);
     }
 
     @Test
