@@ -69,6 +69,7 @@
             <id>full</id>
             <properties>
                 <excludedGroups/>
+                <surefire.printSummary>true</surefire.printSummary>
                 <minikafka.slowPackages>none</minikafka.slowPackages>
             </properties>
         </profile>
@@ -82,6 +83,7 @@
             </activation>
             <properties>
                 <excludedGroups/>
+                <surefire.printSummary>true</surefire.printSummary>
             </properties>
         </profile>
         <profile>
@@ -118,6 +120,8 @@
         <!-- Only the profile "full" runs tests with @Tag("slow"), and the tests of these packages. -->
         <excludedGroups>slow</excludedGroups>
         <minikafka.slowPackages>**/it/attacks/**,**/it/containers/**,**/it/soak/**</minikafka.slowPackages>
+        <!-- No line for each test class. The results of a module name each failure, with its message and line. -->
+        <surefire.printSummary>false</surefire.printSummary>
         <!-- Broker, command line and tests; the modules that applications embed set 11. -->
         <maven.compiler.release>17</maven.compiler.release>
         <maven.compiler.testRelease>17</maven.compiler.testRelease>
@@ -611,7 +615,7 @@
                              times only: with the second compiler they would take 1.7 times as much of the processor. -->
                         <argLine>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dio.netty.customResourceLeakDetector=io.netty.util.LeakPresenceDetector</argLine>
                         <trimStackTrace>false</trimStackTrace>
-                        <!-- What tests log goes to target/surefire-reports; the console has classes, results and failures. -->
+                        <!-- What tests log goes to target/surefire-reports; the console has results and failures. -->
                         <redirectTestOutputToFile>true</redirectTestOutputToFile>
                         <!-- Many tests wait more than they compute: two machines side by side halve that. -->
                         <forkCount>2</forkCount>
@@ -744,6 +748,23 @@
                                     </fileset>
                                 </copy>
                             </target>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <!-- One line for each module, in place of Maven's lines for each step, which .mvn/jvm.config turns off. -->
+                <groupId>com.github.ekryd.echo-maven-plugin</groupId>
+                <artifactId>echo-maven-plugin</artifactId>
+                <version>2.1.0</version>
+                <executions>
+                    <execution>
+                        <goals>
+                            <goal>echo</goal>
+                        </goals>
+                        <phase>verify</phase>
+                        <configuration>
+                            <message>${project.name} ... SUCCESS</message>
                         </configuration>
                     </execution>
                 </executions>
