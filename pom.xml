@@ -29,8 +29,7 @@
 
     <profiles>
         <profile>
-            <!-- The launcher builds with -Dlint.skip: a warning, or a JDK that Error Prone does not know yet, must not keep
-                 anybody from running a broker. -->
+            <!-- The launcher builds with -Dlint.skip: a warning of a newer JDK must not keep anybody from running a broker. -->
             <id>lint</id>
             <activation>
                 <property>
@@ -46,6 +45,30 @@
                             <configuration>
                                 <compilerArgs combine.children="append">
                                     <arg>-Werror</arg>
+                                </compilerArgs>
+                            </configuration>
+                        </plugin>
+                    </plugins>
+                </pluginManagement>
+            </build>
+        </profile>
+        <profile>
+            <!-- All tests, also the slow ones, and the slow checks: Error Prone and the code format. CI runs it. -->
+            <id>full</id>
+            <properties>
+                <excludedGroups/>
+                <minikafka.onlyTotals>false</minikafka.onlyTotals>
+                <minikafka.slowPackages>none</minikafka.slowPackages>
+                <spotless.phase>process-sources</spotless.phase>
+            </properties>
+            <build>
+                <pluginManagement>
+                    <plugins>
+                        <plugin>
+                            <groupId>org.apache.maven.plugins</groupId>
+                            <artifactId>maven-compiler-plugin</artifactId>
+                            <configuration>
+                                <compilerArgs combine.children="append">
                                     <arg>-XDcompilePolicy=simple</arg>
                                     <arg>--should-stop=ifError=FLOW</arg>
                                     <!-- FutureReturnValueIgnored: Netty's writes and closes report through the pipeline. -->
@@ -65,15 +88,6 @@
             </build>
         </profile>
         <profile>
-            <!-- All tests, also the slow ones. CI runs it. -->
-            <id>full</id>
-            <properties>
-                <excludedGroups/>
-                <surefire.printSummary>true</surefire.printSummary>
-                <minikafka.slowPackages>none</minikafka.slowPackages>
-            </properties>
-        </profile>
-        <profile>
             <!-- A test that -Dtest names runs, also a slow one. -->
             <id>named-tests</id>
             <activation>
@@ -83,7 +97,7 @@
             </activation>
             <properties>
                 <excludedGroups/>
-                <surefire.printSummary>true</surefire.printSummary>
+                <minikafka.onlyTotals>false</minikafka.onlyTotals>
             </properties>
         </profile>
         <profile>
@@ -117,11 +131,12 @@
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
         <javadoc.phase>install</javadoc.phase>
+        <spotless.phase>none</spotless.phase>
         <!-- Only the profile "full" runs tests with @Tag("slow"), and the tests of these packages. -->
         <excludedGroups>slow</excludedGroups>
         <minikafka.slowPackages>**/it/attacks/**,**/it/containers/**,**/it/soak/**</minikafka.slowPackages>
         <!-- No line for each test class. The results of a module name each failure, with its message and line. -->
-        <surefire.printSummary>false</surefire.printSummary>
+        <minikafka.onlyTotals>true</minikafka.onlyTotals>
         <!-- Broker, command line and tests; the modules that applications embed set 11. -->
         <maven.compiler.release>17</maven.compiler.release>
         <maven.compiler.testRelease>17</maven.compiler.testRelease>
@@ -617,6 +632,9 @@
                         <trimStackTrace>false</trimStackTrace>
                         <!-- What tests log goes to target/surefire-reports; the console has results and failures. -->
                         <redirectTestOutputToFile>true</redirectTestOutputToFile>
+                        <statelessTestsetInfoReporter>
+                            <disable>${minikafka.onlyTotals}</disable>
+                        </statelessTestsetInfoReporter>
                         <!-- Many tests wait more than they compute: two machines side by side halve that. -->
                         <forkCount>2</forkCount>
                         <!-- The same everywhere. The longest tests come first, so that no machine waits for them at the end. -->
@@ -642,7 +660,7 @@
                             <goals>
                                 <goal>check</goal>
                             </goals>
-                            <phase>process-sources</phase>
+                            <phase>${spotless.phase}</phase>
                         </execution>
                     </executions>
                 </plugin>

@@ -13,7 +13,7 @@ package=io.minikafka.broker
 [ $# -gt 0 ] || set -- $package.security.LoginFuzz $package.security.AclFuzz $package.network.FirstBytesFuzz
 module=mini-kafka-broker
 version=0.30.0
-mvn -B -q -Dspotless.check.skip=true -pl $module -am test-compile dependency:build-classpath \
+mvn -B -q -pl $module -am test-compile dependency:build-classpath \
     -Dmdep.includeScope=test -Dmdep.outputFile=target/classpath </dev/null
 for part in jazzer jazzer-api; do
     mvn -B -q dependency:copy -Dartifact=com.code-intelligence:$part:$version -DoutputDirectory=$module/target/fuzz </dev/null

@@ -33,6 +33,6 @@ case ${1:-} in
         shift
         ;;
 esac
-mvn -B -q -Dspotless.check.skip=true -pl $module -am test-compile dependency:build-classpath \
+mvn -B -q -pl $module -am test-compile dependency:build-classpath \
     -Dmdep.includeScope=test -Dmdep.outputFile=target/classpath </dev/null
 exec java -cp "$module/target/test-classes:$module/target/classes:$(cat $module/target/classpath)" "$program" "$@"

@@ -11,6 +11,7 @@ import io.minikafka.doubles.ScriptedServer.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -57,6 +58,7 @@ final class HeartbeatTest extends GroupTestBase {
     @EnumSource(
             value = Verdict.class,
             names = {"CUT", "SERVE_AND_CUT", "SERVE_SILENTLY", "DROP"})
+    @Tag("slow")
     void aLostHeartbeatIsRepeatedUnderTheSameEpochAndMovesNothing(Verdict verdict) {
         broker.run(() -> broker.group.heartbeatIntervalMs = 20);
         var consumer = member("session.timeout.ms", "4000");

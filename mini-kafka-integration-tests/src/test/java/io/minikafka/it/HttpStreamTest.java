@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -256,6 +257,7 @@ final class HttpStreamTest extends HttpTestBase {
     }
 
     @Test
+    @Tag("slow")
     void aLongSearchTellsItsProgressAndHoldsUpNobody() throws IOException {
         startWithTopic(1, "log.retention.ms=-1"); // the records are of 1970, and a slow machine may need half a minute
         byte[] batch = TestBatches.of(Compression.GZIP, "x".repeat(900_000));
@@ -378,6 +380,7 @@ final class HttpStreamTest extends HttpTestBase {
     }
 
     @Test
+    @Tag("slow")
     void aClientThatDoesNotReadIsWaitedForWithLittleInMemory() throws IOException {
         startWithTopic(1);
         byte[] batch = TestBatches.of(Compression.GZIP, "x".repeat(900_000)); // under 1 KB on disk, 1 MB in an event

@@ -61,6 +61,7 @@ import org.slf4j.LoggerFactory;
 
 /** TLS on the port that all protocols share, with the certificate that the broker makes for itself. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
+@Tag("slow")
 final class TlsTest {
     private static final int RECORD_BYTES = 100_000; // a fetch needs many pieces
 
@@ -204,7 +205,6 @@ final class TlsTest {
 
     /** With TLS 1.2, a client could otherwise have the broker compute for one after the other on the same connection. */
     @Test
-    @Tag("slow")
     void aConnectionHasOneHandshake() throws IOException, GeneralSecurityException {
         start();
         try (SSLSocket socket = (SSLSocket) trusting(null)
@@ -345,7 +345,6 @@ final class TlsTest {
     }
 
     @Test
-    @Tag("slow")
     void aBrokerMayWantCertificatesOfClients() throws IOException, GeneralSecurityException {
         start("ssl.client.auth=required", "ssl.truststore.location=" + certificate());
 
@@ -373,7 +372,6 @@ final class TlsTest {
     }
 
     @Test
-    @Tag("slow")
     void aLoginCountsMoreThanACertificate() throws IOException, GeneralSecurityException, InterruptedException {
         start(
                 "authentication=required",

@@ -6,10 +6,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.jose4j.lang.JoseException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Strangers send what they have seen of the logins of others again, cut, changed or in another order. Nobody gets in. */
+@Tag("slow")
 final class ChangedTokensTest {
     private static final int ROUNDS = Integer.getInteger("minikafka.logins", 1_000);
 

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 final class MadeCertificateTest {
     @TempDir
     Path folder;
@@ -99,7 +100,6 @@ final class MadeCertificateTest {
     }
 
     @Test
-    @Tag("slow")
     void itFollowsTheKeyOfTheCluster() throws Exception {
         start();
         ClusterKey.make(folder.resolve("k.p12"), folder.resolve("k.pem"));

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Consumers that share topics: with each assignor of the classic protocol, and with the protocol of KIP-848. */
 @ExtendWith(SharedBroker.class)
 @Timeout(90)
+@Tag("slow")
 final class KafkaGroupsTest {
     private static final String ASSIGNORS = "partition.assignment.strategy=org.apache.kafka.clients.consumer.";
 
@@ -124,7 +125,6 @@ final class KafkaGroupsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"RangeAssignor", "CooperativeStickyAssignor"})
-    @Tag("slow")
     void membersChangeToTheNewProtocolAndBackOneAfterTheOther(String assignor) throws Exception {
         String topic = clients.topic("rolling", 6);
         String[] classic = {ASSIGNORS + assignor};
