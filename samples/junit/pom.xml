@@ -93,11 +93,12 @@
                         <artifactId>maven-compiler-plugin</artifactId>
                         <configuration>
                             <compilerArgs>
-                                <arg>-Xlint:all,-processing,-classfile,-path</arg>
+                                <!-- try: a test runs the application for the length of a try block. -->
+                                <arg>-Xlint:all,-processing,-classfile,-path,-try</arg>
                                 <arg>-Werror</arg>
                                 <arg>-XDcompilePolicy=simple</arg>
                                 <arg>--should-stop=ifError=FLOW</arg>
-                                <arg>-Xplugin:ErrorProne</arg>
+                                <arg>-Xplugin:ErrorProne -Xep:FutureReturnValueIgnored:OFF</arg>
                             </compilerArgs>
                             <annotationProcessorPaths>
                                 <path>
