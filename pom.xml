@@ -8,7 +8,7 @@
     <version>0.1.0-SNAPSHOT</version>
     <packaging>pom</packaging>
     <name>Mini Kafka</name>
-    <description>An event broker with Kafka's model that one person can read, run and trust.</description>
+    <description>A small event broker with Kafka's model and protocol.</description>
 
     <modules>
         <module>mini-kafka-common</module>
