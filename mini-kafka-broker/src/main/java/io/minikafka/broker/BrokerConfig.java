@@ -13,6 +13,7 @@ import io.minikafka.broker.security.SecurityConfig;
 import io.minikafka.broker.tls.TlsConfig;
 import io.minikafka.broker.topic.BrokerSettings;
 import io.minikafka.broker.topic.ConfigSource;
+import io.minikafka.broker.topic.GroupDefaults;
 import io.minikafka.broker.topic.TopicConfig;
 import io.minikafka.broker.topic.TopicNameRule;
 import io.minikafka.broker.topic.Topics;
@@ -60,6 +61,7 @@ public record BrokerConfig(
         int offsetsSegmentBytes,
         int offsetsReplicas,
         GroupConfig groups,
+        QueueLimits queues,
         TransactionSettings transactions,
         Optional<ClusterConfig> cluster,
         BrokerSettings settings,
@@ -216,6 +218,7 @@ public record BrokerConfig(
                     List.of(CLEANER_DEDUPE_BYTES, CLEANER_IO_BYTES, CLEANER_BACKOFF_MS, PRODUCER_ID_EXPIRATION_MS),
                     List.of(OFFSETS_PARTITIONS, OFFSETS_SEGMENT_BYTES, OFFSETS_REPLICAS),
                     GroupKeys.KEYS,
+                    GroupDefaults.KEYS,
                     ListenerKeys.KEYS,
                     TlsConfig.KEYS,
                     SecurityConfig.KEYS,
@@ -277,6 +280,7 @@ public record BrokerConfig(
                 Math.max(SMALLEST_SEGMENT_BYTES, s.get(OFFSETS_SEGMENT_BYTES)),
                 s.get(OFFSETS_REPLICAS),
                 GroupKeys.of(s),
+                GroupKeys.queues(s),
                 TransactionSettings.of(s),
                 cluster,
                 shown(translation, sources),

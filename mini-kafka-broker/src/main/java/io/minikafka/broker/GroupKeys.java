@@ -9,7 +9,7 @@ import io.minikafka.common.config.Settings;
 import java.time.Duration;
 import java.util.List;
 
-/** The settings of consumer groups and their offsets. */
+/** The settings of groups and their offsets. */
 final class GroupKeys {
     private static final Key<Integer> OFFSETS_RETENTION_MINUTES = new Key<>(
             "offsets.retention.minutes",
@@ -62,6 +62,20 @@ final class GroupKeys {
             "Memory for the members and offsets of all groups, in bytes, of which one group may take a quarter; 0 for a"
                     + " quarter of the heap");
 
+    private static final Key<Integer> SHARE_MAX_SIZE =
+            new Key<>("group.share.max.size", "1000", Parser.int32(1, 1000), "Most members of a share group");
+    private static final Key<Integer> SHARE_SESSIONS = new Key<>(
+            "group.share.max.share.sessions",
+            "2000",
+            Parser.int32(1, Integer.MAX_VALUE),
+            "Most share sessions of Kafka's clients on this broker, of which one address may have half");
+    private static final Key<Long> QUEUE_MEMORY_BYTES = new Key<>(
+            "queue.memory.max.bytes",
+            "0",
+            Parser.int64(0, Long.MAX_VALUE),
+            "Memory for the unfinished records of all queues, in bytes, of which one group may take a quarter; 0 for an"
+                    + " eighth of the heap");
+
     static final List<Key<?>> KEYS = List.of(
             OFFSETS_RETENTION_MINUTES,
             OFFSETS_CHECK_MS,
@@ -72,7 +86,10 @@ final class GroupKeys {
             HEARTBEAT_MS,
             GROUP_MAX_SIZE,
             INITIAL_REBALANCE_DELAY_MS,
-            GROUP_MEMORY_BYTES);
+            GROUP_MEMORY_BYTES,
+            SHARE_MAX_SIZE,
+            SHARE_SESSIONS,
+            QUEUE_MEMORY_BYTES);
 
     private GroupKeys() {}
 
@@ -90,6 +107,10 @@ final class GroupKeys {
                 new GroupConfig.Limits(s.get(GROUP_MAX_SIZE), s.get(OFFSET_METADATA_MAX_BYTES), groupMemoryBytes(s)),
                 new GroupConfig.Expiry(
                         Duration.ofMinutes(s.get(OFFSETS_RETENTION_MINUTES)), Intervals.of(s.get(OFFSETS_CHECK_MS))));
+    }
+
+    static QueueLimits queues(Settings s) {
+        return new QueueLimits(s.get(SHARE_MAX_SIZE), s.get(SHARE_SESSIONS), s.get(QUEUE_MEMORY_BYTES));
     }
 
     private static long groupMemoryBytes(Settings s) {

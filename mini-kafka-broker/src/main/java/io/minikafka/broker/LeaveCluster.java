@@ -148,7 +148,8 @@ final class LeaveCluster {
                 Map.of(),
                 image.nextProducerId() + UNKNOWN_PRODUCER_IDS,
                 image.security(),
-                image.brokerConfigs().only(broker));
+                image.brokerConfigs().only(broker),
+                image.groupConfigs());
     }
 
     /** The next cluster has to know the epochs that are in the log. */

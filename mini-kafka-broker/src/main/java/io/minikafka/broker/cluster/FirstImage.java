@@ -27,7 +27,8 @@ final class FirstImage {
                 Map.of(founder.id(), founder),
                 single.nextProducerId(),
                 single.security(),
-                single.brokerConfigs());
+                single.brokerConfigs(),
+                single.groupConfigs());
     }
 
     private static TopicImage converted(TopicImage topic, int founder) {

@@ -22,6 +22,8 @@ final class Commands {
         if (command instanceof MetadataCommand.AlterBrokerConfigs alter) {
             draft.putConfigs(alter.broker(), after.brokerConfigs().of(alter.broker()));
             reviewEligible(name -> true, draft);
+        } else if (command instanceof MetadataCommand.AlterGroupConfigs alter) {
+            draft.putConfigs(alter.group(), after.groupConfigs());
         } else if (command.name().isEmpty()) {
             draft.setNextProducerId(after.nextProducerId());
         } else if (topic.isPresent()) {

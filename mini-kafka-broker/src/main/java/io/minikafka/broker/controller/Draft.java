@@ -3,6 +3,7 @@ package io.minikafka.broker.controller;
 import io.minikafka.broker.metadata.BrokerConfigs;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.BrokerImage.State;
+import io.minikafka.broker.metadata.GroupConfigs;
 import io.minikafka.broker.metadata.MetadataChange;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionImage;
@@ -38,6 +39,7 @@ final class Draft {
     private SecurityImage security;
     private final List<MetadataChange> configChanges = new ArrayList<>();
     private BrokerConfigs brokerConfigs;
+    private GroupConfigs groupConfigs;
 
     Draft(MetadataImage image, long nowMs) {
         this.nowMs = nowMs;
@@ -49,6 +51,7 @@ final class Draft {
         nextProducerId = firstProducerId;
         security = image.security();
         brokerConfigs = image.brokerConfigs();
+        groupConfigs = image.groupConfigs();
     }
 
     /** The version of the metadata once the changes are applied. */
@@ -98,6 +101,12 @@ final class Draft {
         configChanges.add(new MetadataChange.PutBrokerConfigs(broker, configs));
     }
 
+    /** @param all the configs of all groups, of which only those of {@code group} have changed */
+    void putConfigs(String group, GroupConfigs all) {
+        groupConfigs = all;
+        configChanges.add(new MetadataChange.PutGroupConfigs(group, all.of(group)));
+    }
+
     /** See {@link BrokerConfigs#withSharedDefaults}. */
     TopicImage withSharedDefaults(String topic) {
         return brokerConfigs.withSharedDefaults(topics.get(topic));
@@ -105,7 +114,7 @@ final class Draft {
 
     /** The image with the changes so far, except those of partitions. */
     MetadataImage image() {
-        return new MetadataImage(base, topics, brokers, nextProducerId, security, brokerConfigs);
+        return new MetadataImage(base, topics, brokers, nextProducerId, security, brokerConfigs, groupConfigs);
     }
 
     void put(BrokerImage broker) {

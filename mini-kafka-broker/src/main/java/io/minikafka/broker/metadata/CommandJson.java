@@ -3,6 +3,7 @@ package io.minikafka.broker.metadata;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.minikafka.broker.metadata.MetadataCommand.AlterBrokerConfigs;
 import io.minikafka.broker.metadata.MetadataCommand.AlterConfigs;
+import io.minikafka.broker.metadata.MetadataCommand.AlterGroupConfigs;
 import io.minikafka.broker.metadata.MetadataCommand.ChangeSecurity;
 import io.minikafka.broker.metadata.MetadataCommand.CreatePartitions;
 import io.minikafka.broker.metadata.MetadataCommand.CreateTopic;
@@ -41,6 +42,12 @@ public final class CommandJson {
                     TopicJson.readConfigs(in.object("set")),
                     Set.copyOf(in.strings("unset")));
         }
+        if (in.has("alterGroupConfigs")) {
+            return new AlterGroupConfigs(
+                    in.string("alterGroupConfigs"),
+                    TopicJson.readConfigs(in.object("set")),
+                    Set.copyOf(in.strings("unset")));
+        }
         if (in.has("deleteTopic")) {
             return new DeleteTopic(in.string("deleteTopic"), in.string("topicId", ""));
         }
@@ -64,6 +71,9 @@ public final class CommandJson {
             writeEdits(out, alter.set(), alter.unset());
         } else if (command instanceof AlterBrokerConfigs alter) {
             out.writeNumberField("alterBrokerConfigs", alter.broker());
+            writeEdits(out, alter.set(), alter.unset());
+        } else if (command instanceof AlterGroupConfigs alter) {
+            out.writeStringField("alterGroupConfigs", alter.group());
             writeEdits(out, alter.set(), alter.unset());
         } else if (command instanceof DeleteTopic delete) {
             out.writeStringField("deleteTopic", delete.name());

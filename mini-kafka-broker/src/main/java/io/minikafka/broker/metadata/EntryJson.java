@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.minikafka.broker.metadata.MetadataChange.ChangeSecurity;
 import io.minikafka.broker.metadata.MetadataChange.PutBroker;
 import io.minikafka.broker.metadata.MetadataChange.PutBrokerConfigs;
+import io.minikafka.broker.metadata.MetadataChange.PutGroupConfigs;
 import io.minikafka.broker.metadata.MetadataChange.PutNextProducerId;
 import io.minikafka.broker.metadata.MetadataChange.PutPartition;
 import io.minikafka.broker.metadata.MetadataChange.PutTopic;
@@ -47,6 +48,9 @@ public final class EntryJson {
         if (in.has("putBrokerConfigs")) {
             return new PutBrokerConfigs(in.int32("putBrokerConfigs"), TopicJson.readConfigs(in.object("configs")));
         }
+        if (in.has("putGroupConfigs")) {
+            return new PutGroupConfigs(in.string("putGroupConfigs"), TopicJson.readConfigs(in.object("configs")));
+        }
         if (in.has("security")) {
             return new ChangeSecurity(SecurityJson.readChange(in.object("security")));
         }
@@ -85,6 +89,9 @@ public final class EntryJson {
             out.writeNumberField("removeBroker", remove.id());
         } else if (change instanceof PutBrokerConfigs put) {
             out.writeNumberField("putBrokerConfigs", put.broker());
+            TopicJson.writeConfigs(out, "configs", put.configs());
+        } else if (change instanceof PutGroupConfigs put) {
+            out.writeStringField("putGroupConfigs", put.group());
             TopicJson.writeConfigs(out, "configs", put.configs());
         } else if (change instanceof ChangeSecurity security) {
             out.writeFieldName("security");

@@ -21,6 +21,9 @@ public sealed interface MetadataChange {
     /** Replaces the dynamic configs of a broker, or those of {@link BrokerConfigs#ALL}. */
     record PutBrokerConfigs(int broker, Map<String, String> configs) implements MetadataChange {}
 
+    /** Replaces the configs of a group. */
+    record PutGroupConfigs(String group, Map<String, String> configs) implements MetadataChange {}
+
     /** All smaller producer ids are assigned. */
     record PutNextProducerId(long next) implements MetadataChange {}
 }

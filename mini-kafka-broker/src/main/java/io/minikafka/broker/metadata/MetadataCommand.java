@@ -182,6 +182,34 @@ public sealed interface MetadataCommand {
         }
     }
 
+    /** Sets and unsets configs of a group. The caller has checked them. */
+    record AlterGroupConfigs(String group, Map<String, String> set, Set<String> unset) implements MetadataCommand {
+        @Override
+        public int format() {
+            return MetadataFormat.QUEUES;
+        }
+
+        @Override
+        public String name() {
+            return "";
+        }
+
+        @Override
+        public MetadataImage applyTo(MetadataImage image) {
+            Map<String, String> configs = new TreeMap<>(image.groupConfigs().of(group));
+            configs.keySet().removeAll(unset);
+            configs.putAll(set);
+            GroupConfigs after = image.groupConfigs().with(Map.of(group, configs));
+            if (after.byGroup().size() > GroupConfigs.MAX_GROUPS) {
+                throw BrokerException.ofElement(
+                        ErrorCode.POLICY_VIOLATION,
+                        "with group " + group + ", " + after.byGroup().size() + " groups would have configs; allowed: "
+                                + GroupConfigs.MAX_GROUPS + ". Unset those of groups that nobody needs");
+            }
+            return image.with(after);
+        }
+    }
+
     /** Changes users, permissions or quotas. */
     record ChangeSecurity(SecurityChange change) implements MetadataCommand {
         @Override

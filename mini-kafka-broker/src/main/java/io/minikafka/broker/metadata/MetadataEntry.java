@@ -3,6 +3,7 @@ package io.minikafka.broker.metadata;
 import io.minikafka.broker.metadata.MetadataChange.ChangeSecurity;
 import io.minikafka.broker.metadata.MetadataChange.PutBroker;
 import io.minikafka.broker.metadata.MetadataChange.PutBrokerConfigs;
+import io.minikafka.broker.metadata.MetadataChange.PutGroupConfigs;
 import io.minikafka.broker.metadata.MetadataChange.PutNextProducerId;
 import io.minikafka.broker.metadata.MetadataChange.PutPartition;
 import io.minikafka.broker.metadata.MetadataChange.PutTopic;
@@ -35,6 +36,7 @@ public record MetadataEntry(long base, List<MetadataChange> changes) {
         SecurityImage security = image.security();
         BrokerConfigs configs = image.brokerConfigs();
         Map<String, List<PartitionImage>> changed = new TreeMap<>(); // copied once, however many partitions change
+        Map<String, Map<String, String>> ofGroups = new TreeMap<>();
         for (MetadataChange change : changes) {
             if (change instanceof PutTopic put) {
                 topics.put(put.topic().name(), put.topic());
@@ -54,6 +56,8 @@ public record MetadataEntry(long base, List<MetadataChange> changes) {
                 configs = configs.with(remove.id(), Map.of());
             } else if (change instanceof PutBrokerConfigs put) {
                 configs = configs.with(put.broker(), put.configs());
+            } else if (change instanceof PutGroupConfigs put) {
+                ofGroups.put(put.group(), put.configs());
             } else if (change instanceof ChangeSecurity next) {
                 security = next.change().applyTo(security);
             } else if (change instanceof PutNextProducerId put) {
@@ -62,6 +66,8 @@ public record MetadataEntry(long base, List<MetadataChange> changes) {
         }
         changed.forEach(
                 (name, partitions) -> topics.computeIfPresent(name, (n, topic) -> topic.withReplicas(partitions)));
-        return new MetadataImage(image.version() + 1, topics, brokers, nextProducerId, security, configs);
+        GroupConfigs groups =
+                ofGroups.isEmpty() ? image.groupConfigs() : image.groupConfigs().with(ofGroups);
+        return new MetadataImage(image.version() + 1, topics, brokers, nextProducerId, security, configs, groups);
     }
 }

@@ -22,6 +22,9 @@ public final class MetadataFeatures {
         if (!image.brokerConfigs().isEmpty()) {
             features.add(FolderFeature.BROKER_CONFIGS);
         }
+        if (!image.groupConfigs().isEmpty()) {
+            features.add(FolderFeature.GROUP_CONFIGS);
+        }
         for (BrokerImage broker : image.brokers().values()) {
             add(broker, features);
         }
@@ -45,6 +48,8 @@ public final class MetadataFeatures {
                 add(put.broker(), features);
             } else if (change instanceof MetadataChange.PutBrokerConfigs) {
                 features.add(FolderFeature.BROKER_CONFIGS);
+            } else if (change instanceof MetadataChange.PutGroupConfigs) {
+                features.add(FolderFeature.GROUP_CONFIGS);
             }
         }
         return features;
@@ -77,6 +82,8 @@ public final class MetadataFeatures {
                         "remote.log.delete.on.disable",
                         "local.retention.ms",
                         "local.retention.bytes" -> features.add(FolderFeature.KAFKA_TOPIC_CONFIGS);
+                case "retention.consumed.by", "errors.deadletterqueue.group.enable" ->
+                    features.add(FolderFeature.QUEUE_TOPICS);
                 default -> {
                     if (isBelowFormerMinimum(config.getKey(), config.getValue())) {
                         features.add(FolderFeature.KAFKA_TOPIC_CONFIGS);

@@ -28,13 +28,19 @@ public final class MetadataFormat {
     /** A topic can have each config of Kafka in Kafka's range, and brokers have {@link BrokerConfigs}. */
     static final int KAFKA_CONFIGS = 5;
 
-    public static final int NEWEST = KAFKA_CONFIGS;
+    /** Groups have {@link GroupConfigs}, topics have configs for queues, and coordinators store share groups. */
+    public static final int QUEUES = 6;
+
+    public static final int NEWEST = QUEUES;
 
     private MetadataFormat() {}
 
     /** What a broker must have to serve a topic with these configs. */
     static int ofConfigs(Map<String, String> configs) {
         Set<FolderFeature> features = MetadataFeatures.of(configs);
+        if (features.contains(FolderFeature.QUEUE_TOPICS)) {
+            return QUEUES;
+        }
         if (features.contains(FolderFeature.KAFKA_TOPIC_CONFIGS)) {
             return KAFKA_CONFIGS;
         }
@@ -43,8 +49,12 @@ public final class MetadataFormat {
 
     /** The ids of the brokers that do not understand the command. */
     public static List<Integer> tooOld(Map<Integer, BrokerImage> brokers, MetadataCommand command) {
+        return tooOld(brokers, command.format());
+    }
+
+    private static List<Integer> tooOld(Map<Integer, BrokerImage> brokers, int format) {
         return brokers.values().stream()
-                .filter(broker -> broker.format() < command.format())
+                .filter(broker -> broker.format() < format)
                 .map(BrokerImage::id)
                 .toList();
     }
@@ -55,12 +65,17 @@ public final class MetadataFormat {
      * @throws BrokerException {@link ErrorCode#UNSUPPORTED_VERSION} if not
      */
     public static <C extends MetadataCommand> C requireAll(Map<Integer, BrokerImage> brokers, C command) {
-        List<Integer> older = tooOld(brokers, command);
+        requireAll(brokers, command.format());
+        return command;
+    }
+
+    /** The same check for a format. */
+    public static void requireAll(Map<Integer, BrokerImage> brokers, int format) {
+        List<Integer> older = tooOld(brokers, format);
         if (!older.isEmpty()) {
             throw BrokerException.ofElement(
                     ErrorCode.UNSUPPORTED_VERSION,
                     "the brokers " + older + " have to be upgraded before the cluster can do this");
         }
-        return command;
     }
 }

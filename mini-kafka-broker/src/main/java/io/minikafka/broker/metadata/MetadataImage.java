@@ -20,7 +20,8 @@ public record MetadataImage(
         Map<Integer, BrokerImage> brokers,
         long nextProducerId,
         SecurityImage security,
-        BrokerConfigs brokerConfigs) {
+        BrokerConfigs brokerConfigs,
+        GroupConfigs groupConfigs) {
     public static final MetadataImage EMPTY = new MetadataImage(Map.of(), 0);
 
     public MetadataImage {
@@ -28,14 +29,14 @@ public record MetadataImage(
         brokers = Collections.unmodifiableMap(new TreeMap<>(brokers));
     }
 
-    /** Metadata in which nobody has changed settings of brokers. */
+    /** Metadata in which nobody has changed settings of brokers or groups. */
     public MetadataImage(
             long version,
             Map<String, TopicImage> topics,
             Map<Integer, BrokerImage> brokers,
             long nextProducerId,
             SecurityImage security) {
-        this(version, topics, brokers, nextProducerId, security, BrokerConfigs.EMPTY);
+        this(version, topics, brokers, nextProducerId, security, BrokerConfigs.EMPTY, GroupConfigs.EMPTY);
     }
 
     /** The metadata of a broker without a cluster and without users. */
@@ -59,7 +60,7 @@ public record MetadataImage(
     }
 
     public MetadataImage withNextProducerId(long next) {
-        return new MetadataImage(version, topics, brokers, next, security, brokerConfigs);
+        return new MetadataImage(version, topics, brokers, next, security, brokerConfigs, groupConfigs);
     }
 
     /** Without users, permissions and quotas, for everybody else than brokers. */
@@ -68,7 +69,7 @@ public record MetadataImage(
     }
 
     MetadataImage with(SecurityImage newSecurity) {
-        return new MetadataImage(version, topics, brokers, nextProducerId, newSecurity, brokerConfigs);
+        return new MetadataImage(version, topics, brokers, nextProducerId, newSecurity, brokerConfigs, groupConfigs);
     }
 
     /** How many partitions all topics have. */
@@ -88,10 +89,14 @@ public record MetadataImage(
     }
 
     MetadataImage with(Map<String, TopicImage> newTopics) {
-        return new MetadataImage(version, newTopics, brokers, nextProducerId, security, brokerConfigs);
+        return new MetadataImage(version, newTopics, brokers, nextProducerId, security, brokerConfigs, groupConfigs);
     }
 
     MetadataImage with(BrokerConfigs newConfigs) {
-        return new MetadataImage(version, topics, brokers, nextProducerId, security, newConfigs);
+        return new MetadataImage(version, topics, brokers, nextProducerId, security, newConfigs, groupConfigs);
+    }
+
+    MetadataImage with(GroupConfigs newConfigs) {
+        return new MetadataImage(version, topics, brokers, nextProducerId, security, brokerConfigs, newConfigs);
     }
 }

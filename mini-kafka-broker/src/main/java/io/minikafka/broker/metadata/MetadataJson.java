@@ -59,7 +59,16 @@ public final class MetadataJson {
                         .collect(Collectors.toMap(BrokerImage::id, Function.identity())),
                 in.int64("nextProducerId", 0, Long.MAX_VALUE),
                 in.has("security") ? SecurityJson.readImage(in.object("security")) : SecurityImage.EMPTY,
-                readBrokerConfigs(in));
+                readBrokerConfigs(in),
+                readGroupConfigs(in));
+    }
+
+    private static GroupConfigs readGroupConfigs(JsonObject in) {
+        Map<String, Map<String, String>> byGroup = new HashMap<>();
+        for (JsonObject group : in.listOrEmpty("groupConfigs", object -> object)) {
+            byGroup.put(group.string("group"), TopicJson.readConfigs(group.object("configs")));
+        }
+        return GroupConfigs.EMPTY.with(byGroup);
     }
 
     private static BrokerConfigs readBrokerConfigs(JsonObject in) {
@@ -142,6 +151,9 @@ public final class MetadataJson {
         if (!image.brokerConfigs().isEmpty()) {
             write(out, image.brokerConfigs());
         }
+        if (!image.groupConfigs().isEmpty()) {
+            write(out, image.groupConfigs());
+        }
         out.writeArrayFieldStart("topics");
         for (TopicImage topic : image.topics().values()) {
             TopicJson.write(out, topic);
@@ -161,6 +173,17 @@ public final class MetadataJson {
             out.writeStartObject();
             out.writeNumberField("broker", broker);
             TopicJson.writeConfigs(out, "configs", configs.of(broker));
+            out.writeEndObject();
+        }
+        out.writeEndArray();
+    }
+
+    private static void write(JsonGenerator out, GroupConfigs configs) throws IOException {
+        out.writeArrayFieldStart("groupConfigs");
+        for (String group : configs.byGroup().keySet()) {
+            out.writeStartObject();
+            out.writeStringField("group", group);
+            TopicJson.writeConfigs(out, "configs", configs.of(group));
             out.writeEndObject();
         }
         out.writeEndArray();

@@ -17,7 +17,10 @@ public enum FolderFeature {
     IMMEDIATE_FLUSH(3, "a topic with flush.ms=0"),
     KAFKA_TOPIC_CONFIGS(3, "a topic config, or a value of one, that older versions refuse"),
     BROKER_CONFIGS(3, "settings that were changed while the broker ran"),
-    NODE_ROLES(3, "a node that is only a broker, or only a controller");
+    NODE_ROLES(3, "a node that is only a broker, or only a controller"),
+    GROUP_CONFIGS(3, "configs of a group"),
+    QUEUE_TOPICS(3, "a topic config for queues"),
+    SHARE_GROUPS(3, "a share group");
 
     private final int format;
     private final String description;

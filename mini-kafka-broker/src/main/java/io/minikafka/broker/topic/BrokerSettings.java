@@ -4,6 +4,7 @@ import io.minikafka.common.config.Key;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The settings with which the broker was started.
@@ -26,6 +27,10 @@ public record BrokerSettings(List<Key<?>> keys, Map<String, String> given, Map<S
             }
         }
         return Map.copyOf(shown);
+    }
+
+    Optional<Key<?>> key(String name) {
+        return keys.stream().filter(key -> key.name().equals(name)).findFirst();
     }
 
     ConfigSource sourceOf(String name) {

@@ -98,6 +98,7 @@ public record TopicConfig(
             configs.forEach(TopicConfig::requireAllowed);
             Settings settings = parse(configs, defaults);
             requireLagsInOrder(settings);
+            requireFewGroups(settings.get(TopicOnlyConfigs.CONSUMED_BY));
             return of(settings);
         } catch (ConfigException e) {
             String problems = e.getMessage().replace(System.lineSeparator(), "; ");
@@ -131,6 +132,13 @@ public record TopicConfig(
                 .ifPresent(problem -> {
                     throw new ConfigException(problem);
                 });
+    }
+
+    private static void requireFewGroups(List<String> groups) {
+        if (groups.size() > TopicOnlyConfigs.MAX_CONSUMED_BY) {
+            throw new ConfigException(TopicOnlyConfigs.CONSUMED_BY.name() + " has " + groups.size()
+                    + " groups; allowed: " + TopicOnlyConfigs.MAX_CONSUMED_BY);
+        }
     }
 
     private static void requireLagsInOrder(Settings settings) {

@@ -8,7 +8,24 @@ import java.util.List;
 final class TopicOnlyConfigs {
     private static final String NO_TIERS = "Without effect: there is no tiered storage";
 
+    static final int MAX_CONSUMED_BY = 100;
+
+    static final Key<List<String>> CONSUMED_BY = new Key<>(
+            "retention.consumed.by",
+            "",
+            Parser.anyNumberOf(Parser.word()),
+            "Up to " + MAX_CONSUMED_BY
+                    + " share groups. Records are deleted when all of them have finished these and all"
+                    + " earlier ones; retention.ms and retention.bytes apply as well");
+    static final Key<Boolean> DEAD_LETTERS = new Key<>(
+            "errors.deadletterqueue.group.enable",
+            "false",
+            Parser.bool(),
+            "Whether share groups may write their dead letters to this topic");
+
     static final List<Key<?>> KEYS = List.of(
+            CONSUMED_BY,
+            DEAD_LETTERS,
             ThrottledReplicas.LEADERS,
             ThrottledReplicas.FOLLOWERS,
             new Key<>(

@@ -49,7 +49,8 @@ final class RandomMetadata {
                 some(this::broker).collect(Collectors.toMap(BrokerImage::id, Function.identity(), (a, b) -> a)),
                 number(),
                 random.nextBoolean() ? SecurityImage.EMPTY : security(),
-                BrokerConfigs.EMPTY.with(BrokerConfigs.ALL, configs()).with(id(), configs()));
+                BrokerConfigs.EMPTY.with(BrokerConfigs.ALL, configs()).with(id(), configs()),
+                GroupConfigs.EMPTY.with(Map.of(text(), configs())));
     }
 
     private Map<String, String> configs() {

@@ -1,0 +1,61 @@
+package io.minikafka.broker.metadata;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The configs that were set for single groups, which need not exist. Immutable. */
+public final class GroupConfigs {
+    /** The most groups that have configs. */
+    public static final int MAX_GROUPS = 10_000;
+
+    public static final GroupConfigs EMPTY = new GroupConfigs(new TreeMap<>());
+
+    private final SortedMap<String, Map<String, String>> byGroup;
+
+    private GroupConfigs(SortedMap<String, Map<String, String>> byGroup) {
+        this.byGroup = Collections.unmodifiableSortedMap(byGroup);
+    }
+
+    /** Sorted by group id; none of the maps is empty. */
+    public Map<String, Map<String, String>> byGroup() {
+        return byGroup;
+    }
+
+    public boolean isEmpty() {
+        return byGroup.isEmpty();
+    }
+
+    public Map<String, String> of(String group) {
+        return byGroup.getOrDefault(group, Map.of());
+    }
+
+    /** Returns these configs with the given ones in place of all that their groups have. */
+    public GroupConfigs with(Map<String, Map<String, String>> replaced) {
+        SortedMap<String, Map<String, String>> changed = new TreeMap<>(byGroup);
+        replaced.forEach((group, configs) -> {
+            if (configs.isEmpty()) {
+                changed.remove(group);
+            } else {
+                changed.put(group, Collections.unmodifiableMap(new TreeMap<>(configs)));
+            }
+        });
+        return new GroupConfigs(changed);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof GroupConfigs configs && byGroup.equals(configs.byGroup);
+    }
+
+    @Override
+    public int hashCode() {
+        return byGroup.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return byGroup.toString();
+    }
+}

@@ -1,0 +1,131 @@
+package io.minikafka.broker.topic;
+
+import io.minikafka.common.TopicName;
+import io.minikafka.common.config.Key;
+import io.minikafka.common.config.Parser;
+import io.minikafka.common.error.BrokerException;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Optional;
+
+/** The table of the configs of a group. If the broker has the setting {@code group.NAME}, that is the default of {@code NAME}. */
+public final class GroupConfigKeys {
+    static final int MAX_VALUE_BYTES = 1024;
+    static final int MAX_BACKOFF_STEPS = 20;
+
+    private static final String BY_DURATION = "by_duration:";
+    private static final String AT_ONCE = "Without effect: the coordinator assigns partitions at once";
+    private static final String NO_STREAMS = "Without effect: there are no groups of the streams protocol";
+    private static final Parser<Integer> NOT_NEGATIVE = Parser.int32(0, Integer.MAX_VALUE);
+
+    static final Key<String> OFFSET_RESET = new Key<>(
+            "share.auto.offset.reset",
+            "latest",
+            new Parser<>(
+                    "latest, earliest, or by_duration: and a duration of ISO 8601, such as by_duration:PT1H", text -> {
+                        if (!text.equals("latest")
+                                && !text.equals("earliest")
+                                && lookBack(text).isEmpty()) {
+                            throw new IllegalArgumentException();
+                        }
+                        return text;
+                    }),
+            "Where the queue begins in a topic that it has not read before");
+    static final Key<String> ISOLATION = new Key<>(
+            "share.isolation.level",
+            "read_uncommitted",
+            Parser.oneOf("read_uncommitted", "read_committed"),
+            "With read_committed, the records of a transaction are only delivered if it commits");
+    static final Key<Boolean> RENEW =
+            new Key<>("share.renew.acknowledge.enable", "true", Parser.bool(), "Whether workers may renew their locks");
+    static final Key<Integer> LOCK_MS = inherited("share.record.lock.duration.ms", GroupDefaults.LOCK_MS);
+    static final Key<Integer> DELIVERY_LIMIT = inherited("share.delivery.count.limit", GroupDefaults.DELIVERIES);
+    static final Key<Integer> MAX_LOCKS = inherited("share.partition.max.record.locks", GroupDefaults.LOCKS);
+    static final Key<Integer> MAX_WAITING = inherited("share.partition.max.waiting.records", GroupDefaults.WAITING);
+    static final Key<List<Long>> BACKOFF_MS = new Key<>(
+            "share.redelivery.backoff.ms",
+            "",
+            Parser.anyNumberOf(Parser.int64(0, Long.MAX_VALUE)),
+            "How long a record waits after its first, second and further failure, in ms. The last of at most "
+                    + MAX_BACKOFF_STEPS + " steps repeats, and no wait is longer than 366 days");
+    static final Key<Boolean> DELAY = new Key<>(
+            "share.delay.enable",
+            "false",
+            Parser.bool(),
+            "Whether the headers x-delay and x-deliver-at say when a record is first delivered");
+    static final Key<String> ORDERING = new Key<>(
+            "share.ordering",
+            "none",
+            Parser.oneOf("none", "key"),
+            "With key, a record waits until all earlier records of its key in the partition are finished");
+    static final Key<String> DEAD_LETTER_TOPIC = new Key<>(
+            "errors.deadletterqueue.topic.name",
+            "",
+            new Parser<>("the name of a topic, or nothing", GroupConfigKeys::topicOrNothing),
+            "The topic that gets dead records; without one they are dropped. It needs errors.deadletterqueue.group.enable=true,"
+                    + " and who names it needs WRITE on it");
+    static final Key<Boolean> COPY_RECORD = new Key<>(
+            "errors.deadletterqueue.copy.record.enable",
+            "true",
+            Parser.bool(),
+            "Whether a dead letter has the key, value and headers of its record, or only says where the record was");
+    static final Key<Integer> SHARE_SESSION_MS = inherited("share.session.timeout.ms", GroupDefaults.POSITIVE);
+    static final Key<Integer> SHARE_HEARTBEAT_MS = inherited("share.heartbeat.interval.ms", GroupDefaults.POSITIVE);
+    static final Key<Integer> CONSUMER_SESSION_MS = inherited("consumer.session.timeout.ms", GroupDefaults.POSITIVE);
+    static final Key<Integer> CONSUMER_HEARTBEAT_MS =
+            inherited("consumer.heartbeat.interval.ms", GroupDefaults.POSITIVE);
+
+    /** In the order of {@code docs/config.md}. */
+    public static final List<Key<?>> ALL = List.of(
+            OFFSET_RESET,
+            ISOLATION,
+            RENEW,
+            LOCK_MS,
+            DELIVERY_LIMIT,
+            MAX_LOCKS,
+            MAX_WAITING,
+            BACKOFF_MS,
+            DELAY,
+            ORDERING,
+            DEAD_LETTER_TOPIC,
+            COPY_RECORD,
+            SHARE_SESSION_MS,
+            SHARE_HEARTBEAT_MS,
+            CONSUMER_SESSION_MS,
+            CONSUMER_HEARTBEAT_MS,
+            new Key<>("share.assignment.interval.ms", "1000", NOT_NEGATIVE, AT_ONCE),
+            new Key<>("share.assignor.offload.enable", "true", Parser.bool(), AT_ONCE),
+            new Key<>("consumer.assignment.interval.ms", "1000", NOT_NEGATIVE, AT_ONCE),
+            new Key<>("streams.session.timeout.ms", "45000", GroupDefaults.POSITIVE, NO_STREAMS),
+            new Key<>("streams.heartbeat.interval.ms", "5000", GroupDefaults.POSITIVE, NO_STREAMS),
+            new Key<>("streams.num.standby.replicas", "0", NOT_NEGATIVE, NO_STREAMS),
+            new Key<>("streams.initial.rebalance.delay.ms", "3000", NOT_NEGATIVE, NO_STREAMS),
+            new Key<>("streams.assignment.interval.ms", "1000", NOT_NEGATIVE, NO_STREAMS));
+
+    private GroupConfigKeys() {}
+
+    /** The duration in a value of {@link #OFFSET_RESET}; empty if it has none, or a wrong one. */
+    static Optional<Duration> lookBack(String reset) {
+        try {
+            return Optional.of(reset)
+                    .filter(text -> text.startsWith(BY_DURATION))
+                    .map(text -> Duration.parse(text.substring(BY_DURATION.length())))
+                    .filter(duration -> !duration.isNegative());
+        } catch (DateTimeParseException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Key<Integer> inherited(String name, Parser<Integer> parser) {
+        return new Key<>(name, "", parser, GroupDefaults.PREFIX + name + " of this group");
+    }
+
+    private static String topicOrNothing(String text) {
+        try {
+            return text.isEmpty() ? text : TopicName.check(text);
+        } catch (BrokerException e) {
+            throw new IllegalArgumentException(e);
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package io.minikafka.broker.topic;
+
+import io.minikafka.common.config.Key;
+import io.minikafka.common.config.Parser;
+import java.util.List;
+
+/** The broker settings that are the defaults of {@link GroupConfigKeys}: each has the name of its config after {@code group.}. */
+public final class GroupDefaults {
+    static final String PREFIX = "group.";
+    static final Parser<Integer> LOCK_MS = Parser.int32(100, 43_200_000);
+    static final Parser<Integer> DELIVERIES = Parser.int32(2, 1000);
+    static final Parser<Integer> LOCKS = Parser.int32(1, 10_000);
+    static final Parser<Integer> WAITING = Parser.int32(1, 1_000_000);
+    static final Parser<Integer> POSITIVE = Parser.int32(1, Integer.MAX_VALUE);
+
+    public static final List<Key<?>> KEYS = List.of(
+            new Key<>(
+                    "group.share.record.lock.duration.ms",
+                    "30000",
+                    LOCK_MS,
+                    "How long a worker of a queue holds a record unless it renews the lock, in ms"),
+            new Key<>(
+                    "group.share.delivery.count.limit",
+                    "5",
+                    DELIVERIES,
+                    "How often a record of a queue is delivered at most; then it is dead"),
+            new Key<>(
+                    "group.share.partition.max.record.locks",
+                    "2000",
+                    LOCKS,
+                    "Most records of a partition that the workers of a queue hold at once"),
+            new Key<>(
+                    "group.share.partition.max.waiting.records",
+                    "100000",
+                    WAITING,
+                    "Most records of a partition that wait in a queue for their time, their key or their dead letter; then no"
+                            + " new record is read"),
+            new Key<>(
+                    "group.share.session.timeout.ms",
+                    "45000",
+                    POSITIVE,
+                    "Session timeout of the members of share groups, in ms"),
+            new Key<>(
+                    "group.share.heartbeat.interval.ms",
+                    "5000",
+                    POSITIVE,
+                    "Heartbeat interval of the members of share groups, in ms; at most a third of their session timeout"));
+
+    private GroupDefaults() {}
+}

@@ -1,0 +1,90 @@
+package io.minikafka.broker.topic;
+
+import io.minikafka.broker.metadata.GroupConfigs;
+import io.minikafka.broker.metadata.MetadataStore;
+import io.minikafka.common.config.Key;
+import io.minikafka.common.config.Settings;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/**
+ * The settings that apply to a group now: its configs in the metadata, and the broker's defaults for the rest.
+ *
+ * <p>Threads: any. Each instance has a cache of its own, and no other state.
+ */
+public final class GroupSettings {
+    private final MetadataStore metadata;
+    private final BrokerSettings broker;
+    private volatile Cache cache; // null before the first share group; replaced by whoever sees newer configs
+
+    /** The groups without configs share the entry of the empty name. */
+    private record Cache(GroupConfigs source, Map<String, ShareSettings> parsed) {}
+
+    public GroupSettings(MetadataStore metadata, BrokerSettings broker) {
+        this.metadata = metadata;
+        this.broker = broker;
+    }
+
+    /** Cheap enough for each request. */
+    @SuppressWarnings("ReferenceEquality") // images share the object until a config of a group changes
+    public ShareSettings share(String group) {
+        GroupConfigs configs = metadata.image().groupConfigs();
+        Cache current = cache;
+        if (current == null || current.source != configs) {
+            current = new Cache(configs, new ConcurrentHashMap<>());
+            cache = current;
+        }
+        Map<String, String> own = configs.of(group);
+        return current.parsed.computeIfAbsent(own.isEmpty() ? "" : group, name -> ShareSettings.of(parse(own)));
+    }
+
+    /** The group's own {@code consumer.session.timeout.ms}. */
+    public OptionalInt consumerSessionTimeoutMs(String group) {
+        return own(group, "consumer.session.timeout.ms");
+    }
+
+    /** The group's own {@code consumer.heartbeat.interval.ms}. */
+    public OptionalInt consumerHeartbeatIntervalMs(String group) {
+        return own(group, "consumer.heartbeat.interval.ms");
+    }
+
+    /** {@code listener} gets each group whose configs have changed, on the metadata thread. {@link #share} has the change by then. */
+    public void onChange(Consumer<String> listener) {
+        metadata.onChange((before, after) -> {
+            GroupConfigs old = before.groupConfigs();
+            GroupConfigs now = after.groupConfigs();
+            if (!old.equals(now)) {
+                Set<String> groups = new HashSet<>(old.byGroup().keySet());
+                groups.addAll(now.byGroup().keySet());
+                groups.stream()
+                        .filter(group -> !old.of(group).equals(now.of(group)))
+                        .forEach(listener);
+            }
+        });
+    }
+
+    /** @throws io.minikafka.common.config.ConfigException that names every wrong config */
+    Settings parse(Map<String, String> configs) {
+        Map<String, String> texts = new HashMap<>(configs);
+        for (Key<?> key : GroupConfigKeys.ALL) {
+            brokerKey(key).ifPresent(inherited -> texts.putIfAbsent(key.name(), broker.valueOf(inherited)));
+        }
+        return Settings.parse(GroupConfigKeys.ALL, texts);
+    }
+
+    /** The setting of the broker that is the default of a config. */
+    Optional<Key<?>> brokerKey(Key<?> config) {
+        return broker.key(GroupDefaults.PREFIX + config.name());
+    }
+
+    private OptionalInt own(String group, String name) {
+        String value = metadata.image().groupConfigs().of(group).get(name);
+        return value == null ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(value.trim()));
+    }
+}
