@@ -118,6 +118,46 @@ public interface Admin extends AutoCloseable {
     /** Deletes groups and their committed offsets. Fails with NON_EMPTY_GROUP or GROUP_ID_NOT_FOUND. */
     AdminResults<String, Void> deleteGroups(Collection<String> groupIds);
 
+    /**
+     * Describes share groups: workers, and the records of each partition by their state. Fails with GROUP_ID_NOT_FOUND, also for a
+     * group of another type.
+     */
+    default AdminResults<String, ShareGroupDescription> describeShareGroups(Collection<String> groupIds) {
+        throw new UnsupportedOperationException("describeShareGroups");
+    }
+
+    /**
+     * Lets a share group without members begin again at these offsets: it forgets which later records are finished. Creates the
+     * share group if it does not exist. Fails as {@link #resetOffsets(String, Map, Execution)}, or with GROUP_ID_NOT_FOUND for a
+     * group of another type.
+     */
+    default AdminResults<TopicPartition, OffsetReset> alterShareGroupOffsets(
+            String groupId, Map<TopicPartition, OffsetSpec> specs, Execution execution) {
+        throw new UnsupportedOperationException("alterShareGroupOffsets");
+    }
+
+    /**
+     * Makes a share group without members forget topics. Fails with NON_EMPTY_GROUP, GROUP_ID_NOT_FOUND or
+     * UNKNOWN_TOPIC_OR_PARTITION. {@link #deleteGroups} deletes a whole share group.
+     */
+    default AdminResults<String, Void> deleteShareGroupOffsets(String groupId, Collection<String> names) {
+        throw new UnsupportedOperationException("deleteShareGroupOffsets");
+    }
+
+    /**
+     * All configs of a group, including defaults. The group need not exist.
+     */
+    default CompletableFuture<List<ConfigEntry>> describeGroupConfigs(String groupId) {
+        throw new UnsupportedOperationException("describeGroupConfigs");
+    }
+
+    /**
+     * Changes configs of a group, which need not exist: all or none. Fails with INVALID_CONFIG or POLICY_VIOLATION.
+     */
+    default CompletableFuture<Void> alterGroupConfigs(String groupId, ConfigChanges changes, Execution execution) {
+        throw new UnsupportedOperationException("alterGroupConfigs");
+    }
+
     /** All transactional ids, in their order. */
     CompletableFuture<List<TransactionListing>> listTransactions();
 

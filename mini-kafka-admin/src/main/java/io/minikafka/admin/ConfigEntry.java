@@ -2,7 +2,7 @@ package io.minikafka.admin;
 
 import io.minikafka.common.api.DescribeConfigs;
 
-/** A setting of a topic or broker, and where its value comes from. Immutable. */
+/** A setting of a topic, group or broker, and where its value comes from. Immutable. */
 public final class ConfigEntry {
     /** Where a value comes from. */
     public enum Source {
@@ -23,7 +23,9 @@ public final class ConfigEntry {
         /** Set for this broker while it ran. */
         DYNAMIC_BROKER("dynamic broker"),
         /** Set for all brokers while they ran. */
-        DYNAMIC_DEFAULT("dynamic default");
+        DYNAMIC_DEFAULT("dynamic default"),
+        /** Set for the group. */
+        GROUP("group");
 
         private final String wireName;
 

@@ -5,10 +5,15 @@ import static io.minikafka.admin.TopicCalls.outcomes;
 
 import io.minikafka.admin.Batch.Outcome;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.AlterConfigs;
 import io.minikafka.common.api.DeleteGroups;
+import io.minikafka.common.api.DeleteShareGroupOffsets;
+import io.minikafka.common.api.DescribeConfigs;
 import io.minikafka.common.api.DescribeGroups;
+import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.api.ListGroups;
 import io.minikafka.common.client.CoordinatorKey;
+import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.RpcError;
 import java.util.Collection;
@@ -17,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The requests about groups. For any thread. */
@@ -32,7 +38,8 @@ final class GroupCalls {
                 .thenApply(results -> results.stream()
                         .flatMap(result -> result.groups.stream())
                         .sorted(Comparator.comparing(group -> group.groupId))
-                        .map(group -> new GroupListing(group.groupId, GroupState.of(group.state)))
+                        .map(group ->
+                                new GroupListing(group.groupId, GroupState.of(group.state), GroupType.of(group.type)))
                         .collect(Collectors.toUnmodifiableList()));
     }
 
@@ -72,13 +79,68 @@ final class GroupCalls {
     }
 
     AdminResults<TopicPartition, OffsetReset> reset(
-            String groupId, Map<TopicPartition, OffsetSpec> specs, Execution execution) {
-        OffsetResetPlan plan = new OffsetResetPlan(calls, groupId, execution);
+            String groupId, boolean share, Map<TopicPartition, OffsetSpec> specs, Execution execution) {
+        OffsetResetPlan plan = new OffsetResetPlan(calls, groupId, share, execution);
         return Batch.start(
                 calls,
                 "resetting offsets of group " + groupId,
                 plan.elements(specs),
                 batch -> plan.attempt(batch).thenApply(GroupCalls::resets));
+    }
+
+    AdminResults<String, ShareGroupDescription> describeShare(Collection<String> groupIds) {
+        return Batch.start(
+                calls,
+                "describing share groups " + groupIds,
+                byThemselves(groupIds),
+                batch -> calls.routes()
+                        .toCoordinators(
+                                batch,
+                                CoordinatorKey::ofGroup,
+                                (broker, ids) -> calls.send(broker, new DescribeQueues.Request(ids))
+                                        .thenApply(result -> outcomes(
+                                                result.groups, group -> group.error, ShareGroupDescription::new))));
+    }
+
+    AdminResults<String, Void> deleteShareOffsets(String groupId, Collection<String> topics) {
+        return Batch.start(
+                calls,
+                "deleting offsets of share group " + groupId,
+                byThemselves(topics),
+                batch -> calls.routes()
+                        .toCoordinator(
+                                CoordinatorKey.ofGroup(groupId), new DeleteShareGroupOffsets.Request(groupId, batch))
+                        .thenApply(result -> outcomes(result.topics, topic -> topic.error)));
+    }
+
+    CompletableFuture<List<ConfigEntry>> describeConfigs(String groupId) {
+        DescribeConfigs.Request request =
+                new DescribeConfigs.Request(List.of(), false, DescribeConfigs.View.SETTINGS, List.of(groupId));
+        return calls.retrying(
+                "describing the configs of group " + groupId,
+                () -> calls.send(request)
+                        .thenApply(result -> TopicCalls.entries(only(result.groups, group -> group.error).configs)));
+    }
+
+    CompletableFuture<Void> alterConfigs(String groupId, ConfigChanges changes, Execution execution) {
+        AlterConfigs.Topic change = new AlterConfigs.Topic(groupId, changes.toSet(), List.copyOf(changes.toUnset()));
+        AlterConfigs.Request request =
+                new AlterConfigs.Request(List.of(), List.of(), List.of(change), execution == Execution.DRY_RUN);
+        return calls.retrying(
+                "altering the configs of group " + groupId,
+                () -> calls.send(request).thenAccept(result -> only(result.groups, group -> group.error)));
+    }
+
+    /** The one element of a result about group configs, unless it has failed. An older broker answers without it. */
+    private static <T> T only(List<T> groups, Function<T, Optional<RpcError>> error) {
+        if (groups.isEmpty()) {
+            throw new BrokerException(
+                    ErrorCode.UNSUPPORTED_VERSION, "the configs of groups need a newer version of the broker");
+        }
+        error.apply(groups.get(0)).ifPresent(failure -> {
+            throw failure.exception();
+        });
+        return groups.get(0);
     }
 
     private static List<Outcome<OffsetReset>> resets(List<OffsetResetPlan.Step> steps) {

@@ -4,8 +4,10 @@ package io.minikafka.admin;
 public final class GroupListing {
     private final String groupId;
     private final GroupState state;
+    private final GroupType type;
 
-    GroupListing(String groupId, GroupState state) {
+    GroupListing(String groupId, GroupState state, GroupType type) {
+        this.type = type;
         this.groupId = groupId;
         this.state = state;
     }
@@ -16,6 +18,10 @@ public final class GroupListing {
 
     public GroupState state() {
         return state;
+    }
+
+    public GroupType type() {
+        return type;
     }
 
     @Override

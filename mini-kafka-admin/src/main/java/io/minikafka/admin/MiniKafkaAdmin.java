@@ -186,7 +186,7 @@ public final class MiniKafkaAdmin implements Admin {
     @Override
     public AdminResults<TopicPartition, OffsetReset> resetOffsets(
             String groupId, Map<TopicPartition, OffsetSpec> specs, Execution execution) {
-        return groups.reset(groupId, specs, execution);
+        return groups.reset(groupId, false, specs, execution);
     }
 
     @Override
@@ -197,6 +197,32 @@ public final class MiniKafkaAdmin implements Admin {
     @Override
     public AdminResults<String, Void> deleteGroups(Collection<String> groupIds) {
         return groups.delete(groupIds);
+    }
+
+    @Override
+    public AdminResults<String, ShareGroupDescription> describeShareGroups(Collection<String> groupIds) {
+        return groups.describeShare(groupIds);
+    }
+
+    @Override
+    public AdminResults<TopicPartition, OffsetReset> alterShareGroupOffsets(
+            String groupId, Map<TopicPartition, OffsetSpec> specs, Execution execution) {
+        return groups.reset(groupId, true, specs, execution);
+    }
+
+    @Override
+    public AdminResults<String, Void> deleteShareGroupOffsets(String groupId, Collection<String> names) {
+        return groups.deleteShareOffsets(groupId, names);
+    }
+
+    @Override
+    public CompletableFuture<List<ConfigEntry>> describeGroupConfigs(String groupId) {
+        return groups.describeConfigs(groupId);
+    }
+
+    @Override
+    public CompletableFuture<Void> alterGroupConfigs(String groupId, ConfigChanges changes, Execution execution) {
+        return groups.alterConfigs(groupId, changes, execution);
     }
 
     @Override

@@ -24,10 +24,12 @@ import java.util.stream.Collectors;
 final class OffsetResetPlan {
     private final AdminCalls calls;
     private final String groupId;
+    private final boolean share;
     private final Execution execution;
     private final Map<TopicPartition, Moved> shifts = new HashMap<>(); // the results of the dry runs
 
-    OffsetResetPlan(AdminCalls calls, String groupId, Execution execution) {
+    OffsetResetPlan(AdminCalls calls, String groupId, boolean share, Execution execution) {
+        this.share = share;
         this.calls = calls;
         this.groupId = groupId;
         this.execution = execution;
@@ -82,7 +84,7 @@ final class OffsetResetPlan {
     }
 
     private CompletableFuture<List<Moved>> send(List<AlterOffsets.Partition> elements, Execution how) {
-        AlterOffsets.Request request = new AlterOffsets.Request(groupId, how == Execution.DRY_RUN, elements);
+        AlterOffsets.Request request = new AlterOffsets.Request(groupId, how == Execution.DRY_RUN, elements, share);
         return calls.routes()
                 .toCoordinator(CoordinatorKey.ofGroup(groupId), request)
                 .thenApply(result -> result.partitions);

@@ -112,7 +112,7 @@ final class TopicCalls {
                 .thenApply(result -> entries(result.broker));
     }
 
-    private static List<ConfigEntry> entries(List<DescribeConfigs.Entry> told) {
+    static List<ConfigEntry> entries(List<DescribeConfigs.Entry> told) {
         return told.stream().map(ConfigEntry::new).collect(Collectors.toUnmodifiableList());
     }
 

@@ -82,11 +82,17 @@ public final class Forwarder implements Forwarding {
             case PRODUCE -> produce(params);
             case FETCH -> fetch(params);
             case LIST_OFFSETS, DELETE_RECORDS, DESCRIBE_PRODUCERS -> split(byLeader(method, params));
-            case DESCRIBE_GROUPS, DELETE_GROUPS ->
+            case DESCRIBE_GROUPS, DESCRIBE_QUEUES, DELETE_GROUPS ->
                 split(byCoordinator(method, params, GROUPS, TopicNames.CONSUMER_OFFSETS));
             case DESCRIBE_TRANSACTIONS ->
                 split(byCoordinator(method, params, TRANSACTIONS, TopicNames.TRANSACTION_STATE));
-            case CONSUMER_GROUP_HEARTBEAT, OFFSET_COMMIT, OFFSET_FETCH, ALTER_OFFSETS, TXN_OFFSET_COMMIT ->
+            case CONSUMER_GROUP_HEARTBEAT,
+                    OFFSET_COMMIT,
+                    OFFSET_FETCH,
+                    ALTER_OFFSETS,
+                    TXN_OFFSET_COMMIT,
+                    SHARE_GROUP_HEARTBEAT,
+                    DELETE_SHARE_GROUP_OFFSETS ->
                 to(coordinator(TopicNames.CONSUMER_OFFSETS, params.string("groupId")), method, params);
             case INIT_PRODUCER_ID, END_TXN, ABORT_TRANSACTION -> to(transactionOwner(params), method, params);
             case LIST_GROUPS -> everywhere(method, params, "groups");
@@ -129,7 +135,11 @@ public final class Forwarder implements Forwarding {
                     EXPLAIN_ACCESS,
                     DESCRIBE_REFUSALS,
                     DESCRIBE_QUOTAS,
-                    ALTER_QUOTAS -> Optional.empty();
+                    ALTER_QUOTAS,
+                    RECEIVE,
+                    ACKNOWLEDGE,
+                    LOAD_QUEUE,
+                    WRITE_QUEUE -> Optional.empty();
         };
     }
 

@@ -12,11 +12,11 @@ import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** {@code alterConfigs}: changes configs of topics, and settings and log levels of brokers. Configs that the request does not name stay the same. */
+/** {@code alterConfigs}: changes configs of topics and groups, and settings and log levels of brokers. Configs that the request does not name stay the same. */
 public final class AlterConfigs {
     private AlterConfigs() {}
 
-    /** The configs to set for a topic, and those to reset to the broker's settings. */
+    /** The configs to set for a topic or a group, and those to reset to the broker's settings. */
     public static final class Topic implements ApiMessage {
         public final String name;
         public final Map<String, String> set;
@@ -87,6 +87,7 @@ public final class AlterConfigs {
 
         public final List<Topic> topics;
         public final List<Broker> brokers;
+        public final List<Topic> groups;
         public final boolean validateOnly;
 
         public Request(List<Topic> topics, boolean validateOnly) {
@@ -94,6 +95,10 @@ public final class AlterConfigs {
         }
 
         public Request(List<Topic> topics, List<Broker> brokers, boolean validateOnly) {
+            this(topics, brokers, List.of(), validateOnly);
+        }
+
+        public Request(List<Topic> topics, List<Broker> brokers, List<Topic> groups, boolean validateOnly) {
             if (brokers.size() > MAX_BROKERS) {
                 throw new BrokerException(
                         ErrorCode.INVALID_PARAMS,
@@ -101,13 +106,17 @@ public final class AlterConfigs {
             }
             this.topics = Lists.checkTopics(List.copyOf(topics), topic -> topic.name);
             this.brokers = List.copyOf(brokers);
+            this.groups = Lists.checkNames("params.groups", List.copyOf(groups), group -> group.name);
             this.validateOnly = validateOnly;
         }
 
         static Request read(JsonObject in) {
             return new Request(
-                    in.has("brokers") ? in.listOrEmpty("topics", Topic::read) : in.list("topics", Topic::read),
+                    in.has("brokers") || in.has("groups")
+                            ? in.listOrEmpty("topics", Topic::read)
+                            : in.list("topics", Topic::read),
                     in.listOrEmpty("brokers", Broker::read),
+                    in.listOrEmpty("groups", Topic::read),
                     in.bool("validateOnly", false));
         }
 
@@ -119,7 +128,9 @@ public final class AlterConfigs {
         @Override
         public Result readResult(JsonObject result) {
             return new Result(
-                    result.list("topics", NamedOutcome::read), result.listOrEmpty("brokers", NamedOutcome::read));
+                    result.list("topics", NamedOutcome::read),
+                    result.listOrEmpty("brokers", NamedOutcome::read),
+                    result.listOrEmpty("groups", NamedOutcome::read));
         }
 
         @Override
@@ -127,6 +138,9 @@ public final class AlterConfigs {
             Lists.write(out, "topics", topics);
             if (!brokers.isEmpty()) {
                 Lists.write(out, "brokers", brokers);
+            }
+            if (!groups.isEmpty()) {
+                Lists.write(out, "groups", groups);
             }
             out.writeBooleanField("validateOnly", validateOnly);
         }
@@ -137,14 +151,21 @@ public final class AlterConfigs {
         public final List<NamedOutcome> topics;
         public final List<NamedOutcome> brokers;
 
+        public final List<NamedOutcome> groups;
+
         public Result(List<NamedOutcome> topics, List<NamedOutcome> brokers) {
+            this(topics, brokers, List.of());
+        }
+
+        public Result(List<NamedOutcome> topics, List<NamedOutcome> brokers, List<NamedOutcome> groups) {
+            this.groups = List.copyOf(groups);
             this.topics = List.copyOf(topics);
             this.brokers = List.copyOf(brokers);
         }
 
-        /** Those of the topics, and then those of the brokers. */
+        /** Those of the topics, of the brokers and of the groups, in this order. */
         public List<NamedOutcome> outcomes() {
-            return Stream.concat(topics.stream(), brokers.stream()).collect(Collectors.toUnmodifiableList());
+            return Stream.of(topics, brokers, groups).flatMap(List::stream).collect(Collectors.toUnmodifiableList());
         }
 
         @Override
@@ -162,6 +183,9 @@ public final class AlterConfigs {
             Lists.write(out, "topics", topics);
             if (!brokers.isEmpty()) {
                 Lists.write(out, "brokers", brokers);
+            }
+            if (!groups.isEmpty()) {
+                Lists.write(out, "groups", groups);
             }
         }
     }

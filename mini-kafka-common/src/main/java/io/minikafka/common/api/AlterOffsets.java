@@ -125,7 +125,15 @@ public final class AlterOffsets {
         public final boolean dryRun;
         public final List<Partition> partitions;
 
+        /** Whether the group has to be a share group, and is created as one. Otherwise a new group is a consumer group. */
+        public final boolean share;
+
         public Request(String groupId, boolean dryRun, List<Partition> partitions) {
+            this(groupId, dryRun, partitions, false);
+        }
+
+        public Request(String groupId, boolean dryRun, List<Partition> partitions, boolean share) {
+            this.share = share;
             this.groupId = groupId;
             this.dryRun = dryRun;
             this.partitions = List.copyOf(partitions);
@@ -135,7 +143,8 @@ public final class AlterOffsets {
             return new Request(
                     in.string("groupId"),
                     in.bool("dryRun", false),
-                    Lists.checkPartitions(in.list("partitions", Partition::read), element -> element.partition));
+                    Lists.checkPartitions(in.list("partitions", Partition::read), element -> element.partition),
+                    in.bool("share", false));
         }
 
         @Override
@@ -152,6 +161,9 @@ public final class AlterOffsets {
         public void writeFields(JsonGenerator out) throws IOException {
             out.writeStringField("groupId", groupId);
             out.writeBooleanField("dryRun", dryRun);
+            if (share) {
+                out.writeBooleanField("share", true);
+            }
             Lists.write(out, "partitions", partitions);
         }
     }

@@ -66,7 +66,14 @@ public enum ApiMethod {
     EXPLAIN_ACCESS("explainAccess"),
     DESCRIBE_REFUSALS("describeRefusals"),
     DESCRIBE_QUOTAS("describeQuotas"),
-    ALTER_QUOTAS("alterQuotas");
+    ALTER_QUOTAS("alterQuotas"),
+    RECEIVE("receive"),
+    ACKNOWLEDGE("acknowledge"),
+    SHARE_GROUP_HEARTBEAT("shareGroupHeartbeat"),
+    DESCRIBE_QUEUES("describeQueues"),
+    DELETE_SHARE_GROUP_OFFSETS("deleteShareGroupOffsets"),
+    LOAD_QUEUE("loadQueue"),
+    WRITE_QUEUE("writeQueue");
 
     private static final Map<String, ApiMethod> BY_NAME = new HashMap<>(); // complete when the class is loaded
 

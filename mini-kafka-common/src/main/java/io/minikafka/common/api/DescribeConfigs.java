@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code describeConfigs}: the configs of topics and of the broker, and the source of each value. */
+/** {@code describeConfigs}: the configs of topics, of groups and of the broker, and the source of each value. */
 public final class DescribeConfigs {
     private DescribeConfigs() {}
 
@@ -46,6 +46,7 @@ public final class DescribeConfigs {
     /** The topics, and whether the result includes the broker's configs. */
     public static final class Request implements ApiRequest<Result> {
         public final List<String> topics;
+        public final List<String> groups;
         public final boolean broker;
         public final View view;
 
@@ -54,13 +55,19 @@ public final class DescribeConfigs {
         }
 
         public Request(List<String> topics, boolean broker, View view) {
+            this(topics, broker, view, List.of());
+        }
+
+        public Request(List<String> topics, boolean broker, View view, List<String> groups) {
+            this.groups = Lists.distinct("params.groups", groups);
             this.view = view;
             this.topics = Lists.distinct("params.topics", topics);
             this.broker = broker;
         }
 
         static Request read(JsonObject in) {
-            return new Request(in.stringsOrEmpty("topics"), in.bool("broker", false), View.read(in));
+            return new Request(
+                    in.stringsOrEmpty("topics"), in.bool("broker", false), View.read(in), in.stringsOrEmpty("groups"));
         }
 
         @Override
@@ -78,6 +85,9 @@ public final class DescribeConfigs {
             Lists.writeStrings(out, "topics", topics);
             out.writeBooleanField("broker", broker);
             view.write(out);
+            if (!groups.isEmpty()) {
+                Lists.writeStrings(out, "groups", groups);
+            }
         }
     }
 
@@ -88,7 +98,7 @@ public final class DescribeConfigs {
         public final String value;
         /** The value that applies if nobody sets this config here; empty if there is no default. */
         public final String defaultValue;
-        /** {@code topic}, {@code dynamic broker}, {@code dynamic default}, {@code broker}, {@code file}, {@code environment},
+        /** {@code topic}, {@code group}, {@code dynamic broker}, {@code dynamic default}, {@code broker}, {@code file}, {@code environment},
          * {@code command line} or {@code default}. */
         public final String source;
         /** Whether {@code alterConfigs} refuses to change it. */
@@ -147,7 +157,7 @@ public final class DescribeConfigs {
         }
     }
 
-    /** All configs of one topic. */
+    /** All configs of one topic, or of one group. */
     public static final class Topic implements ApiMessage {
         public final String name;
         public final List<Entry> configs;
@@ -176,6 +186,9 @@ public final class DescribeConfigs {
      */
     public static final class Result implements ApiMessage {
         public final List<Topic> topics;
+        /** In the order of the request. A broker without group configs answers with none. */
+        public final List<Topic> groups;
+
         public final List<Entry> broker;
         /** What {@link #broker} shows. An older broker has only {@link View#SETTINGS}, whatever the request says. */
         public final View view;
@@ -185,6 +198,11 @@ public final class DescribeConfigs {
         }
 
         public Result(List<Topic> topics, List<Entry> broker, View view) {
+            this(topics, broker, view, List.of());
+        }
+
+        public Result(List<Topic> topics, List<Entry> broker, View view, List<Topic> groups) {
+            this.groups = List.copyOf(groups);
             this.view = view;
             this.topics = List.copyOf(topics);
             this.broker = List.copyOf(broker);
@@ -192,17 +210,24 @@ public final class DescribeConfigs {
 
         static Result read(JsonObject in) {
             return new Result(
-                    in.listOrEmpty("topics", Topic::read), in.listOrEmpty("broker", Entry::read), View.read(in));
+                    in.listOrEmpty("topics", Topic::read),
+                    in.listOrEmpty("broker", Entry::read),
+                    View.read(in),
+                    in.listOrEmpty("groups", Topic::read));
         }
 
         @Override
         public Optional<ErrorCode> firstError() {
-            return Lists.firstError(topics, element -> element.error);
+            return Lists.firstError(topics, element -> element.error)
+                    .or(() -> Lists.firstError(groups, element -> element.error));
         }
 
         @Override
         public void writeFields(JsonGenerator out) throws IOException {
             Lists.write(out, "topics", topics);
+            if (!groups.isEmpty()) {
+                Lists.write(out, "groups", groups);
+            }
             Lists.write(out, "broker", broker);
             view.write(out);
         }

@@ -259,7 +259,7 @@ public final class DescribeGroups {
     public static final class Group implements ApiMessage {
         public final String groupId;
         public final String state;
-        /** {@code consumer} or {@code classic}. */
+        /** {@code consumer}, {@code classic} or {@code share}. */
         public final String type;
 
         public final Optional<String> assignor;

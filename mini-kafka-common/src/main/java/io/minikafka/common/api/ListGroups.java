@@ -33,7 +33,7 @@ public final class ListGroups {
     public static final class Group implements ApiMessage {
         public final String groupId;
         public final String state;
-        /** {@code consumer} or {@code classic}. */
+        /** {@code consumer}, {@code classic} or {@code share}. */
         public final String type;
 
         public Group(String groupId, String state, String type) {

@@ -64,12 +64,17 @@ final class Lists {
      * @throws BrokerException {@link ErrorCode#INVALID_PARAMS}
      */
     static <T> List<T> checkTopics(List<T> elements, Function<T, String> name) {
+        return checkNames("params.topics", elements, name);
+    }
+
+    /** As {@link #checkTopics}, for any field. */
+    static <T> List<T> checkNames(String field, List<T> elements, Function<T, String> name) {
         Set<String> names = new HashSet<>();
         for (T element : elements) {
             if (!names.add(name.apply(element))) {
                 throw new BrokerException(
                         ErrorCode.INVALID_PARAMS,
-                        "params.topics names " + name.apply(element) + " several times; allowed: once");
+                        field + " names " + name.apply(element) + " several times; allowed: once");
             }
         }
         return elements;

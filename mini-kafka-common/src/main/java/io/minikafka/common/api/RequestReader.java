@@ -125,6 +125,19 @@ final class RequestReader {
                 return DescribeQuotas.Request.read(params);
             case ALTER_QUOTAS:
                 return AlterQuotas.Request.read(params);
+            case RECEIVE:
+                return Receive.Request.read(params);
+            case ACKNOWLEDGE:
+                return Acknowledge.Request.read(params);
+            case SHARE_GROUP_HEARTBEAT:
+                return ShareGroupHeartbeat.Request.read(params);
+            case DESCRIBE_QUEUES:
+                return DescribeQueues.Request.read(params);
+            case DELETE_SHARE_GROUP_OFFSETS:
+                return DeleteShareGroupOffsets.Request.read(params);
+            case LOAD_QUEUE:
+            case WRITE_QUEUE:
+                return new QueueState.Request(method, new QueueState.Fields(params));
         }
         throw new IllegalStateException("no reader for " + method);
     }

@@ -217,6 +217,20 @@ public final class JsonObject implements Json.Writer {
         return result;
     }
 
+    /** A list of lists, each of {@code width} integers. */
+    public List<long[]> int64Rows(String name, int width) {
+        List<long[]> rows = new ArrayList<>();
+        for (Object value : values(name)) {
+            if (!(value instanceof List)
+                    || ((List<?>) value).size() != width
+                    || !((List<?>) value).stream().allMatch(Long.class::isInstance)) {
+                throw wrong(name + "[" + rows.size() + "]", value, "a list of " + width + " integers");
+            }
+            rows.add(((List<?>) value).stream().mapToLong(Long.class::cast).toArray());
+        }
+        return rows;
+    }
+
     /** The names of this object's fields, for objects that are maps. */
     public Iterable<String> names() {
         return fields.keySet();

@@ -1,0 +1,22 @@
+package io.minikafka.admin;
+
+/** How the members of a group share its records. */
+public enum GroupType {
+    /** Each partition has one consumer, which the broker chooses. */
+    CONSUMER,
+    /** Each partition has one consumer, which the group's leader chooses. */
+    CLASSIC,
+    /** A queue: each record goes to any one worker. */
+    SHARE,
+    /** A type that only a newer broker knows. */
+    UNKNOWN;
+
+    static GroupType of(String wireName) {
+        for (GroupType type : values()) {
+            if (type.name().equalsIgnoreCase(wireName)) {
+                return type;
+            }
+        }
+        return UNKNOWN;
+    }
+}

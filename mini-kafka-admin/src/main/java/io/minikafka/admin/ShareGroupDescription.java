@@ -1,0 +1,56 @@
+package io.minikafka.admin;
+
+import io.minikafka.common.QueueCount;
+import io.minikafka.common.api.DescribeQueues;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** A share group at one moment: its workers, and the state of its records. Immutable. */
+public final class ShareGroupDescription {
+    private final String groupId;
+    private final GroupState state;
+    private final List<GroupMember> members;
+    private final List<SharePartitionDescription> partitions;
+
+    ShareGroupDescription(DescribeQueues.Group group) {
+        this.groupId = group.groupId;
+        this.state = GroupState.of(group.state);
+        this.members = group.members.stream().map(GroupMember::new).collect(Collectors.toUnmodifiableList());
+        this.partitions =
+                group.partitions.stream().map(SharePartitionDescription::new).collect(Collectors.toUnmodifiableList());
+    }
+
+    public String groupId() {
+        return groupId;
+    }
+
+    public GroupState state() {
+        return state;
+    }
+
+    /** The workers that send heartbeats; those that use HTTP do not. Each has all partitions of its topics, and owns none. */
+    public List<GroupMember> members() {
+        return members;
+    }
+
+    public List<SharePartitionDescription> partitions() {
+        return partitions;
+    }
+
+    /** The sum over all partitions. */
+    public long count(QueueCount count) {
+        return partitions.stream()
+                .mapToLong(partition -> partition.count(count))
+                .sum();
+    }
+
+    /** The number of unfinished records, in all partitions. */
+    public long totalLag() {
+        return partitions.stream().mapToLong(SharePartitionDescription::lag).sum();
+    }
+
+    @Override
+    public String toString() {
+        return groupId + " " + state + ", " + members.size() + " members, lag " + totalLag();
+    }
+}

@@ -1,0 +1,36 @@
+package io.minikafka.common;
+
+/** What a share group counts for each partition. The first six are unfinished records; the others only grow. */
+public enum QueueCount {
+    /** Records that a worker can get now. */
+    READY("ready"),
+    /** Records that are locked for a worker. */
+    HELD("held"),
+    /** Records that wait for their next delivery after a failure. */
+    WAITING_BACKOFF("waitingBackoff"),
+    /** Records that wait for the time in their header. */
+    WAITING_DELAY("waitingDelay"),
+    /** Records that wait for an earlier record of their key. */
+    WAITING_KEY("waitingKey"),
+    /** Dead records that are not in the dead-letter topic yet. */
+    DEAD("dead"),
+    /** Dead records that were copied to the dead-letter topic. */
+    DEAD_LETTERED("deadLettered"),
+    /** Dead records that were finished without a copy. */
+    DROPPED("dropped"),
+    /** Records that were deleted from the log before they were finished. */
+    EXPIRED("expired"),
+    /** Records whose delay header could not be read, so that they were delivered at once. */
+    UNREADABLE_DELAYS("unreadableDelays");
+
+    private final String wireName;
+
+    QueueCount(String wireName) {
+        this.wireName = wireName;
+    }
+
+    /** The name of its field in the result of {@code describeQueues}. */
+    public String wireName() {
+        return wireName;
+    }
+}
