@@ -52,7 +52,7 @@ final class ArchitectureTest {
     /** The broker's packages, from the bottom up to the root. A package may use only those on earlier lines. */
     private static final List<List<String>> LAYERS = List.of(
             List.of("overload"),
-            List.of("clock", "config", "storage", "stats", "group.classic"),
+            List.of("clock", "config", "storage", "stats", "group.classic", "queue.core"),
             List.of("health"),
             List.of("log", "security"),
             List.of("connection", "tls"),
@@ -61,7 +61,9 @@ final class ArchitectureTest {
             List.of("coordinator", "replica"),
             List.of("group", "controller"),
             List.of("request", "transaction"),
-            List.of("records", "cluster", "rpc"),
+            List.of("records"),
+            List.of("queue"),
+            List.of("cluster", "rpc"),
             List.of("handler", "http"),
             List.of("kafka", "http.stream", "forward", "metrics"),
             List.of(""));

@@ -1,0 +1,471 @@
+package io.minikafka.broker.queue.core;
+
+import io.minikafka.broker.queue.core.Acquired.Range;
+import io.minikafka.broker.queue.core.LiveRun.State;
+import io.minikafka.broker.queue.core.QueueCounts.Limit;
+import io.minikafka.common.error.BrokerException;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.LongPredicate;
+
+/**
+ * One partition as one share group sees it, at the leader: {@code next}, the first new offset, and the unfinished records before
+ * it. Nothing follows from a change before it is settled, so nothing is ever rolled back.
+ *
+ * <p>After any call that takes the time, the owner looks at {@link #hasChanges}, {@link #firstAvailable}, {@link #readAheadFrom},
+ * {@link #takeDead}, {@link #nextDueMs} and {@link #nextLockEndMs}. If a write is refused, it drops this object.
+ *
+ * <p>Threads: one owner.
+ */
+public final class QueuePartition {
+    /** A response rather ends than carries more records in a row than this that its worker does not get. */
+    private static final int MAX_PASSED_OVER = 256;
+
+    private static final long COPY_RETRY_MS = 1_000;
+    private static final int EMPTY_BYTES = 1_500;
+
+    private final QueueLog log;
+    private final Unfinished runs = new Unfinished();
+    private final Settlement settlement;
+    private final Outcomes outcomes;
+
+    private QueueSettings settings;
+    private long next;
+    private long startRound; // nothing is acquired before this round is settled
+    private long unreadFrom; // no run before it is UNREAD
+    private boolean isOutOfMemory;
+
+    private QueuePartition(Head head, QueueSettings settings, QueueLog log) {
+        this.log = log;
+        this.settings = settings;
+        this.settlement = new Settlement(runs, log, head);
+        this.outcomes = new Outcomes(runs, settlement);
+    }
+
+    /**
+     * Continues from what {@link StoredQueue#load} has settled, without the records that the log has lost since.
+     *
+     * @param startIfNew where {@code share.auto.offset.reset} begins; ignored if the position {@linkplain Position#hasBegun has begun}
+     */
+    public static QueuePartition load(
+            Head head, List<Page> pages, long startIfNew, QueueSettings settings, QueueLog log, QueueTime now) {
+        QueuePartition queue = new QueuePartition(head, settings, log);
+        Position position = head.position();
+        queue.next = position.hasBegun() ? position.nextIn(log) : startIfNew;
+        pages.forEach(page -> queue.restore(page, now));
+        if (queue.next != position.next() || position.epoch() < 0) {
+            queue.settlement.change();
+            queue.startRound = queue.settlement.round();
+        }
+        queue.advance(now);
+        return queue;
+    }
+
+    /** Applies from now on. Another value of {@code delays} or {@code ordered} needs a new load instead. */
+    public void configure(QueueSettings changed, QueueTime now) {
+        if (changed.delays() != settings.delays() || changed.ordered() != settings.ordered()) {
+            throw new IllegalStateException("delays and order change only with a load");
+        }
+        settings = changed;
+        advance(now);
+    }
+
+    /** While a budget of memory is used up, no new record is taken. Those before {@code next} go on. */
+    public void outOfMemory(boolean isOut) {
+        isOutOfMemory = isOut;
+    }
+
+    /** Forgets what is before the start of the log, fails the records whose lock has ended, and ends the waits that are over. */
+    public void advance(QueueTime now) {
+        expireBefore(log.startOffset(), now);
+        while (!runs.held.isEmpty() && runs.held.first().untilMs <= now.steadyMs()) {
+            outcomes.timeOut(runs.held.first(), settings, now);
+        }
+        while (!runs.waiting.isEmpty() && runs.waiting.first().untilMs <= now.wallMs()) {
+            runs.schedule(runs.waiting.first(), now.wallMs());
+        }
+        while (!settings.deadLetters() && !runs.dead.isEmpty()) {
+            outcomes.drop(runs.dead.first());
+        }
+    }
+
+    /** When {@link #advance} has a wait to end, on the wall clock; {@link Long#MAX_VALUE} for never. */
+    public long nextDueMs() {
+        return runs.waiting.isEmpty() ? Long.MAX_VALUE : runs.waiting.first().untilMs;
+    }
+
+    /** When {@link #advance} has a lock to end, on the steady clock; {@link Long#MAX_VALUE} for never. */
+    public long nextLockEndMs() {
+        return runs.held.isEmpty() ? Long.MAX_VALUE : runs.held.first().untilMs;
+    }
+
+    /**
+     * The oldest record that can be acquired, as of the last {@link #advance}.
+     *
+     * @param endOffset the high watermark, or the last stable offset
+     */
+    public OptionalLong firstAvailable(long endOffset) {
+        long offset = available();
+        return offset < endOffset ? OptionalLong.of(offset) : OptionalLong.empty();
+    }
+
+    /**
+     * Locks the oldest records that it can. It finishes undeliverable batches and offsets without a batch, so an empty result is
+     * worth another try if {@link #firstAvailable} has moved.
+     *
+     * @param from where the log was read, normally {@link #firstAvailable}
+     * @param batches all that the log has from there on, as far as they fit the response; read only as far as needed. If the log
+     *     has no batch up to its readable end, one that is not deliverable stands for those offsets.
+     */
+    public Acquired acquire(Claim claim, long from, Iterator<Batch> batches, QueueTime now) {
+        advance(now);
+        Acquisition taken = new Acquisition(claim, now.steadyMs() + settings.lockMs());
+        long offset = from;
+        while (taken.wantsMore() && available() - MAX_PASSED_OVER <= offset && batches.hasNext()) {
+            Batch batch = batches.next();
+            skip(offset, batch.deliverable() ? batch.first() : batch.last() + 1);
+            if (batch.deliverable()) {
+                taken.take(Math.max(offset, batch.first()), batch.last());
+            }
+            offset = Math.max(offset, batch.last() + 1);
+        }
+        outcomes.delivered += taken.records;
+        return new Acquired(taken.ranges, taken.records, taken.isAlone);
+    }
+
+    /**
+     * Applies all acknowledgements or none. One for a finished or deleted record changes nothing.
+     *
+     * @param acknowledgements ascending, without overlap; at most {@value Acknowledgement#MAX_IN_CALL}
+     * @return a ticket: they are confirmed when it {@link #isSettled}
+     * @throws BrokerException INVALID_RECORD_STATE for an unfinished record that is not held by its holder, or a renewal that the
+     *     group does not allow; KAFKA_INVALID_REQUEST for bad ranges
+     */
+    public long acknowledge(List<Acknowledgement> acknowledgements, QueueTime now) {
+        advance(now);
+        outcomes.check(acknowledgements, next, settings);
+        boolean onlyRenews = true;
+        for (Acknowledgement said : acknowledgements) {
+            onlyRenews &= said.type() == AcknowledgeType.RENEW;
+            runs.forEach(
+                    said.first(),
+                    said.last(),
+                    run -> run.state == State.HELD,
+                    run -> outcomes.acknowledge(run, said, settings, now));
+        }
+        return onlyRenews ? 0 : settlement.round();
+    }
+
+    /** Counts a failure for each record of workers that have closed or lost their connection. */
+    public void holdersGone(LongPredicate isGone, QueueTime now) {
+        for (LiveRun run : runs.held.copy()) {
+            if (isGone.test(run.claim.holder())) {
+                outcomes.abandon(run, settings, now);
+            }
+        }
+    }
+
+    /** Ends all locks, as if their time were over. */
+    public void expireLocks(QueueTime now) {
+        runs.held.copy().forEach(run -> outcomes.timeOut(run, settings, now));
+    }
+
+    /** Unlocks records that never reached their worker, without a failure. */
+    public void giveBack(long holder, List<Range> ranges) {
+        for (Range range : ranges) {
+            runs.forEach(
+                    range.first(), range.last(), run -> run.isHeldBy(holder), run -> runs.move(run, State.READY, 0));
+        }
+    }
+
+    /** Where {@link #readAhead} wants records from. Empty without delays and order, with enough ready records, and at a bound. */
+    public OptionalLong readAheadFrom(long endOffset) {
+        long offset = firstUnread();
+        boolean wanted = offset < next
+                || (settings.readsAhead()
+                        && runs.count(State.READY) < settings.maxLocks()
+                        && takesNew()
+                        && !isStalled());
+        return wanted && offset < endOffset ? OptionalLong.of(offset) : OptionalLong.empty();
+    }
+
+    /**
+     * Takes what was read, up to the bound of waiting records. It ignores what it has already.
+     *
+     * @param records ascending: all deliverable ones from {@code from} up to {@code end}, which is not included. Other offsets
+     *     there are finished.
+     */
+    public void readAhead(long from, long end, List<ReadRecord> records, QueueTime now) {
+        advance(now);
+        unreadFrom = firstUnread();
+        if (from > unreadFrom) {
+            return;
+        }
+        for (ReadRecord read : records) {
+            if (read.offset() >= unreadFrom) {
+                skip(unreadFrom, read.offset());
+                if (read.offset() >= next && !(takesNew() && settlement.isSettled(startRound))) {
+                    return;
+                }
+                admit(read, now);
+                unreadFrom = read.offset() + 1;
+            }
+        }
+        skip(unreadFrom, end);
+    }
+
+    /** The oldest dead records that are not being copied. For each, {@link #copied} or {@link #copyFailed} must follow. */
+    public List<DeadRun> takeDead(int maxRecords) {
+        List<DeadRun> taken = new ArrayList<>();
+        for (int left = maxRecords; left > 0 && !runs.dead.isEmpty(); ) {
+            LiveRun oldest = runs.dead.first();
+            LiveRun run = runs.part(oldest, oldest.first, oldest.first + left - 1);
+            runs.move(run, State.COPYING, 0);
+            taken.add(new DeadRun(run.first, run.last(), run.failures, run.reason));
+            left -= run.records;
+        }
+        return taken;
+    }
+
+    /** Finishes dead records that the dead-letter topic has now, or that the log no longer has. */
+    public void copied(long first, long last) {
+        runs.forEach(first, last, run -> run.state == State.COPYING, outcomes::finish);
+    }
+
+    /** {@link #takeDead} returns these records again after a second; later ones pass them. */
+    public void copyFailed(long first, long last, QueueTime now) {
+        long retryMs = now.wallMs() + COPY_RETRY_MS;
+        runs.forEach(first, last, run -> run.state == State.COPYING, run -> runs.move(run, State.COPY_FAILED, retryMs));
+    }
+
+    /** Whether something waits for a write that has not begun. Acquiring and renewing need none. */
+    public boolean hasChanges() {
+        return settlement.hasChanges();
+    }
+
+    /** The write to send; it is the same one until {@link #written}. Without changes it only checks the owner. */
+    public QueueWrite write() {
+        return settlement.write(next);
+    }
+
+    /** The coordinator has settled the last {@link #write}. */
+    public void written(QueueTime now) {
+        settlement.settled(now.wallMs());
+        advance(now);
+    }
+
+    public boolean isSettled(long ticket) {
+        return settlement.isSettled(ticket);
+    }
+
+    /** Whether the start is settled. No response for this partition may go out before, not even an empty one. */
+    public boolean hasBegun() {
+        return settlement.isSettled(startRound);
+    }
+
+    /** The offset before which all records are finished and settled, so that they may be deleted; -1 before it has begun. */
+    public long finishedBefore() {
+        return settlement.stored().finishedBefore(log);
+    }
+
+    /** Whether it can be dropped without the loss of a lock or a change. */
+    public boolean isIdle() {
+        return runs.locked() + runs.count(State.COPYING) == 0 && settlement.isSettled(settlement.round());
+    }
+
+    /** An estimate of its heap. */
+    public long heapBytes() {
+        return EMPTY_BYTES + runs.bytes();
+    }
+
+    public QueueCounts counts(long highWatermark) {
+        long oldest = runs.oldestOr(next);
+        return new QueueCounts(
+                oldest,
+                runs.count(State.READY) + runs.count(State.UNREAD) + Math.max(0, highWatermark - next),
+                runs.locked(),
+                runs.count(State.DELAYED),
+                runs.count(State.BACKING_OFF),
+                runs.count(State.BEHIND_KEY),
+                runs.deadRecords(),
+                outcomes.totals(),
+                reachedLimit().map(limit -> runs.explain(limit, oldest)));
+    }
+
+    private Optional<Limit> reachedLimit() {
+        if (runs.locked() >= settings.maxLocks()) {
+            return Optional.of(Limit.LOCKS);
+        } else if (runs.pages.hasTooManyChanges()) {
+            return Optional.of(Limit.UNSETTLED);
+        }
+        return takesNew() ? Optional.empty() : Optional.of(isOutOfMemory ? Limit.MEMORY : Limit.WAITING);
+    }
+
+    private boolean isStalled() {
+        return !hasBegun() || runs.pages.hasTooManyChanges();
+    }
+
+    private boolean takesNew() {
+        return !isOutOfMemory && runs.records() - Math.min(runs.locked(), settings.maxLocks()) < settings.maxWaiting();
+    }
+
+    /** Returns {@link Long#MAX_VALUE} for none. */
+    private long available() {
+        if (isStalled() || runs.locked() >= settings.maxLocks()) {
+            return Long.MAX_VALUE;
+        } else if (!runs.ready.isEmpty()) {
+            return runs.ready.first().first;
+        }
+        return !settings.readsAhead() && takesNew() ? next : Long.MAX_VALUE;
+    }
+
+    private long firstUnread() {
+        if (runs.count(State.UNREAD) == 0) {
+            return next;
+        }
+        LiveRun run = runs.pages.from(unreadFrom);
+        while (run.state != State.UNREAD) {
+            run = runs.pages.from(run.last() + 1);
+        }
+        return run.first;
+    }
+
+    private void restore(Page page, QueueTime now) {
+        runs.pages.loaded(page);
+        if (page.recordsIn(next, Long.MAX_VALUE) > 0) {
+            runs.pages.change(page.index() * Page.OFFSETS, 0);
+        }
+        for (Run run : page.runs()) {
+            if (run.first() < next) {
+                long dueMs = run.failures() > 0 || settings.delays() ? run.dueMs() : 0;
+                restore(runs.add(run.first(), Math.min(run.last(), next - 1), run.failures(), dueMs), now);
+            }
+        }
+        for (DeadRun run : page.dead()) {
+            if (run.first() < next) {
+                LiveRun dead = runs.add(run.first(), Math.min(run.last(), next - 1), run.deliveryCount(), 0);
+                runs.markDead(dead, run.reason());
+                restore(dead, now);
+            }
+        }
+    }
+
+    private void restore(LiveRun run, QueueTime now) {
+        if (settings.ordered()) {
+            runs.move(run, State.UNREAD, run.untilMs);
+        } else {
+            runs.schedule(run, now.wallMs());
+        }
+    }
+
+    private void admit(ReadRecord read, QueueTime now) {
+        long offset = read.offset();
+        long key = settings.ordered() ? read.key() : ReadRecord.NO_KEY;
+        if (offset < next) {
+            runs.forEach(offset, offset, run -> run.state == State.UNREAD, run -> runs.admit(run, key, now.wallMs()));
+            return;
+        }
+        boolean waits = settings.delays() && read.dueMs() > now.wallMs();
+        long dueMs = waits ? Math.min(read.dueMs(), now.wallMs() + QueueSettings.MAX_WAIT_MS) : 0;
+        runs.admit(runs.add(offset, offset, 0, dueMs), key, now.wallMs());
+        runs.pages.change(offset, waits ? Page.RUN_BYTES : 0);
+        if (waits) {
+            settlement.change();
+        }
+        next = offset + 1;
+    }
+
+    /** Finishes offsets that have no deliverable record, up to {@code end}, which is not included. */
+    private void skip(long first, long end) {
+        if (first < end) {
+            runs.forEach(
+                    first, end - 1, run -> run.state == State.READY || run.state == State.UNREAD, outcomes::finish);
+            if (first <= next && next < end && hasBegun()) {
+                next = end;
+                settlement.change();
+            }
+        }
+    }
+
+    private void expireBefore(long logStart, QueueTime now) {
+        for (LiveRun run = runs.pages.from(0); run != null && run.first < logStart; run = runs.pages.from(run.first)) {
+            if (run.state != State.FINISHING) {
+                outcomes.expired += Math.min(run.records, logStart - run.first);
+                runs.pages.change(run.first, 0);
+                settlement.change();
+            }
+            if (run.last() < logStart) {
+                runs.remove(run, now.wallMs());
+            } else {
+                runs.removeBefore(run, logStart);
+            }
+        }
+        if (next < logStart) {
+            outcomes.expired += logStart - next;
+            next = logStart;
+            settlement.change();
+        }
+    }
+
+    /** What one claim has locked so far. */
+    private final class Acquisition {
+        private final Claim claim;
+        private final long lockEndMs;
+        private final List<Range> ranges = new ArrayList<>();
+        private int records;
+        private boolean isAlone;
+        private boolean metLastDelivery;
+
+        Acquisition(Claim claim, long lockEndMs) {
+            this.claim = claim;
+            this.lockEndMs = lockEndMs;
+        }
+
+        boolean wantsMore() {
+            return !metLastDelivery && records < claim.maxRecords();
+        }
+
+        /** Takes records of one batch: first those that are ready again, then new ones. */
+        void take(long first, long last) {
+            LiveRun run = runs.pages.from(first);
+            for (; run != null && run.first <= last && room() > 0; run = runs.pages.from(run.last() + 1)) {
+                if (run.state == State.READY) {
+                    metLastDelivery = run.failures + 1 >= settings.deliveryLimit();
+                    isAlone = metLastDelivery && records == 0 && claim.emptyHanded();
+                    if (isAlone || !metLastDelivery) {
+                        long start = Math.max(first, run.first);
+                        run = runs.part(run, start, isAlone ? start : Math.min(last, start + room() - 1));
+                        lock(run);
+                    }
+                }
+            }
+            while (!settings.readsAhead() && first <= next && next <= last && room() > 0 && takesNew()) {
+                long endOfPage = next - next % Page.OFFSETS + Page.OFFSETS - 1;
+                LiveRun added = runs.add(next, Math.min(Math.min(last, endOfPage), next + room() - 1), 0, 0);
+                runs.pages.change(next, Page.RUN_BYTES);
+                lock(added);
+                next = added.last() + 1;
+            }
+        }
+
+        private long room() {
+            long locks = metLastDelivery ? 0 : settings.maxLocks() - runs.locked();
+            return claim.wholeBatches() ? locks : Math.min(locks, claim.maxRecords() - records);
+        }
+
+        private void lock(LiveRun run) {
+            runs.move(run, State.HELD, lockEndMs);
+            run.claim = claim;
+            records += run.records;
+            Range before = ranges.isEmpty() ? null : ranges.get(ranges.size() - 1);
+            if (before != null && before.last() + 1 == run.first && before.deliveryCount() == run.failures + 1) {
+                ranges.set(ranges.size() - 1, new Range(before.first(), run.last(), run.failures + 1));
+            } else {
+                ranges.add(new Range(run.first, run.last(), run.failures + 1));
+            }
+        }
+    }
+}
