@@ -205,7 +205,7 @@ final class BrokerStart {
                 topics,
                 new TransactionStart.Leaders(
                         registry, leaders(metadata), groups, new ProducerIds(metadata), routing, folder));
-        return new BrokerState(topics, registry, groups, transactions.run());
+        return new BrokerState(topics, registry, groups, transactions.run(), new QueueStart());
     }
 
     /** After a failover, no session may end before that of the broker which had the group. */

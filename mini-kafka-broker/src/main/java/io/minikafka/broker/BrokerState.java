@@ -5,6 +5,10 @@ import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.topic.Topics;
 import io.minikafka.broker.transaction.TransactionCoordinator;
 
-/** Topics, their partitions, consumer groups and transactions of a running broker. */
+/** Topics, their partitions, groups, transactions and queues of a running broker. */
 public record BrokerState(
-        Topics topics, TopicRegistry registry, GroupCoordinator groups, TransactionCoordinator transactions) {}
+        Topics topics,
+        TopicRegistry registry,
+        GroupCoordinator groups,
+        TransactionCoordinator transactions,
+        QueueStart queues) {}
