@@ -5,9 +5,15 @@ package io.minikafka.broker.queue;
  */
 public final class Worker {
     final String group;
+    private final long holder = new java.util.Random().nextLong();
 
     Worker(String group) {
         this.group = group;
+    }
+
+    /** The random number for its acknowledgements and receipts. */
+    public long holder() {
+        return holder;
     }
 
     public String group() {
