@@ -16,18 +16,25 @@ final class ApiVersionsApi {
     /** Tools take it for the version of Kafka, and decide by it which of their functions they offer. */
     private static final String METADATA_VERSION = "metadata.version";
 
-    /** The level 4.0-IV3: that release has the two other features, and the next ones add share groups and streams groups. */
-    private static final int KAFKA_4_0 = 25;
+    /** The level 4.2-IV0: it has the three other features, and the next one adds streams groups. */
+    private static final int KAFKA_4_2 = 28;
 
     /**
      * What clients use only if the cluster says that it has it: consumers the protocol of KIP-848, and producers an epoch for
      * each transaction (KIP-890).
      */
     private static final Map<String, Integer> FEATURES = new TreeMap<>(Map.of(
-            METADATA_VERSION, KAFKA_4_0, "group.version", 1, "transaction.version", TransactionVersion.V2.number()));
+            METADATA_VERSION,
+            KAFKA_4_2,
+            "group.version",
+            1,
+            "share.version",
+            1,
+            "transaction.version",
+            TransactionVersion.V2.number()));
 
     /** To be raised with each change of the features: clients keep those that they know if the epoch is the same. */
-    private static final long FEATURES_EPOCH = 2;
+    private static final long FEATURES_EPOCH = 3;
 
     private ApiVersionsApi() {}
 

@@ -9,6 +9,7 @@ import static io.minikafka.common.error.ErrorCode.DUPLICATE_SEQUENCE_NUMBER;
 import static io.minikafka.common.error.ErrorCode.FENCED_INSTANCE_ID;
 import static io.minikafka.common.error.ErrorCode.FENCED_LEADER_EPOCH;
 import static io.minikafka.common.error.ErrorCode.FENCED_MEMBER_EPOCH;
+import static io.minikafka.common.error.ErrorCode.FENCED_STATE_EPOCH;
 import static io.minikafka.common.error.ErrorCode.FETCH_SESSION_ID_NOT_FOUND;
 import static io.minikafka.common.error.ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR;
 import static io.minikafka.common.error.ErrorCode.GROUP_AUTHORIZATION_FAILED;
@@ -28,11 +29,13 @@ import static io.minikafka.common.error.ErrorCode.INVALID_PARTITIONS;
 import static io.minikafka.common.error.ErrorCode.INVALID_PRODUCER_EPOCH;
 import static io.minikafka.common.error.ErrorCode.INVALID_PRODUCER_ID_MAPPING;
 import static io.minikafka.common.error.ErrorCode.INVALID_RECORD;
+import static io.minikafka.common.error.ErrorCode.INVALID_RECORD_STATE;
 import static io.minikafka.common.error.ErrorCode.INVALID_REGULAR_EXPRESSION;
 import static io.minikafka.common.error.ErrorCode.INVALID_REPLICATION_FACTOR;
 import static io.minikafka.common.error.ErrorCode.INVALID_REQUEST;
 import static io.minikafka.common.error.ErrorCode.INVALID_REQUIRED_ACKS;
 import static io.minikafka.common.error.ErrorCode.INVALID_SESSION_TIMEOUT;
+import static io.minikafka.common.error.ErrorCode.INVALID_SHARE_SESSION_EPOCH;
 import static io.minikafka.common.error.ErrorCode.INVALID_TIMESTAMP;
 import static io.minikafka.common.error.ErrorCode.INVALID_TOPIC_EXCEPTION;
 import static io.minikafka.common.error.ErrorCode.INVALID_TRANSACTION_TIMEOUT;
@@ -61,6 +64,8 @@ import static io.minikafka.common.error.ErrorCode.PRODUCER_FENCED;
 import static io.minikafka.common.error.ErrorCode.REBALANCE_IN_PROGRESS;
 import static io.minikafka.common.error.ErrorCode.RECORD_LIST_TOO_LARGE;
 import static io.minikafka.common.error.ErrorCode.REQUEST_TIMED_OUT;
+import static io.minikafka.common.error.ErrorCode.SHARE_SESSION_LIMIT_REACHED;
+import static io.minikafka.common.error.ErrorCode.SHARE_SESSION_NOT_FOUND;
 import static io.minikafka.common.error.ErrorCode.STALE_MEMBER_EPOCH;
 import static io.minikafka.common.error.ErrorCode.THROTTLING_QUOTA_EXCEEDED;
 import static io.minikafka.common.error.ErrorCode.TOPIC_AUTHORIZATION_FAILED;
@@ -210,7 +215,7 @@ final class HandledErrors {
                 ofGroup()
                         .with(UNKNOWN_MEMBER_ID, STALE_MEMBER_EPOCH, UNSTABLE_OFFSET_COMMIT)
                         .with(UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID, TOPIC_AUTHORIZATION_FAILED);
-            case DESCRIBE_GROUPS, CONSUMER_GROUP_DESCRIBE -> // DescribeConsumerGroupsHandler
+            case DESCRIBE_GROUPS, CONSUMER_GROUP_DESCRIBE, SHARE_GROUP_DESCRIBE -> // Describe…GroupsHandler
                 ofGroup().with(GROUP_ID_NOT_FOUND, TOPIC_AUTHORIZATION_FAILED, MESSAGE_TOO_LARGE);
             case DELETE_GROUPS -> // DeleteGroupsHandler
                 ofGroup().with(GROUP_ID_NOT_FOUND, NON_EMPTY_GROUP, UNSTABLE_OFFSET_COMMIT);
@@ -218,6 +223,22 @@ final class HandledErrors {
                 ofGroup()
                         .with(GROUP_ID_NOT_FOUND, NON_EMPTY_GROUP, UNSTABLE_OFFSET_COMMIT)
                         .with(GROUP_SUBSCRIBED_TO_TOPIC, UNKNOWN_TOPIC_OR_PARTITION, TOPIC_AUTHORIZATION_FAILED);
+            case SHARE_GROUP_HEARTBEAT -> // AbstractHeartbeatRequestManager, ShareHeartbeatRequestManager
+                ofGroup()
+                        .with(UNKNOWN_MEMBER_ID, FENCED_MEMBER_EPOCH, GROUP_ID_NOT_FOUND, GROUP_MAX_SIZE_REACHED)
+                        .with(TOPIC_AUTHORIZATION_FAILED, INVALID_TOPIC_EXCEPTION, UNSUPPORTED_VERSION);
+            case SHARE_FETCH -> // ShareFetchCollector, ShareSessionHandler
+                ofShareSession().with(SHARE_SESSION_LIMIT_REACHED, CORRUPT_MESSAGE, OFFSET_NOT_AVAILABLE);
+            case SHARE_ACKNOWLEDGE -> // ShareConsumeRequestManager; also for the acknowledgements of a ShareFetch
+                ofShareSession()
+                        .with(INVALID_RECORD_STATE, REQUEST_TIMED_OUT)
+                        .substitute(REQUEST_TIMED_OUT, COORDINATOR_LOAD_IN_PROGRESS, COORDINATOR_NOT_AVAILABLE)
+                        .substitute(REQUEST_TIMED_OUT, NOT_COORDINATOR);
+            case DESCRIBE_SHARE_GROUP_OFFSETS, ALTER_SHARE_GROUP_OFFSETS, DELETE_SHARE_GROUP_OFFSETS ->
+                ofGroup() // ListShareGroupOffsetsHandler, AlterShareGroupOffsetsHandler, DeleteShareGroupOffsetsHandler
+                        .with(GROUP_ID_NOT_FOUND, NON_EMPTY_GROUP, GROUP_MAX_SIZE_REACHED, UNSUPPORTED_VERSION)
+                        .with(UNKNOWN_TOPIC_OR_PARTITION, TOPIC_AUTHORIZATION_FAILED, INVALID_TOPIC_EXCEPTION)
+                        .with(OFFSET_OUT_OF_RANGE, MESSAGE_TOO_LARGE);
             case LIST_GROUPS, LIST_TRANSACTIONS -> // KafkaAdminClient, ListTransactionsHandler
                 retrying(COORDINATOR_NOT_AVAILABLE).with(COORDINATOR_LOAD_IN_PROGRESS, INVALID_REGULAR_EXPRESSION);
             case INIT_PRODUCER_ID -> // TransactionManager
@@ -284,6 +305,15 @@ final class HandledErrors {
                         TOPIC_AUTHORIZATION_FAILED,
                         FENCED_LEADER_EPOCH,
                         UNKNOWN_LEADER_EPOCH);
+    }
+
+    /** A leader that has lost the state of a queue has lost its locks, as if another broker were the leader. */
+    private static HandledErrors ofShareSession() {
+        return ofLeader()
+                .with(UNKNOWN_TOPIC_ID, INCONSISTENT_TOPIC_ID, KAFKA_STORAGE_ERROR)
+                .with(SHARE_SESSION_NOT_FOUND, INVALID_SHARE_SESSION_EPOCH)
+                .with(GROUP_AUTHORIZATION_FAILED, INVALID_GROUP_ID, GROUP_ID_NOT_FOUND)
+                .substitute(NOT_LEADER_OR_FOLLOWER, FENCED_STATE_EPOCH);
     }
 
     private static HandledErrors ofCoordinator() {

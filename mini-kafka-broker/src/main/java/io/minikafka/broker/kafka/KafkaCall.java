@@ -18,6 +18,7 @@ import io.minikafka.wire.WireReader;
 import io.minikafka.wire.message.FetchResponse;
 import io.minikafka.wire.message.ProduceRequest;
 import io.minikafka.wire.message.ProduceResponse;
+import io.minikafka.wire.message.ShareFetchResponse;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 import java.util.Optional;
@@ -180,15 +181,19 @@ final class KafkaCall<R> implements Responder<R> {
      * counted as the outcome of the request.
      */
     short code(ErrorCode error) {
-        ErrorCode sent = exchange.hasScriptedFailure() ? error : forClients(error);
+        return codeAsIn(KafkaApi.of(head.apiKey()), error);
+    }
+
+    /** The same for a part of the response that clients handle as one of another API, which has the same versions. */
+    short codeAsIn(KafkaApi api, ErrorCode error) {
+        ErrorCode sent = exchange.hasScriptedFailure() ? error : forClients(api, error);
         if (firstError.isEmpty()) {
             firstError = Optional.of(sent);
         }
         return KafkaErrors.code(sent);
     }
 
-    private ErrorCode forClients(ErrorCode error) {
-        KafkaApi api = KafkaApi.of(head.apiKey());
+    private ErrorCode forClients(KafkaApi api, ErrorCode error) {
         Optional<ErrorCode> handled = HandledErrors.forClients(api, version(), error);
         if (handled.isEmpty()) {
             connection
@@ -269,6 +274,8 @@ final class KafkaCall<R> implements Responder<R> {
             produced.throttleTimeMs = client().throttleMs();
         } else if (answer instanceof FetchResponse fetched) {
             fetched.throttleTimeMs = client().throttleMs();
+        } else if (head.apiKey() == KafkaApi.SHARE_FETCH.key) { // instanceof would load the class
+            ((ShareFetchResponse) answer).throttleTimeMs = client().throttleMs();
         }
         if (written == null && !silent && regions.isEmpty() && turn.hasToWait()) {
             written = KafkaConnection.write(head, writer, answer); // which takes less memory than its objects

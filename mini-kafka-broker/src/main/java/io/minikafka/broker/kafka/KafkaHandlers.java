@@ -7,14 +7,22 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
-/** One handler for each API. Immutable once {@link #complete} has returned. */
+/**
+ * One handler for each API. Those of share groups are created when the first of their requests comes.
+ *
+ * <p>Threads: any, once {@link #complete} has returned. The monitor of {@code shareApis} lets one thread create their handlers.
+ */
 final class KafkaHandlers {
     private final Dispatcher dispatcher;
     private final OncePerMinute strangers = new OncePerMinute();
     private final OncePerMinute unhandledErrors = new OncePerMinute();
-    private final Map<KafkaApi, ApiHandler<?, ?>> handlers = new EnumMap<>(KafkaApi.class);
+    private final Map<KafkaApi, ApiHandler<?, ?>> handlers = new ConcurrentHashMap<>();
     private final Map<KafkaApi, RequestStats.OfMethod> stats = new EnumMap<>(KafkaApi.class);
+    private final Set<KafkaApi> shareApis =
+            EnumSet.range(KafkaApi.SHARE_GROUP_HEARTBEAT, KafkaApi.DELETE_SHARE_GROUP_OFFSETS);
+    private Runnable addShareHandlers;
 
     /** Every request passes {@code dispatcher}. */
     KafkaHandlers(Dispatcher dispatcher) {
@@ -34,9 +42,15 @@ final class KafkaHandlers {
         return this;
     }
 
-    /** Checks that every API that is offered is served. */
-    KafkaHandlers complete() {
+    /**
+     * Checks that every API that is offered is served.
+     *
+     * @param forShareGroups adds the handlers of share groups, when a client first needs one
+     */
+    KafkaHandlers complete(Runnable forShareGroups) {
+        addShareHandlers = forShareGroups;
         Set<KafkaApi> missing = EnumSet.allOf(KafkaApi.class);
+        missing.removeAll(shareApis);
         missing.removeAll(handlers.keySet());
         if (!missing.isEmpty()) {
             throw new IllegalStateException("no handlers for " + missing);
@@ -59,7 +73,16 @@ final class KafkaHandlers {
     }
 
     ApiHandler<?, ?> of(KafkaApi api) {
-        return handlers.get(api);
+        ApiHandler<?, ?> handler = handlers.get(api);
+        if (handler != null) {
+            return handler;
+        }
+        synchronized (shareApis) {
+            if (!handlers.containsKey(api)) {
+                addShareHandlers.run();
+            }
+            return handlers.get(api);
+        }
     }
 
     RequestStats.OfMethod stats(KafkaApi api) {

@@ -89,7 +89,7 @@ public final class KafkaService implements ProtocolService {
         AclApi.addTo(handlers);
         QuotaApi.addTo(handlers);
         ScramCredentialsApi.addTo(handlers);
-        handlers.complete();
+        handlers.complete(() -> {});
     }
 
     /** Kafka's names of the APIs that the broker serves. */
