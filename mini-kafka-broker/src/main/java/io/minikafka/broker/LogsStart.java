@@ -9,7 +9,9 @@ import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metrics.CleanerMetrics;
 import io.minikafka.broker.metrics.DiskMetrics;
 import io.minikafka.broker.storage.DataFolder;
+import io.minikafka.broker.storage.FolderFeature;
 import io.minikafka.broker.topic.LogDirs;
+import io.minikafka.broker.topic.LostRecords;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.RetentionManager;
 import io.minikafka.broker.topic.TopicRegistry;
@@ -34,6 +36,7 @@ final class LogsStart {
     private final EventExecutor storage;
     private final LogManager logs;
     private final CompletableFuture<EventExecutor> cleaner = new CompletableFuture<>();
+    private LocalMetadata local; // null in a cluster
 
     LogsStart(StartContext context, DataFolder folder) {
         this.context = context;
@@ -81,13 +84,16 @@ final class LogsStart {
                     file + " is missing, and there are folders of " + partitions.size() + " partitions, "
                             + partitions.iterator().next() + " first; bring the file back, or move the folders away");
         }
-        LocalMetadata metadata = new LocalMetadata(folder.files(), file, folder::require, owner);
-        metadata.load();
-        return metadata;
+        local = new LocalMetadata(folder.files(), file, folder::require, owner);
+        local.load();
+        return local;
     }
 
     /** All logs are recovered now. A start that fails earlier must not mark the folder as cleanly closed. */
     void recovered() {
+        if (local != null && folder.mayHave(FolderFeature.SHARE_GROUPS)) { // other folders keep their older format
+            LostRecords.beginEpochs(context.config.brokerId(), local, logs, folder.lostLastWrites());
+        }
         context.teardown.onClose("clean stop", logs::closeCleanly);
         Duration interval = context.config.checkpointInterval();
         context.threads.periodic().schedule("sync of all logs", logs::checkpoint, storage, interval, interval);

@@ -9,6 +9,7 @@ import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.BrokerChanges;
 import io.minikafka.broker.topic.ConfigView;
 import io.minikafka.broker.topic.ConfigViews;
+import io.minikafka.broker.topic.GroupChanges;
 import io.minikafka.broker.topic.TopicChanges;
 import io.minikafka.broker.topic.TopicChanges.Mode;
 import io.minikafka.common.TopicName;
@@ -24,16 +25,28 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** {@code describeConfigs} and {@code alterConfigs}: each topic and broker succeeds or fails by itself. */
+/** {@code describeConfigs} and {@code alterConfigs}: each topic, broker and group succeeds or fails by itself. */
 public final class ConfigHandlers implements HandlerSet {
     private final TopicChanges changes;
     private final BrokerChanges brokerChanges;
+    private final GroupChanges groupChanges;
     private final LogLevels levels;
     private final ConfigViews configs;
 
     public ConfigHandlers(TopicChanges changes, BrokerChanges brokerChanges, LogLevels levels, ConfigViews configs) {
+        this(changes, brokerChanges, configs.groupChanges(), levels, configs);
+    }
+
+    public ConfigHandlers(
+            TopicChanges changes,
+            BrokerChanges brokerChanges,
+            GroupChanges groupChanges,
+            LogLevels levels,
+            ConfigViews configs) {
+        this.groupChanges = groupChanges;
         this.changes = changes;
         this.brokerChanges = brokerChanges;
         this.levels = levels;
@@ -46,10 +59,12 @@ public final class ConfigHandlers implements HandlerSet {
         dispatcher
                 .with(
                         ApiMethod.DESCRIBE_CONFIGS,
-                        offload.ifMany(request -> request.topics.size(), this::describeConfigs))
+                        offload.ifMany(request -> request.topics.size() + request.groups.size(), this::describeConfigs))
                 .with(
                         ApiMethod.ALTER_CONFIGS,
-                        offload.ifMany(request -> request.topics.size() + request.brokers.size(), this::alterConfigs));
+                        offload.ifMany(
+                                request -> request.topics.size() + request.brokers.size() + request.groups.size(),
+                                this::alterConfigs));
     }
 
     private void alterConfigs(AlterConfigs.Request request, Exchange<AlterConfigs.Result> exchange) {
@@ -61,8 +76,14 @@ public final class ConfigHandlers implements HandlerSet {
                 .handle((done, failure) -> new NamedOutcome(
                         one.name(),
                         Optional.ofNullable(failure).map(BrokerException::of).map(RpcError::of)));
+        Function<AlterConfigs.Topic, CompletableFuture<NamedOutcome>> group = one -> TopicHandlers.errorOf(
+                        () -> groupChanges.alterConfigs(access, one.name, one.set, Set.copyOf(one.unset), mode))
+                .thenApply(error -> new NamedOutcome(one.name, error));
         exchange.replyWith(EachElement.all(exchange.client(), request.topics, topic)
-                .thenCombine(EachElement.all(exchange.client(), request.brokers, broker), AlterConfigs.Result::new));
+                .thenCombine(EachElement.all(exchange.client(), request.brokers, broker), AlterConfigs.Result::new)
+                .thenCombine(
+                        EachElement.all(exchange.client(), request.groups, group),
+                        (others, groups) -> new AlterConfigs.Result(others.topics, others.brokers, groups)));
     }
 
     private CompletableFuture<Void> alterBroker(Access access, AlterConfigs.Broker broker, Mode mode) {
@@ -82,10 +103,16 @@ public final class ConfigHandlers implements HandlerSet {
         List<DescribeConfigs.Entry> broker = request.broker ? describeBroker(access, request.view) : List.of();
         exchange.reply(new DescribeConfigs.Result(
                 request.topics.stream()
-                        .map(topic -> describeTopic(access, topic))
+                        .map(topic -> describe(
+                                topic,
+                                () -> configs.topic(access, AclOperation.DESCRIBE_CONFIGS, TopicName.check(topic))))
                         .toList(),
                 broker,
-                request.view));
+                request.view,
+                request.groups.stream()
+                        .map(group ->
+                                describe(group, () -> configs.group(access, AclOperation.DESCRIBE_CONFIGS, group)))
+                        .toList()));
     }
 
     private List<DescribeConfigs.Entry> describeBroker(Access access, DescribeConfigs.View view) {
@@ -100,15 +127,11 @@ public final class ConfigHandlers implements HandlerSet {
         };
     }
 
-    private DescribeConfigs.Topic describeTopic(Access access, String topic) {
+    private static DescribeConfigs.Topic describe(String name, Supplier<List<ConfigView>> views) {
         try {
-            TopicName.check(topic);
-            return new DescribeConfigs.Topic(
-                    topic,
-                    ConfigView.entries(configs.topic(access, AclOperation.DESCRIBE_CONFIGS, topic)),
-                    Optional.empty());
+            return new DescribeConfigs.Topic(name, ConfigView.entries(views.get()), Optional.empty());
         } catch (BrokerException e) {
-            return new DescribeConfigs.Topic(topic, List.of(), Optional.of(RpcError.of(e)));
+            return new DescribeConfigs.Topic(name, List.of(), Optional.of(RpcError.of(e)));
         }
     }
 }

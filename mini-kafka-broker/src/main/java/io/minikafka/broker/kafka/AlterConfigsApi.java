@@ -19,11 +19,12 @@ import io.minikafka.wire.message.IncrementalAlterConfigsResponse;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** AlterConfigs, which replaces all configs of a topic or broker, and IncrementalAlterConfigs, which changes some. */
+/** AlterConfigs, which replaces all configs of a topic, broker or group, and IncrementalAlterConfigs, which changes some. */
 final class AlterConfigsApi {
     private final ConfigViews configs;
     private final String brokerId;
@@ -87,22 +88,23 @@ final class AlterConfigsApi {
     private static <R> void ask(
             KafkaCall<R> call, List<ConfigEdits> edits, boolean validateOnly, Function<List<NamedOutcome>, R> answer) {
         AlterConfigs.Request request = new AlterConfigs.Request(
-                edits.stream()
-                        .filter(ConfigEdits::isOfTopic)
-                        .map(ConfigEdits::toTopic)
-                        .toList(),
-                edits.stream()
-                        .filter(one -> !one.isOfTopic())
-                        .map(ConfigEdits::toBroker)
-                        .toList(),
+                select(edits, ConfigCodes.TOPIC, ConfigEdits::toTopicOrGroup),
+                select(edits, ConfigCodes.BROKER, ConfigEdits::toBroker),
+                select(edits, ConfigCodes.GROUP, ConfigEdits::toTopicOrGroup),
                 validateOnly);
         call.ask(ApiMethod.ALTER_CONFIGS, request, result -> {
-            Iterator<NamedOutcome> topics = result.topics.iterator();
-            Iterator<NamedOutcome> brokers = result.brokers.iterator();
+            Map<Byte, Iterator<NamedOutcome>> lists = Map.of(
+                    ConfigCodes.TOPIC, result.topics.iterator(),
+                    ConfigCodes.BROKER, result.brokers.iterator(),
+                    ConfigCodes.GROUP, result.groups.iterator());
             List<NamedOutcome> outcomes = new ArrayList<>();
-            edits.forEach(one -> outcomes.add((one.isOfTopic() ? topics : brokers).next()));
+            edits.forEach(one -> outcomes.add(lists.get(one.list()).next()));
             return answer.apply(outcomes);
         });
+    }
+
+    private static <T> List<T> select(List<ConfigEdits> edits, byte list, Function<ConfigEdits, T> element) {
+        return edits.stream().filter(one -> one.list() == list).map(element).toList();
     }
 
     private ConfigEdits edits(Access access, byte type, String name, Set<String> repeated) {
@@ -118,6 +120,9 @@ final class AlterConfigsApi {
         if (type == ConfigCodes.TOPIC) {
             return configs.topic(access, AclOperation.ALTER_CONFIGS, TopicName.check(name));
         }
+        if (type == ConfigCodes.GROUP) {
+            return configs.group(access, AclOperation.ALTER_CONFIGS, name);
+        }
         if (type == ConfigCodes.BROKER && name.isEmpty()) {
             return configs.allBrokers(access, AclOperation.ALTER_CONFIGS);
         }
@@ -130,7 +135,8 @@ final class AlterConfigsApi {
         throw BrokerException.ofElement(
                 ErrorCode.KAFKA_INVALID_REQUEST,
                 "configs of " + ConfigCodes.resource(type, name)
-                        + " cannot be altered; allowed: those of topics, of all brokers, and of broker \"" + brokerId
+                        + " cannot be altered; allowed: those of topics, of groups, of all brokers, and of broker \""
+                        + brokerId
                         + "\", which answers");
     }
 

@@ -7,6 +7,7 @@ final class ConfigCodes {
     static final byte TOPIC = 2;
     static final byte BROKER = 4;
     static final byte LOGGERS = 8;
+    static final byte GROUP = 32;
 
     static final byte SET_FOR_TOPIC = 1;
     static final byte DYNAMIC_BROKER = 2;
@@ -14,6 +15,7 @@ final class ConfigCodes {
     static final byte SET_AT_START = 4;
     static final byte BUILT_IN = 5;
     static final byte SET_FOR_LOGGER = 6;
+    static final byte SET_FOR_GROUP = 8;
 
     private ConfigCodes() {}
 
@@ -24,7 +26,7 @@ final class ConfigCodes {
             case BROKER -> "broker";
             case LOGGERS -> "the loggers of broker";
             case 16 -> "the client metrics";
-            case 32 -> "group";
+            case GROUP -> "group";
             default -> "resource type " + type;
         };
         return kind + " \"" + name + "\"";
@@ -40,6 +42,7 @@ final class ConfigCodes {
             case "dynamic broker" -> DYNAMIC_BROKER;
             case "dynamic default" -> DYNAMIC_DEFAULT;
             case "topic" -> SET_FOR_TOPIC;
+            case "group" -> SET_FOR_GROUP;
             case "default" -> BUILT_IN;
             default -> SET_AT_START;
         };

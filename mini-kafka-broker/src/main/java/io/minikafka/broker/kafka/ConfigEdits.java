@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/** Changes to the configs of one topic or broker, made by Kafka's operations, as {@code alterConfigs} takes them. */
+/** Changes to the configs of one topic, broker or group, made by Kafka's operations, as {@code alterConfigs} takes them. */
 final class ConfigEdits {
     private static final int SET = 0;
     private static final int DELETE = 1;
@@ -66,7 +66,7 @@ final class ConfigEdits {
         DescribeConfigs.Entry entry = current.get(name);
         boolean mayBeSet = switch (type) {
             case ConfigCodes.TOPIC -> entry != null && ConfigCodes.source(entry) == ConfigCodes.SET_FOR_TOPIC;
-            case ConfigCodes.BROKER -> entry != null && !entry.readOnly;
+            case ConfigCodes.BROKER, ConfigCodes.GROUP -> entry != null && !entry.readOnly;
             default -> true;
         };
         if (mayBeSet) {
@@ -111,14 +111,15 @@ final class ConfigEdits {
     }
 
     private String subject() {
-        return isOfTopic() ? "topic " + resource : ConfigCodes.resource(type, resource);
+        return type == ConfigCodes.TOPIC ? "topic " + resource : ConfigCodes.resource(type, resource);
     }
 
-    boolean isOfTopic() {
-        return type == ConfigCodes.TOPIC;
+    /** TOPIC, GROUP or BROKER: the list of {@code alterConfigs} that takes it. */
+    byte list() {
+        return type == ConfigCodes.LOGGERS ? ConfigCodes.BROKER : type;
     }
 
-    AlterConfigs.Topic toTopic() {
+    AlterConfigs.Topic toTopicOrGroup() {
         return new AlterConfigs.Topic(resource, set, unset);
     }
 

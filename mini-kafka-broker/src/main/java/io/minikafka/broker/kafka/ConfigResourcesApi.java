@@ -1,6 +1,7 @@
 package io.minikafka.broker.kafka;
 
 import io.minikafka.broker.security.Access;
+import io.minikafka.broker.topic.ConfigViews;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.wire.message.ListConfigResourcesRequest;
@@ -8,12 +9,18 @@ import io.minikafka.wire.message.ListConfigResourcesResponse;
 import io.minikafka.wire.message.ListConfigResourcesResponse.ConfigResource;
 import java.util.ArrayList;
 
-/** ListConfigResources: lists what has configs, which are the topics, this broker and its loggers. */
+/** ListConfigResources: lists what has configs, which are the topics, some groups, this broker and its loggers. */
 final class ConfigResourcesApi {
     private final TopicRegistry registry;
+    private final ConfigViews configs;
     private final int brokerId;
 
     ConfigResourcesApi(TopicRegistry registry, int brokerId) {
+        this(registry, null, brokerId);
+    }
+
+    ConfigResourcesApi(TopicRegistry registry, ConfigViews configs, int brokerId) {
+        this.configs = configs;
         this.registry = registry;
         this.brokerId = brokerId;
     }
@@ -42,6 +49,9 @@ final class ConfigResourcesApi {
             registry.topics(access)
                     .keySet()
                     .forEach(topic -> answer.configResources.add(resource(ConfigCodes.TOPIC, topic)));
+        }
+        if (configs != null && isAsked(request, ConfigCodes.GROUP)) {
+            configs.groups(access).forEach(group -> answer.configResources.add(resource(ConfigCodes.GROUP, group)));
         }
         for (byte type : new byte[] {ConfigCodes.BROKER, ConfigCodes.LOGGERS}) {
             if (isAsked(request, type)) {

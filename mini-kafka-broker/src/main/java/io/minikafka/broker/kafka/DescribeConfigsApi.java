@@ -30,7 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** DescribeConfigs: of topics, of all brokers, and of this broker and its loggers. */
+/** DescribeConfigs: of topics, of groups, of all brokers, and of this broker and its loggers. */
 final class DescribeConfigsApi {
     private final ConfigViews configs;
     private final BrokerAddresses addresses;
@@ -94,6 +94,9 @@ final class DescribeConfigsApi {
         if (resource.resourceType == ConfigCodes.TOPIC) {
             return configs.topic(access, AclOperation.DESCRIBE_CONFIGS, TopicName.check(resource.resourceName));
         }
+        if (resource.resourceType == ConfigCodes.GROUP) {
+            return configs.group(access, AclOperation.DESCRIBE_CONFIGS, resource.resourceName);
+        }
         access.requireCluster(AclOperation.DESCRIBE_CONFIGS);
         if (resource.resourceType == ConfigCodes.BROKER && resource.resourceName.equals(brokerId)) {
             return broker(client);
@@ -113,7 +116,7 @@ final class DescribeConfigsApi {
         throw BrokerException.ofElement(
                 ErrorCode.KAFKA_INVALID_REQUEST,
                 "there are no configs of " + ConfigCodes.resource(resource.resourceType, resource.resourceName)
-                        + "; allowed: topics and broker \"" + brokerId + "\", which answers");
+                        + "; allowed: topics, groups and broker \"" + brokerId + "\", which answers");
     }
 
     /** Its settings, and what tools look up where the broker has no such setting, or has no value for it. */

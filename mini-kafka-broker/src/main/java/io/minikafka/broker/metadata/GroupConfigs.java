@@ -1,5 +1,7 @@
 package io.minikafka.broker.metadata;
 
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
@@ -10,12 +12,25 @@ public final class GroupConfigs {
     /** The most groups that have configs. */
     public static final int MAX_GROUPS = 10_000;
 
+    public static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
     public static final GroupConfigs EMPTY = new GroupConfigs(new TreeMap<>());
+
+    private static final int MAX_ID_CHARS = 1000;
 
     private final SortedMap<String, Map<String, String>> byGroup;
 
     private GroupConfigs(SortedMap<String, Map<String, String>> byGroup) {
         this.byGroup = Collections.unmodifiableSortedMap(byGroup);
+    }
+
+    /** Refuses an id that no group with members can have. An empty one gets the error that Kafka has for it. */
+    public static void checkId(String group) {
+        if (group.isBlank() || group.length() > MAX_ID_CHARS || group.chars().anyMatch(Character::isISOControl)) {
+            throw BrokerException.ofElement(
+                    group.isEmpty() ? ErrorCode.KAFKA_INVALID_REQUEST : ErrorCode.INVALID_GROUP_ID,
+                    "a group id of " + group.length() + " characters; allowed: 1 to " + MAX_ID_CHARS
+                            + ", not all blank and no control characters");
+        }
     }
 
     /** Sorted by group id; none of the maps is empty. */

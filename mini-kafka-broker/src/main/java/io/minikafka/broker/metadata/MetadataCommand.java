@@ -3,8 +3,10 @@ package io.minikafka.broker.metadata;
 import io.minikafka.broker.security.SecurityChange;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -29,6 +31,13 @@ public sealed interface MetadataCommand {
 
     /** The name of the topic that it changes; empty if it changes none. */
     String name();
+
+    private static Map<String, String> edited(Map<String, String> before, Map<String, String> set, Set<String> unset) {
+        Map<String, String> configs = new TreeMap<>(before);
+        configs.keySet().removeAll(unset);
+        configs.putAll(set);
+        return configs;
+    }
 
     /** Creates a topic. The caller has checked its name and its counts. */
     record CreateTopic(TopicImage topic) implements MetadataCommand {
@@ -118,6 +127,29 @@ public sealed interface MetadataCommand {
         }
     }
 
+    /**
+     * Only for a single broker: has all partitions of some topics go on in a new leader epoch.
+     *
+     * @param epochs by topic
+     */
+    record BeginLeaderEpochs(int broker, Map<String, Integer> epochs) implements MetadataCommand {
+        @Override
+        public String name() {
+            return "";
+        }
+
+        @Override
+        public MetadataImage applyTo(MetadataImage image) {
+            Map<String, TopicImage> topics = new TreeMap<>(image.topics());
+            epochs.forEach((name, epoch) -> {
+                TopicImage topic = image.existing(name);
+                PartitionImage led = PartitionImage.create(List.of(broker)).inEpoch(epoch);
+                topics.put(name, topic.withReplicas(Collections.nCopies(topic.partitionCount(), led)));
+            });
+            return image.with(topics);
+        }
+    }
+
     /** Sets and unsets configs of a topic. The caller has checked them. */
     record AlterConfigs(String name, Map<String, String> set, Set<String> unset) implements MetadataCommand {
         @Override
@@ -128,10 +160,7 @@ public sealed interface MetadataCommand {
         @Override
         public MetadataImage applyTo(MetadataImage image) {
             TopicImage topic = image.existing(name);
-            Map<String, String> configs = new TreeMap<>(topic.configs());
-            configs.keySet().removeAll(unset);
-            configs.putAll(set);
-            return image.with(topic.withConfigs(configs));
+            return image.with(topic.withConfigs(edited(topic.configs(), set, unset)));
         }
     }
 
@@ -175,14 +204,12 @@ public sealed interface MetadataCommand {
 
         @Override
         public MetadataImage applyTo(MetadataImage image) {
-            Map<String, String> configs = new TreeMap<>(image.brokerConfigs().of(broker));
-            configs.keySet().removeAll(unset);
-            configs.putAll(set);
+            Map<String, String> configs = edited(image.brokerConfigs().of(broker), set, unset);
             return image.with(image.brokerConfigs().with(broker, configs));
         }
     }
 
-    /** Sets and unsets configs of a group. The caller has checked them. */
+    /** Sets and unsets configs of a group. The caller has checked names and values. */
     record AlterGroupConfigs(String group, Map<String, String> set, Set<String> unset) implements MetadataCommand {
         @Override
         public int format() {
@@ -194,12 +221,32 @@ public sealed interface MetadataCommand {
             return "";
         }
 
+        /** The dead-letter topic that it names. */
+        public Optional<String> deadLetterTopic() {
+            return Optional.ofNullable(set.get(GroupConfigs.DEAD_LETTER_TOPIC))
+                    .map(String::trim)
+                    .filter(topic -> !topic.isEmpty());
+        }
+
+        /** Returns the configs of the group with this change. */
+        public Map<String, String> applyTo(Map<String, String> before) {
+            return edited(before, set, unset);
+        }
+
         @Override
         public MetadataImage applyTo(MetadataImage image) {
-            Map<String, String> configs = new TreeMap<>(image.groupConfigs().of(group));
-            configs.keySet().removeAll(unset);
-            configs.putAll(set);
-            GroupConfigs after = image.groupConfigs().with(Map.of(group, configs));
+            Optional<String> named = deadLetterTopic();
+            if (named.isPresent()
+                    && named.flatMap(image::topic)
+                            .filter(TopicImage::takesDeadLetters)
+                            .isEmpty()) {
+                throw BrokerException.ofElement(
+                        ErrorCode.INVALID_CONFIG,
+                        "group " + group + ": " + GroupConfigs.DEAD_LETTER_TOPIC + " is " + named.get()
+                                + "; allowed: a topic that exists and has " + TopicImage.TAKES_DEAD_LETTERS + "=true");
+            }
+            GroupConfigs after = image.groupConfigs()
+                    .with(Map.of(group, applyTo(image.groupConfigs().of(group))));
             if (after.byGroup().size() > GroupConfigs.MAX_GROUPS) {
                 throw BrokerException.ofElement(
                         ErrorCode.POLICY_VIOLATION,

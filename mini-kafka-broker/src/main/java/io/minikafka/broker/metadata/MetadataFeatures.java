@@ -31,7 +31,7 @@ public final class MetadataFeatures {
         for (TopicImage topic : image.topics().values()) {
             add(topic, features);
             if (image.brokers().isEmpty() && !topic.replicas().get(0).replicas().isEmpty()) {
-                features.add(FolderFeature.CLUSTER); // leave-cluster has kept the leader epochs
+                features.add(FolderFeature.CLUSTER); // leader epochs, from leave-cluster or a power cut
             }
         }
         return features;
@@ -82,8 +82,7 @@ public final class MetadataFeatures {
                         "remote.log.delete.on.disable",
                         "local.retention.ms",
                         "local.retention.bytes" -> features.add(FolderFeature.KAFKA_TOPIC_CONFIGS);
-                case "retention.consumed.by", "errors.deadletterqueue.group.enable" ->
-                    features.add(FolderFeature.QUEUE_TOPICS);
+                case TopicImage.CONSUMED_BY, TopicImage.TAKES_DEAD_LETTERS -> features.add(FolderFeature.QUEUE_TOPICS);
                 default -> {
                     if (isBelowFormerMinimum(config.getKey(), config.getValue())) {
                         features.add(FolderFeature.KAFKA_TOPIC_CONFIGS);

@@ -29,7 +29,7 @@ public record PartitionImage(
         int lossyEpoch) {
     public static final int NO_LEADER = -1;
 
-    /** The partition of a broker without a cluster. Nothing is stored about it, and its leader epoch is 0 forever. */
+    /** The partition of a broker without a cluster. Nothing is stored about it, and its leader epoch is 0. */
     static final PartitionImage WITHOUT_CLUSTER =
             new PartitionImage(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), NO_LEADER, 0, 0, -1);
 

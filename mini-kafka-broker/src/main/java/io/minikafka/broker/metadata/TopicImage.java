@@ -24,6 +24,8 @@ public record TopicImage(
         Map<String, String> configs,
         long createdMs) {
     public static final long UNKNOWN = -1;
+    public static final String TAKES_DEAD_LETTERS = "errors.deadletterqueue.group.enable";
+    public static final String CONSUMED_BY = "retention.consumed.by";
 
     public TopicImage {
         replicas = List.copyOf(replicas);
@@ -82,6 +84,11 @@ public record TopicImage(
     public int minInsyncReplicas(int replicaCount) {
         int configured = Integer.parseInt(configs.getOrDefault("min.insync.replicas", "-1"));
         return Math.min(configured == -1 ? (replicaCount + 1) / 2 : configured, replicaCount);
+    }
+
+    /** Whether share groups may write their dead letters to it. */
+    public boolean takesDeadLetters() {
+        return Boolean.parseBoolean(configs.getOrDefault(TAKES_DEAD_LETTERS, "").trim());
     }
 
     public boolean isInternal() {

@@ -194,6 +194,11 @@ public final class DataFolder implements AutoCloseable {
         }
     }
 
+    /** Whether the format of the folder is such that {@code feature} may have stored something. */
+    public boolean mayHave(FolderFeature feature) {
+        return meta.allows(feature);
+    }
+
     /** Has the folder belong to a single broker from now on, and deletes what only a cluster needs. */
     public void leaveCluster() throws IOException {
         change(FolderMeta::alone);

@@ -33,6 +33,11 @@ public record BrokerSettings(List<Key<?>> keys, Map<String, String> given, Map<S
         return keys.stream().filter(key -> key.name().equals(name)).findFirst();
     }
 
+    /** The setting that is the default of a config of groups. */
+    Optional<Key<?>> defaultOf(Key<?> groupConfig) {
+        return key(GroupDefaults.PREFIX + groupConfig.name());
+    }
+
     ConfigSource sourceOf(String name) {
         return given.containsKey(name) ? sources.getOrDefault(name, ConfigSource.BROKER) : ConfigSource.DEFAULT;
     }

@@ -4,6 +4,8 @@ package io.minikafka.broker.topic;
 public enum ConfigSource {
     /** Set for the topic. */
     TOPIC("topic"),
+    /** Set for the group. */
+    GROUP("group"),
     /** Set for this broker while it ran. */
     DYNAMIC_BROKER("dynamic broker"),
     /** Set for all brokers while they ran. */

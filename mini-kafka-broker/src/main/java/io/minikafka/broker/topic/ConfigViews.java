@@ -3,6 +3,7 @@ package io.minikafka.broker.topic;
 import static io.minikafka.broker.metadata.BrokerConfigs.MIN_INSYNC_REPLICAS;
 
 import io.minikafka.broker.metadata.BrokerConfigs;
+import io.minikafka.broker.metadata.GroupConfigs;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicImage;
@@ -19,9 +20,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
-/** Describes the configs of topics and the settings of the broker, each with its source. Threads: any. */
+/** Describes the configs of topics and groups and the settings of the broker, each with its source. Threads: any. */
 public final class ConfigViews {
     private static final String DEFAULT_REPLICAS = "default.replication.factor";
 
@@ -163,6 +165,48 @@ public final class ConfigViews {
             views.add(view(topic, key.name(), key, key.defaultText(), builtIn(key)));
         }
         return views;
+    }
+
+    /**
+     * All configs of a group, which need not exist.
+     *
+     * @throws BrokerException {@link ErrorCode#GROUP_AUTHORIZATION_FAILED}; see {@link GroupConfigs#checkId}
+     */
+    public List<ConfigView> group(Access access, AclOperation operation, String group) {
+        access.require(operation, ResourceType.GROUP, group);
+        GroupConfigs.checkId(group);
+        Map<String, String> own = metadata.image().groupConfigs().of(group);
+        return GroupConfigKeys.ALL.stream().map(key -> view(key, own)).toList();
+    }
+
+    /** The groups that have configs. The client needs DESCRIBE_CONFIGS on the cluster. */
+    public Set<String> groups(Access access) {
+        access.requireCluster(AclOperation.DESCRIBE_CONFIGS);
+        return metadata.image().groupConfigs().byGroup().keySet();
+    }
+
+    public GroupChanges groupChanges() {
+        return new GroupChanges(metadata, broker);
+    }
+
+    private ConfigView view(Key<?> key, Map<String, String> ofGroup) {
+        Key<?> inherited = broker.defaultOf(key).orElse(key);
+        List<Synonym> synonyms = synonyms(inherited, BrokerConfigs.EMPTY, BrokerConfigs.ALL);
+        String fallback = synonyms.get(0).value();
+        if (ofGroup.containsKey(key.name())) {
+            synonyms.add(0, new Synonym(key.name(), ofGroup.get(key.name()), ConfigSource.GROUP));
+        }
+        Synonym first = synonyms.get(0);
+        return new ConfigView(
+                new Entry(
+                        key.name(),
+                        first.value(),
+                        fallback,
+                        first.source().wireName(),
+                        false,
+                        key.type(),
+                        inherited.meaning()),
+                synonyms);
     }
 
     private static List<Synonym> builtIn(Key<?> key) {

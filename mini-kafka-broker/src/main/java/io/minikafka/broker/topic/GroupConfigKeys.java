@@ -1,5 +1,6 @@
 package io.minikafka.broker.topic;
 
+import io.minikafka.broker.metadata.GroupConfigs;
 import io.minikafka.common.TopicName;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Parser;
@@ -60,7 +61,7 @@ public final class GroupConfigKeys {
             Parser.oneOf("none", "key"),
             "With key, a record waits until all earlier records of its key in the partition are finished");
     static final Key<String> DEAD_LETTER_TOPIC = new Key<>(
-            "errors.deadletterqueue.topic.name",
+            GroupConfigs.DEAD_LETTER_TOPIC,
             "",
             new Parser<>("the name of a topic, or nothing", GroupConfigKeys::topicOrNothing),
             "The topic that gets dead records; without one they are dropped. It needs errors.deadletterqueue.group.enable=true,"

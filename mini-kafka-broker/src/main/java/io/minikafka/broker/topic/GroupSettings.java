@@ -7,7 +7,6 @@ import io.minikafka.common.config.Settings;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -73,14 +72,9 @@ public final class GroupSettings {
     Settings parse(Map<String, String> configs) {
         Map<String, String> texts = new HashMap<>(configs);
         for (Key<?> key : GroupConfigKeys.ALL) {
-            brokerKey(key).ifPresent(inherited -> texts.putIfAbsent(key.name(), broker.valueOf(inherited)));
+            broker.defaultOf(key).ifPresent(inherited -> texts.putIfAbsent(key.name(), broker.valueOf(inherited)));
         }
         return Settings.parse(GroupConfigKeys.ALL, texts);
-    }
-
-    /** The setting of the broker that is the default of a config. */
-    Optional<Key<?>> brokerKey(Key<?> config) {
-        return broker.key(GroupDefaults.PREFIX + config.name());
     }
 
     private OptionalInt own(String group, String name) {

@@ -99,8 +99,8 @@ public final class Partition {
     }
 
     /**
-     * The epoch in which this broker leads the partition: 0, or that of the last record if another broker has written the
-     * log. Clients do not accept that an epoch decreases.
+     * The epoch in which this broker leads the partition: without a cluster 0, until the log has lost records or another
+     * broker has written it. Clients do not accept that an epoch decreases.
      */
     public int leaderEpoch() {
         return leaderEpoch;

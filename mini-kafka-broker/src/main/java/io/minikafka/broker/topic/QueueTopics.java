@@ -21,8 +21,6 @@ public final class QueueTopics {
 
     /** Whether it has {@code errors.deadletterqueue.group.enable=true}. */
     public static boolean takesDeadLetters(TopicImage topic) {
-        return Boolean.parseBoolean(topic.configs()
-                .getOrDefault(TopicOnlyConfigs.DEAD_LETTERS.name(), "")
-                .trim());
+        return topic.takesDeadLetters();
     }
 }

@@ -1,5 +1,6 @@
 package io.minikafka.broker.topic;
 
+import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Parser;
 import java.util.List;
@@ -11,14 +12,14 @@ final class TopicOnlyConfigs {
     static final int MAX_CONSUMED_BY = 100;
 
     static final Key<List<String>> CONSUMED_BY = new Key<>(
-            "retention.consumed.by",
+            TopicImage.CONSUMED_BY,
             "",
             Parser.anyNumberOf(Parser.word()),
             "Up to " + MAX_CONSUMED_BY
                     + " share groups. Records are deleted when all of them have finished these and all"
                     + " earlier ones; retention.ms and retention.bytes apply as well");
-    static final Key<Boolean> DEAD_LETTERS = new Key<>(
-            "errors.deadletterqueue.group.enable",
+    private static final Key<Boolean> DEAD_LETTERS = new Key<>(
+            TopicImage.TAKES_DEAD_LETTERS,
             "false",
             Parser.bool(),
             "Whether share groups may write their dead letters to this topic");

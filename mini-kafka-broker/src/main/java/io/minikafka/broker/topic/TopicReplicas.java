@@ -138,6 +138,7 @@ final class TopicReplicas {
                     .forEach(replica -> reportLossyElection(replica, served.image, topic));
             return next;
         }
+        takeEpochs(topic, served.replicas);
         return topic.partitionCount() > served.replicas.length ? grown(topic, served) : served;
     }
 
@@ -201,12 +202,23 @@ final class TopicReplicas {
 
     private ServedTopic withRoles(TopicImage topic, TopicTraffic traffic, Partition[] replicas) {
         if (roles == ReplicaRoles.ALONE) {
+            takeEpochs(topic, replicas);
             return new ServedTopic(topic, traffic, replicas, replicas);
         }
         Partition[] led = Arrays.stream(replicas)
                 .map(replica -> replica != null && roles.assign(replica, topic) ? replica : null)
                 .toArray(Partition[]::new);
         return new ServedTopic(topic, traffic, replicas, led);
+    }
+
+    /** The metadata of a single broker has leader epochs after a power cut, and after it has left a cluster. */
+    private static void takeEpochs(TopicImage topic, Partition[] replicas) {
+        for (int i = 0; i < Math.min(replicas.length, topic.partitionCount()); i++) {
+            int epoch = topic.replicas().get(i).leaderEpoch();
+            if (epoch > replicas[i].leaderEpoch()) {
+                replicas[i].lead(epoch);
+            }
+        }
     }
 
     /** Opens the logs of the replicas that this broker gets, and deletes those that it gives up. */

@@ -1,0 +1,106 @@
+package io.minikafka.broker.topic;
+
+import io.minikafka.broker.metadata.GroupConfigs;
+import io.minikafka.broker.metadata.MetadataCommand.AlterGroupConfigs;
+import io.minikafka.broker.metadata.MetadataImage;
+import io.minikafka.broker.metadata.MetadataStore;
+import io.minikafka.broker.security.Access;
+import io.minikafka.broker.topic.TopicChanges.Mode;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.acl.ResourceType;
+import io.minikafka.common.config.ConfigException;
+import io.minikafka.common.config.Key;
+import io.minikafka.common.config.Settings;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/** Alters the configs of groups. Threads: any. */
+public final class GroupChanges {
+    private final MetadataStore metadata;
+    private final BrokerSettings broker;
+    private final GroupSettings settings;
+
+    public GroupChanges(MetadataStore metadata, BrokerSettings broker) {
+        this.metadata = metadata;
+        this.broker = broker;
+        this.settings = new GroupSettings(metadata, broker);
+    }
+
+    /**
+     * Sets and unsets configs, all or none. They apply on this broker when the future completes. Throws, or fails with, a {@link
+     * BrokerException}: INVALID_CONFIG for a wrong name or value, POLICY_VIOLATION at a bound, TOPIC_AUTHORIZATION_FAILED if the client
+     * may not write to the dead-letter topic that it names.
+     */
+    public CompletableFuture<?> alterConfigs(
+            Access access, String group, Map<String, String> set, Set<String> unset, Mode mode) {
+        access.require(AclOperation.ALTER_CONFIGS, ResourceType.GROUP, group);
+        GroupConfigs.checkId(group);
+        set.forEach((name, value) -> requireShort(group, name, value));
+        AlterGroupConfigs command = new AlterGroupConfigs(group, set, unset);
+        check(command, metadata.image());
+        command.deadLetterTopic().ifPresent(topic -> access.require(AclOperation.WRITE, ResourceType.TOPIC, topic));
+        return mode == Mode.VALIDATE ? metadata.check(image -> command) : metadata.submit(command);
+    }
+
+    private static void requireShort(String group, String name, String value) {
+        int bytes = value.getBytes(StandardCharsets.UTF_8).length;
+        if (bytes > GroupConfigKeys.MAX_VALUE_BYTES) {
+            throw BrokerException.ofElement(
+                    ErrorCode.POLICY_VIOLATION,
+                    "group " + group + ": " + name + " has " + bytes + " bytes; allowed: "
+                            + GroupConfigKeys.MAX_VALUE_BYTES);
+        }
+    }
+
+    private void check(AlterGroupConfigs command, MetadataImage image) {
+        try {
+            Map<String, String> unset = command.unset().stream().collect(Collectors.toMap(name -> name, name -> ""));
+            for (String problem : Settings.unknown(GroupConfigKeys.ALL, unset).values()) {
+                throw new ConfigException(problem);
+            }
+            for (String name : unset.keySet()) {
+                if (command.set().containsKey(name)) {
+                    throw new ConfigException(name + " is both set and unset; allowed: one of them");
+                }
+            }
+            Map<String, String> all = command.applyTo(image.groupConfigs().of(command.group()));
+            Settings parsed = settings.parse(all);
+            int steps = parsed.get(GroupConfigKeys.BACKOFF_MS).size();
+            if (steps > GroupConfigKeys.MAX_BACKOFF_STEPS) {
+                throw new ConfigException(GroupConfigKeys.BACKOFF_MS.name() + " has " + steps + " steps; allowed: "
+                        + GroupConfigKeys.MAX_BACKOFF_STEPS);
+            }
+            checkSession(command, parsed, GroupConfigKeys.SHARE_SESSION_MS, GroupConfigKeys.SHARE_HEARTBEAT_MS);
+            checkSession(command, parsed, GroupConfigKeys.CONSUMER_SESSION_MS, GroupConfigKeys.CONSUMER_HEARTBEAT_MS);
+        } catch (ConfigException e) {
+            throw BrokerException.ofElement(
+                    ErrorCode.INVALID_CONFIG,
+                    "group " + command.group() + ": " + e.getMessage().replace(System.lineSeparator(), "; "));
+        }
+    }
+
+    /** Checks only what is set now: the broker's settings may have changed since the rest was. */
+    private void checkSession(
+            AlterGroupConfigs command, Settings parsed, Key<Integer> session, Key<Integer> heartbeat) {
+        int sessionMs = parsed.get(session);
+        int minMs = brokerNumber("group.min.session.timeout.ms");
+        int maxMs = brokerNumber("group.max.session.timeout.ms");
+        if (command.set().containsKey(session.name()) && (sessionMs < minMs || sessionMs > maxMs)) {
+            throw new ConfigException(session.name() + " is " + sessionMs + "; allowed: " + minMs + " to " + maxMs
+                    + ", the broker's group.min.session.timeout.ms and group.max.session.timeout.ms");
+        }
+        if (command.set().containsKey(heartbeat.name()) && parsed.get(heartbeat) >= sessionMs) {
+            throw new ConfigException(heartbeat.name() + " is " + parsed.get(heartbeat) + "; allowed: less than "
+                    + session.name() + ", which is " + sessionMs);
+        }
+    }
+
+    private int brokerNumber(String name) {
+        return Integer.parseInt(broker.valueOf(broker.key(name).orElseThrow()).trim());
+    }
+}

@@ -1,0 +1,52 @@
+package io.minikafka.broker.topic;
+
+import io.minikafka.broker.log.LogManager;
+import io.minikafka.broker.metadata.MetadataCommand.BeginLeaderEpochs;
+import io.minikafka.broker.metadata.MetadataStore;
+import io.minikafka.broker.metadata.TopicImage;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.error.BrokerException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+
+/**
+ * A log that has lost its end gives the same offsets to other records. A single broker writes those in a new leader epoch, as a cluster
+ * does after an election. So a queue can tell that they are not the ones that it has finished.
+ */
+public final class LostRecords {
+    private LostRecords() {}
+
+    /**
+     * Begins a new epoch in each topic that may have lost records. Called at the start, when the logs are open and before anybody writes.
+     * The epochs are on the disk when it returns: another power cut could take all records that have them, and none may be used twice.
+     */
+    public static void beginEpochs(int broker, MetadataStore metadata, LogManager logs, boolean afterPowerCut) {
+        Map<String, Integer> epochs = new HashMap<>();
+        for (TopicImage topic : metadata.image().topics().values()) {
+            if (!topic.isInternal()
+                    && (afterPowerCut
+                            || topic.partitions().stream()
+                                    .anyMatch(id -> logs.loss(id).isPresent()))) {
+                epochs.put(topic.name(), latestEpoch(topic, logs) + 1);
+            }
+        }
+        try {
+            if (!epochs.isEmpty()) {
+                metadata.submit(new BeginLeaderEpochs(broker, epochs)).join();
+            }
+        } catch (CompletionException e) {
+            throw BrokerException.of(e);
+        }
+    }
+
+    private static int latestEpoch(TopicImage topic, LogManager logs) {
+        int latest = 0;
+        for (TopicPartition id : topic.partitions()) {
+            latest = Math.max(latest, topic.replicas().get(id.partition()).leaderEpoch());
+            latest = Math.max(
+                    latest, logs.log(id).map(log -> log.epochs().latest()).orElse(0));
+        }
+        return latest;
+    }
+}
