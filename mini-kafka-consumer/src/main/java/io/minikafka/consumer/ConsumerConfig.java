@@ -202,16 +202,21 @@ public final class ConsumerConfig {
      * @throws io.minikafka.common.config.ConfigException naming every wrong or missing setting
      */
     static ConsumerConfig of(Map<String, ?> properties) {
+        return new ConsumerConfig(parse(KEYS, properties));
+    }
+
+    /** As {@link #of}, for the settings of any kind of consumer. */
+    static Settings parse(List<Key<?>> keys, Map<String, ?> properties) {
         Map<String, String> texts = texts(properties);
         References.resolve(texts);
-        Settings.unknown(KEYS, texts).forEach((name, problem) -> {
+        Settings.unknown(keys, texts).forEach((name, problem) -> {
             texts.remove(name);
             if (!name.startsWith(KEY_DESERIALIZER.name() + ".") && !name.startsWith(VALUE_DESERIALIZER.name() + ".")) {
                 LOG.warn("consumer: {}", problem);
             }
         });
         nameAfterGroup(texts);
-        return new ConsumerConfig(Settings.parse(KEYS, texts));
+        return Settings.parse(keys, texts);
     }
 
     /** As Kafka's consumer. Otherwise people would see only the member id, which is a UUID. */

@@ -5,6 +5,7 @@ import io.minikafka.common.record.Header;
 import io.minikafka.common.record.Headers;
 import io.minikafka.common.record.TimestampType;
 import java.util.List;
+import java.util.Optional;
 
 /** A record with its deserialized key and value. Immutable, except the headers. */
 public final class ConsumerRecord<K, V> {
@@ -20,6 +21,7 @@ public final class ConsumerRecord<K, V> {
     private Headers headers; // null until it is needed
     private final K key;
     private final V value;
+    private short deliveryCount; // set before the application gets the record; 0 outside a share group
 
     /** For tests: without timestamp, sizes and headers. */
     public ConsumerRecord(String topic, int partition, long offset, K key, V value) {
@@ -113,6 +115,16 @@ public final class ConsumerRecord<K, V> {
     /** Null if the record has none: a tombstone. */
     public V value() {
         return value;
+    }
+
+    /** How often a share group has delivered this record, this time included. Empty for other consumers. */
+    public Optional<Short> deliveryCount() {
+        return deliveryCount == 0 ? Optional.empty() : Optional.of(deliveryCount);
+    }
+
+    ConsumerRecord<K, V> delivered(int count) {
+        deliveryCount = (short) count;
+        return this;
     }
 
     @Override

@@ -6,7 +6,7 @@ import io.minikafka.common.error.ErrorCode;
 
 /**
  * The records at the position are corrupt. The position does not move: the next poll reads them again, and a seek skips
- * them.
+ * them. A share consumer releases them.
  */
 @SuppressWarnings("serial") // applications catch it; nobody serializes it
 public final class CorruptRecordException extends BrokerException {

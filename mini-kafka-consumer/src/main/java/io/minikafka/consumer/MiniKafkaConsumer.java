@@ -101,7 +101,10 @@ public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
     }
 
     private MiniKafkaConsumer(Map<String, ?> properties, ConsumerConfig config) {
-        this(config, RecordParser.configured(config, properties), System::nanoTime);
+        this(
+                config,
+                RecordParser.configured(config.keyDeserializer, config.valueDeserializer, properties),
+                System::nanoTime);
     }
 
     /** With a clock for all times that the consumer measures. */

@@ -8,7 +8,7 @@ import java.util.Locale;
 
 /**
  * A deserializer failed. The position stays at the record; {@code seek(partition, offset + 1)} skips it. The exception has
- * the record as it was received, for example to send it to a dead letter topic.
+ * the record as it was received, for example to send it to a dead letter topic. A share consumer releases the record.
  */
 @SuppressWarnings("serial") // applications catch it; nobody serializes it
 public final class RecordDeserializationException extends RuntimeException {

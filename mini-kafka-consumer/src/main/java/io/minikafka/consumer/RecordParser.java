@@ -34,12 +34,12 @@ final class RecordParser<K, V> implements AutoCloseable {
      *
      * @throws ConfigException naming the setting
      */
-    static <K, V> RecordParser<K, V> configured(ConsumerConfig config, Map<String, ?> properties) {
+    static <K, V> RecordParser<K, V> configured(String keyClass, String valueClass, Map<String, ?> properties) {
         Map<String, Object> settings = new HashMap<>(properties);
         References.resolve(settings);
         return new RecordParser<>(
-                RecordParser.<K>create(ConsumerConfig.KEY_DESERIALIZER, config.keyDeserializer, settings),
-                RecordParser.<V>create(ConsumerConfig.VALUE_DESERIALIZER, config.valueDeserializer, settings));
+                RecordParser.<K>create(ConsumerConfig.KEY_DESERIALIZER, keyClass, settings),
+                RecordParser.<V>create(ConsumerConfig.VALUE_DESERIALIZER, valueClass, settings));
     }
 
     @SuppressWarnings("unchecked") // the application is responsible for the types of the class that it names

@@ -9,5 +9,9 @@
  * SubscriptionResolver}). They send each other immutable messages: to the event loop as tasks, to the polling thread
  * through its {@code Mailbox}. Each request of one side causes at most one message of the other. The number of requests
  * is bounded (one fetch and one lookup for each partition, a fixed number of commits), and so are both queues.
+ *
+ * <p>{@link io.minikafka.consumer.MiniKafkaShareConsumer} has the same two threads. {@code SharePollLoop}, {@code
+ * HeldRecords} and {@code Acknowledger} belong to its polling thread, {@code ShareFetcher} and {@code ShareMembership} to
+ * its event loop.
  */
 package io.minikafka.consumer;

@@ -1,0 +1,63 @@
+package io.minikafka.consumer;
+
+import io.minikafka.common.api.Acknowledge;
+
+/** A record that a share consumer holds, or a range of offsets without readable records. On the polling thread. */
+final class Delivery<K, V> {
+    enum State {
+        /** A poll has not returned it yet. */
+        NEW,
+        /** The application has it. */
+        RETURNED,
+        /** Its lock was renewed; the next poll returns it again. */
+        RENEWED,
+        /** The consumer does not hold it any more. */
+        GONE
+    }
+
+    final long first;
+    final long last;
+    final ConsumerRecord<K, V> record; // null if there is none
+    final RuntimeException failure; // null unless the records cannot be read
+    State state;
+    Acknowledge.Type decision; // null while there is none to send
+    long delayMs = Acknowledge.BACKOFF;
+    String reason = "";
+
+    private Delivery(long first, long last, ConsumerRecord<K, V> record, RuntimeException failure, State state) {
+        this.first = first;
+        this.last = last;
+        this.record = record;
+        this.failure = failure;
+        this.state = state;
+    }
+
+    static <K, V> Delivery<K, V> of(ConsumerRecord<K, V> record) {
+        return new Delivery<>(record.offset(), record.offset(), record, null, State.NEW);
+    }
+
+    static <K, V> Delivery<K, V> unreadable(long first, long last, RuntimeException failure) {
+        return new Delivery<>(first, last, null, failure, State.NEW);
+    }
+
+    /** Compaction has removed these records. */
+    static <K, V> Delivery<K, V> gap(long first, long last) {
+        Delivery<K, V> gap = new Delivery<>(first, last, null, null, State.RETURNED);
+        gap.decision = Acknowledge.Type.GAP;
+        return gap;
+    }
+
+    void decide(Acknowledge.Type type, long newDelayMs, String newReason) {
+        decision = type;
+        delayMs = newDelayMs;
+        reason = newReason;
+    }
+
+    /** Whether one range can have the decisions of this delivery and of the next one. */
+    boolean isContinuedBy(Delivery<K, V> next) {
+        return next.first == last + 1
+                && next.decision == decision
+                && next.delayMs == delayMs
+                && next.reason.equals(reason);
+    }
+}

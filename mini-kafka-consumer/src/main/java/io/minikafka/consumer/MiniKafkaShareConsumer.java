@@ -1,0 +1,299 @@
+package io.minikafka.consumer;
+
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.Acknowledge;
+import io.minikafka.common.config.ConfigException;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.serialization.Deserializer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * A worker of a queue. It takes records as a member of a share group: the broker locks each record for one worker, until
+ * that worker acknowledges it, disconnects, or lets the lock end. A record is delivered at least once.
+ *
+ * <p>Threads: only one thread at a time may use a consumer; another one gets a {@link
+ * java.util.ConcurrentModificationException}. Any thread may call {@link #wakeup()}. Deserializers and the callback run
+ * inside the application's own calls.
+ */
+public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
+    private static final int MAX_REASON_CHARS = 1024; // the broker cuts it to as many bytes
+
+    private final ShareConsumerConfig config;
+    private final ThreadGuard guard = new ThreadGuard();
+    private final Mailbox mailbox = new Mailbox(guard);
+    private final RecordParser<K, V> parser;
+    private final Waits waits;
+    private final ShareNetwork network;
+    private final Acknowledger<K, V> acknowledger;
+    private final SharePollLoop<K, V> pollLoop;
+    private boolean closed;
+
+    /**
+     * Creates the deserializers that the settings name.
+     *
+     * @throws ConfigException naming every wrong or missing setting
+     */
+    public MiniKafkaShareConsumer(Properties properties) {
+        this(ConsumerConfig.map(properties));
+    }
+
+    /** As {@link #MiniKafkaShareConsumer(Properties)}. Values may have any type whose text is the setting's. */
+    public MiniKafkaShareConsumer(Map<String, ?> properties) {
+        this(properties, ShareConsumerConfig.of(properties));
+    }
+
+    /** As {@link #MiniKafkaShareConsumer(Properties)}, with settings from a properties file. */
+    public MiniKafkaShareConsumer(Path propertiesFile) {
+        this(ConsumerConfig.read(propertiesFile));
+    }
+
+    /** Uses these deserializers without configuring them. The consumer closes them. */
+    public MiniKafkaShareConsumer(
+            Properties properties, Deserializer<K> keyDeserializer, Deserializer<V> valueDeserializer) {
+        this(ConsumerConfig.map(properties), keyDeserializer, valueDeserializer);
+    }
+
+    /** Uses these deserializers without configuring them. The consumer closes them. */
+    public MiniKafkaShareConsumer(
+            Map<String, ?> properties, Deserializer<K> keyDeserializer, Deserializer<V> valueDeserializer) {
+        this(
+                ShareConsumerConfig.of(properties),
+                new RecordParser<>(
+                        Objects.requireNonNull(keyDeserializer, "keyDeserializer"),
+                        Objects.requireNonNull(valueDeserializer, "valueDeserializer")));
+    }
+
+    private MiniKafkaShareConsumer(Map<String, ?> properties, ShareConsumerConfig config) {
+        this(config, RecordParser.configured(config.keyDeserializer, config.valueDeserializer, properties));
+    }
+
+    private MiniKafkaShareConsumer(ShareConsumerConfig config, RecordParser<K, V> parser) {
+        this.config = config;
+        this.parser = parser;
+        PollActivity activity = new PollActivity(System::nanoTime);
+        this.waits = new Waits(mailbox, activity, System::nanoTime);
+        this.network = ShareNetwork.start(config, activity);
+        this.acknowledger = new Acknowledger<>(config.groupId, network, mailbox);
+        this.pollLoop = new SharePollLoop<>(config, network, mailbox, waits, parser, acknowledger);
+    }
+
+    @Override
+    public void subscribe(Collection<String> topics) {
+        if (topics == null || topics.stream().anyMatch(topic -> topic == null || topic.isBlank())) {
+            throw new IllegalArgumentException("the topics are " + topics + "; allowed: names that are not blank");
+        }
+        if (topics.isEmpty()) {
+            unsubscribe();
+        } else {
+            inside(() -> pollLoop.subscribe(List.copyOf(new TreeSet<>(topics))));
+        }
+    }
+
+    @Override
+    public void unsubscribe() {
+        inside(() -> {
+            long deadline = waits.deadline(config.defaultApiTimeout);
+            leave(config.defaultApiTimeout);
+            Duration left = Duration.ofNanos(deadline - waits.nowNanos());
+            waits.until(() -> !pollLoop.isFetching(), "unsubscribing", left, Waits.Wakeup.KEPT);
+            pollLoop.releaseUnsubscribed(); // what the last request has brought
+        });
+    }
+
+    @Override
+    public Set<String> subscription() {
+        return inside(() -> Set.copyOf(pollLoop.topics()));
+    }
+
+    @Override
+    public ConsumerRecords<K, V> poll(Duration timeout) {
+        return inside(() -> {
+            if (pollLoop.topics().isEmpty()) {
+                throw new IllegalStateException("the consumer has no subscription");
+            }
+            if (config.explicit) {
+                pollLoop.held().flatMap(HeldRecords::undecided).ifPresent(record -> {
+                    throw new IllegalStateException(record.topicPartition() + " at offset " + record.offset()
+                            + " is not acknowledged; in explicit mode, all records must be before the next poll");
+                });
+            }
+            commit();
+            return pollLoop.poll(timeout);
+        });
+    }
+
+    @Override
+    public void acknowledge(ConsumerRecord<K, V> record) {
+        acknowledge(record, AcknowledgeType.ACCEPT);
+    }
+
+    @Override
+    public void acknowledge(ConsumerRecord<K, V> record, AcknowledgeType type) {
+        decide(record.topicPartition(), record.offset(), type, Acknowledge.BACKOFF, "");
+    }
+
+    @Override
+    public void acknowledge(String topic, int partition, long offset, AcknowledgeType type) {
+        decide(new TopicPartition(topic, partition), offset, type, Acknowledge.BACKOFF, "");
+    }
+
+    @Override
+    public void release(ConsumerRecord<K, V> record, Duration delay) {
+        if (delay.isNegative() || delay.compareTo(Duration.ofMillis(Acknowledge.MAX_DELAY_MS)) > 0) {
+            throw new IllegalArgumentException("the delay is " + delay + "; allowed: 0 to 366 days");
+        }
+        decide(record.topicPartition(), record.offset(), AcknowledgeType.RELEASE, delay.toMillis(), "");
+    }
+
+    @Override
+    public void reject(ConsumerRecord<K, V> record, String reason) {
+        String cut = reason.substring(0, Math.min(reason.length(), MAX_REASON_CHARS));
+        decide(record.topicPartition(), record.offset(), AcknowledgeType.REJECT, Acknowledge.BACKOFF, cut);
+    }
+
+    @Override
+    public Map<TopicPartition, Optional<BrokerException>> commitSync() {
+        return commitSync(config.defaultApiTimeout);
+    }
+
+    @Override
+    public Map<TopicPartition, Optional<BrokerException>> commitSync(Duration timeout) {
+        return inside(() -> {
+            List<Acknowledger.Sent<K, V>> sent = commit();
+            Optional<BrokerException> late = Optional.empty();
+            try {
+                waits.until(() -> sent.stream().allMatch(one -> one.done), "the commit", timeout, Waits.Wakeup.THROWN);
+            } catch (BrokerException timedOut) {
+                late = Optional.of(timedOut);
+            }
+            Map<TopicPartition, Optional<BrokerException>> outcomes = new HashMap<>();
+            for (Acknowledger.Sent<K, V> one : sent) {
+                outcomes.merge(one.partition, one.done ? one.failure : late, (first, next) -> first.or(() -> next));
+            }
+            return outcomes;
+        });
+    }
+
+    @Override
+    public void commitAsync() {
+        inside(() -> {
+            commit();
+            mailbox.runTasks();
+        });
+    }
+
+    @Override
+    public void setAcknowledgementCommitCallback(AcknowledgementCommitCallback callback) {
+        inside(() -> acknowledger.setCallback(callback));
+    }
+
+    @Override
+    public Optional<Integer> acquisitionLockTimeoutMs() {
+        return inside(pollLoop::lockMs);
+    }
+
+    @Override
+    public void wakeup() {
+        mailbox.wakeup();
+    }
+
+    @Override
+    public void close() {
+        close(CLOSE_TIMEOUT);
+    }
+
+    @Override
+    public void close(Duration timeout) {
+        if (timeout.isNegative()) {
+            throw new IllegalArgumentException("the timeout is " + timeout + "; allowed: 0 and above");
+        }
+        guard.enter();
+        try {
+            if (!closed) {
+                inside(() -> closeInside(timeout));
+            }
+        } finally {
+            guard.exit();
+        }
+    }
+
+    private void closeInside(Duration timeout) {
+        closed = true;
+        try {
+            leave(timeout);
+        } catch (BrokerException | InterruptException e) {
+            // the locks end with the connections, and the session expires
+        } finally {
+            network.close();
+            mailbox.close();
+            mailbox.runTasks();
+            pollLoop.close();
+            parser.close();
+        }
+    }
+
+    private void leave(Duration timeout) {
+        long deadline = waits.deadline(timeout);
+        mailbox.runTasks();
+        pollLoop.subscribe(List.of());
+        pollLoop.releaseUnsubscribed();
+        waits.until(acknowledger::isIdle, "the last commit", timeout, Waits.Wakeup.KEPT);
+        CompletableFuture<Void> left = network.leave();
+        waits.await(left, "leaving the group", Duration.ofNanos(deadline - waits.nowNanos()), Waits.Wakeup.KEPT);
+    }
+
+    private List<Acknowledger.Sent<K, V>> commit() {
+        if (!config.explicit) {
+            pollLoop.held().ifPresent(HeldRecords::acceptReturned);
+        }
+        return pollLoop.held().map(acknowledger::send).orElse(List.of());
+    }
+
+    private void decide(TopicPartition partition, long offset, AcknowledgeType type, long delayMs, String reason) {
+        inside(() -> {
+            if (!config.explicit) {
+                throw new IllegalStateException("acknowledging a record needs share.acknowledgement.mode=explicit");
+            }
+            pollLoop.held()
+                    .flatMap(held -> held.find(partition, offset))
+                    .orElseThrow(() -> new IllegalStateException(
+                            "the consumer does not hold " + partition + " at offset " + offset))
+                    .decide(Acknowledge.Type.valueOf(type.name()), delayMs, reason);
+        });
+    }
+
+    private void inside(Runnable action) {
+        inside(() -> {
+            action.run();
+            return null;
+        });
+    }
+
+    private <T> T inside(Supplier<T> action) {
+        guard.enter();
+        try {
+            if (closed) {
+                throw new IllegalStateException("the consumer is closed");
+            }
+            if (acknowledger.isInCallback()) {
+                throw new IllegalStateException("the acknowledgement callback must not call the consumer");
+            }
+            return action.get();
+        } finally {
+            guard.exit();
+        }
+    }
+}

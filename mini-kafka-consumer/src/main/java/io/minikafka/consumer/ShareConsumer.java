@@ -1,0 +1,80 @@
+package io.minikafka.consumer;
+
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.error.BrokerException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** A worker of a queue, with the methods of Kafka's share consumer. {@link MiniKafkaShareConsumer} describes threads. */
+public interface ShareConsumer<K, V> extends AutoCloseable {
+    /** Replaces the subscription. No topics are the same as {@link #unsubscribe}. */
+    void subscribe(Collection<String> topics);
+
+    /** Commits what was acknowledged, releases all other records, and leaves the group. */
+    void unsubscribe();
+
+    Set<String> subscription();
+
+    /**
+     * Commits as {@link #commitAsync}, and returns the next records, which are locked for this consumer. While it holds
+     * renewed records, it returns those and takes no new ones.
+     *
+     * @throws IllegalStateException without a subscription, or in explicit mode if a record of the last poll is not
+     *     acknowledged
+     * @throws RecordDeserializationException or {@link CorruptRecordException} for a record that cannot be read. It is
+     *     released, unless the application acknowledges it in another way. The next poll goes on after it
+     */
+    ConsumerRecords<K, V> poll(Duration timeout);
+
+    /** Accepts a record; see {@link #acknowledge(ConsumerRecord, AcknowledgeType)}. */
+    void acknowledge(ConsumerRecord<K, V> record);
+
+    /**
+     * Decides about a record. The next poll or commit sends the decision; until then another one replaces it.
+     *
+     * @throws IllegalStateException in implicit mode, or if the consumer does not hold the record
+     */
+    void acknowledge(ConsumerRecord<K, V> record, AcknowledgeType type);
+
+    /** As {@link #acknowledge(ConsumerRecord, AcknowledgeType)}, also for a record that could not be read. */
+    void acknowledge(String topic, int partition, long offset, AcknowledgeType type);
+
+    /** Acknowledges with RELEASE. The record waits for {@code delay}, at most 366 days, in place of the group's backoff. */
+    void release(ConsumerRecord<K, V> record, Duration delay);
+
+    /** Acknowledges with REJECT. The dead letter has the reason, up to 1 KiB of it, in a header. */
+    void reject(ConsumerRecord<K, V> record, String reason);
+
+    /** As {@link #commitSync(Duration)}, with {@code default.api.timeout.ms}. */
+    Map<TopicPartition, Optional<BrokerException>> commitSync();
+
+    /**
+     * Sends the acknowledgements and waits for the broker. In implicit mode it accepts all records of the last poll.
+     *
+     * @return for each partition nothing, or why its records may come again: INVALID_RECORD_STATE if a lock has ended,
+     *     NOT_LEADER_OR_FOLLOWER or NETWORK_EXCEPTION if the locks were lost, REQUEST_TIMED_OUT if the outcome is unknown
+     */
+    Map<TopicPartition, Optional<BrokerException>> commitSync(Duration timeout);
+
+    /** As {@link #commitSync()}, without waiting. */
+    void commitAsync();
+
+    /** Sets who hears the outcome of each commit; null for nobody. Without a callback, failures are logged. */
+    void setAcknowledgementCommitCallback(AcknowledgementCommitCallback callback);
+
+    /** How long the broker locks records, in ms. Empty before the first records. */
+    Optional<Integer> acquisitionLockTimeoutMs();
+
+    /** Lets the current or the next {@code poll} or {@code commitSync} throw a {@link WakeupException}. For any thread. */
+    void wakeup();
+
+    /** As {@link #close(Duration)}, with 30 s. */
+    @Override
+    void close();
+
+    /** As {@link #unsubscribe}, for at most {@code timeout}; then ends the consumer. It accepts nothing implicitly. */
+    void close(Duration timeout);
+}

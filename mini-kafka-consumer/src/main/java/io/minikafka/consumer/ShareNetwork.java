@@ -1,0 +1,71 @@
+package io.minikafka.consumer;
+
+import io.minikafka.common.api.Acknowledge;
+import io.minikafka.common.client.Backoff;
+import io.minikafka.common.client.ClientThread;
+import io.minikafka.common.client.ClusterClient;
+import io.minikafka.common.rpc.Connection;
+import io.netty.channel.EventLoop;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * The network side of a share consumer: thread, connections, membership and fetches.
+ *
+ * <p>Threads: the polling thread calls the methods, whose requests are sent in that order. Futures complete on the event loop.
+ */
+final class ShareNetwork implements AutoCloseable {
+    private final ClientThread thread;
+    private final ClusterClient client;
+    private final ShareMembership membership;
+    private final ShareFetcher fetcher;
+
+    private ShareNetwork(ClientThread thread, ClusterClient client, ShareMembership membership, ShareFetcher fetcher) {
+        this.thread = thread;
+        this.client = client;
+        this.membership = membership;
+        this.fetcher = fetcher;
+    }
+
+    static ShareNetwork start(ShareConsumerConfig config, PollActivity activity) {
+        ClientThread thread = new ClientThread("mini-kafka-consumer-" + config.groupId);
+        EventLoop loop = thread.loop();
+        Backoff backoff = new Backoff(config.client.retryBackoffMs, config.client.retryBackoffMaxMs, new Random());
+        ClusterClient client = new ClusterClient(config.client, loop, (method, params) -> {});
+        Coordinator coordinator = new Coordinator(client, config.groupId, loop);
+        return new ShareNetwork(
+                thread,
+                client,
+                new ShareMembership(config, coordinator, loop, backoff, activity),
+                new ShareFetcher(config, client, loop, backoff));
+    }
+
+    /** Joins the group if necessary; then as {@link ShareFetcher#fetch}. */
+    CompletableFuture<Optional<ShareResponse>> fetch(List<String> topics) {
+        return onLoop(() -> membership.join(topics).thenCompose(joined -> fetcher.fetch(topics)));
+    }
+
+    /** Sends the request once: the locks belong to this connection, and end with it. */
+    CompletableFuture<Acknowledge.Result> acknowledge(Connection connection, Acknowledge.Request request) {
+        return client.call(connection, request);
+    }
+
+    /** Fails a fetch that still waits to join. */
+    CompletableFuture<Void> leave() {
+        return onLoop(membership::leave);
+    }
+
+    private <T> CompletableFuture<T> onLoop(Supplier<CompletableFuture<T>> action) {
+        return CompletableFuture.supplyAsync(action, thread.loop()).thenCompose(future -> future);
+    }
+
+    /** Closes the connections and waits for the end of the thread. Calls in flight fail. */
+    @Override
+    public void close() {
+        client.close();
+        thread.close();
+    }
+}
