@@ -129,7 +129,9 @@ record Brokers(
         Supplier<CompletableFuture<JsonResult>> asking = () -> hasLogins
                 ? peers.askFor(client.access(), broker, request, timeout)
                 : peers.askForHost(client.host(), broker, request, timeout);
-        return (method == ApiMethod.FETCH ? fetches.send(client.host(), broker, asking) : asking.get())
+        return (method == ApiMethod.FETCH || method == ApiMethod.RECEIVE
+                        ? fetches.send(client.host(), broker, asking)
+                        : asking.get())
                 .thenApply(JsonResult::json);
     }
 

@@ -26,7 +26,8 @@ record ClientAddresses(BrokerAddresses addresses, Client client) {
             case DESCRIBE_CLUSTER ->
                 result.with(
                         BROKERS, result.list(BROKERS, each -> broker(each, "id").orElse(each)));
-            case PRODUCE, FETCH, LIST_OFFSETS, DELETE_RECORDS, DESCRIBE_PRODUCERS, ALTER_OFFSETS -> leaders(result);
+            case PRODUCE, FETCH, RECEIVE, LIST_OFFSETS, DELETE_RECORDS, DESCRIBE_PRODUCERS, ALTER_OFFSETS ->
+                leaders(result);
             default -> result;
         };
     }

@@ -67,10 +67,14 @@ public final class Forwarder implements Forwarding {
             return Optional.empty();
         }
         OptionalInt named = origin.broker().isPresent() ? origin.broker() : JsonRequest.broker(params);
+        boolean isForQueue = method == ApiMethod.RECEIVE || method == ApiMethod.ACKNOWLEDGE;
         if (named.isPresent()) {
+            if (isForQueue) {
+                new QueueRouting(leaders, brokers).checkNamed(method, params, named.getAsInt());
+            }
             return to(named, method, params);
         }
-        boolean hasRecords = method == ApiMethod.PRODUCE || method == ApiMethod.FETCH;
+        boolean hasRecords = method == ApiMethod.PRODUCE || method == ApiMethod.FETCH || isForQueue;
         return hasRecords || origin.isHttp() || JsonRequest.mayBeForwarded(params)
                 ? routeByMethod(method, params)
                 : Optional.empty();
@@ -81,6 +85,7 @@ public final class Forwarder implements Forwarding {
         return switch (method) {
             case PRODUCE -> produce(params);
             case FETCH -> fetch(params);
+            case RECEIVE, ACKNOWLEDGE -> new QueueRouting(leaders, brokers).route(method, params);
             case LIST_OFFSETS, DELETE_RECORDS, DESCRIBE_PRODUCERS -> split(byLeader(method, params));
             case DESCRIBE_GROUPS, DESCRIBE_QUEUES, DELETE_GROUPS ->
                 split(byCoordinator(method, params, GROUPS, TopicNames.CONSUMER_OFFSETS));
@@ -136,8 +141,6 @@ public final class Forwarder implements Forwarding {
                     DESCRIBE_REFUSALS,
                     DESCRIBE_QUOTAS,
                     ALTER_QUOTAS,
-                    RECEIVE,
-                    ACKNOWLEDGE,
                     LOAD_QUEUE,
                     WRITE_QUEUE -> Optional.empty();
         };

@@ -5,9 +5,11 @@ import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Forwarding;
 import io.minikafka.broker.request.LargeResponses;
 import io.minikafka.broker.rpc.JsonRpc;
+import io.minikafka.common.api.Acknowledge;
 import io.minikafka.common.api.ApiRequest;
 import io.minikafka.common.api.Fetch;
 import io.minikafka.common.api.Produce;
+import io.minikafka.common.api.Receive;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Json;
@@ -18,9 +20,9 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.List;
 import java.util.OptionalInt;
 
-/** One JSON-RPC request that came over HTTP. On the connection's event loop. */
-final class RpcOverHttp implements JsonRpc.Incoming, JsonRpc.Outgoing, Ongoing {
-    private final HttpCall call;
+/** One JSON-RPC request that came over HTTP. {@link QueueOverHttp} extends it. On the connection's event loop. */
+sealed class RpcOverHttp implements JsonRpc.Incoming, JsonRpc.Outgoing, Ongoing permits QueueOverHttp {
+    final HttpCall call;
     private final Client client;
     private final LargeResponses answers;
     private boolean isFetch;
@@ -43,7 +45,17 @@ final class RpcOverHttp implements JsonRpc.Incoming, JsonRpc.Outgoing, Ongoing {
     /** HTTP carries no attachment. */
     @Override
     public void check(ApiRequest<?> params) {
-        isFetch = params instanceof Fetch.Request;
+        isFetch = params instanceof Fetch.Request || params instanceof Receive.Request;
+        if (params instanceof Receive.Request receive && receive.untilDisconnect) {
+            throw new BrokerException(
+                    ErrorCode.INVALID_PARAMS,
+                    "params.untilDisconnect is true; allowed over HTTP: false, since each request may have another connection");
+        }
+        if (params instanceof Acknowledge.Request acknowledge && acknowledge.receipts.isEmpty()) {
+            throw new BrokerException(
+                    ErrorCode.INVALID_PARAMS,
+                    "params.partitions has ranges; allowed over HTTP: receipts in accept, release, reject or renew");
+        }
         if (params instanceof Fetch.Request fetch && !fetch.json) {
             throw new BrokerException(
                     ErrorCode.INVALID_PARAMS,
@@ -94,10 +106,15 @@ final class RpcOverHttp implements JsonRpc.Incoming, JsonRpc.Outgoing, Ongoing {
                 client,
                 maxBytes -> HttpAnswer.bytes(envelope, maxBytes),
                 body -> call.answerWith(() -> {
-                    HttpAnswer answer = HttpAnswer.of(HttpResponseStatus.OK, HttpAnswer.JSON, body.get());
+                    HttpAnswer answer = HttpAnswer.of(status(), HttpAnswer.JSON, body.get());
                     client.written(answer.body().readableBytes());
                     return answer;
                 }));
+    }
+
+    /** The errors of JSON-RPC are in the body alone. */
+    HttpResponseStatus status() {
+        return HttpResponseStatus.OK;
     }
 
     @Override

@@ -1,12 +1,18 @@
 package io.minikafka.broker.http;
 
+import io.minikafka.broker.request.LargeResponses;
 import io.minikafka.broker.rpc.JsonRpc;
+import io.minikafka.common.api.ApiMethod;
+import java.util.Optional;
 
-/** {@code POST /rpc}: any method of the protocol, in JSON alone. */
+/** {@code POST /rpc}: any method of the protocol, in JSON alone. Also serves the two paths of a queue, which name their method. */
 final class RpcRoute implements RouteHandler {
     private final JsonRpc rpc;
+    private final Optional<ApiMethod> ofQueue;
 
-    RpcRoute(JsonRpc rpc) {
+    /** @param ofQueue empty if the body names the method */
+    RpcRoute(JsonRpc rpc, Optional<ApiMethod> ofQueue) {
+        this.ofQueue = ofQueue;
         this.rpc = rpc;
     }
 
@@ -17,7 +23,9 @@ final class RpcRoute implements RouteHandler {
 
     @Override
     public void handle(HttpCall call) {
-        RpcOverHttp exchange = new RpcOverHttp(call, rpc.dispatcher().offload().largeResponses());
+        LargeResponses answers = rpc.dispatcher().offload().largeResponses();
+        RpcOverHttp exchange =
+                ofQueue.isPresent() ? QueueOverHttp.of(call, answers, ofQueue.get()) : new RpcOverHttp(call, answers);
         call.attach(exchange);
         int bytes = call.body().readableBytes();
         exchange.client().requested(bytes);

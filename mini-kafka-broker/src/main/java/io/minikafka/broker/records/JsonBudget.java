@@ -12,7 +12,7 @@ import io.minikafka.common.record.RecordBatch;
  *
  * <p>Threads: one at a time.
  */
-final class JsonBudget {
+public final class JsonBudget {
     private static final int MAX_INFLATED_BYTES =
             (int) Math.min(RecordBatch.DEFAULT_MAX_INFLATED_BYTES, HeapBudgets.JSON_INFLATED.bytes());
 

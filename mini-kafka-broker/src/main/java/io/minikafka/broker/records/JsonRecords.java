@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 
 /** Converts stored batches to JSON records, as many as fit into an answer. */
 public final class JsonRecords {
@@ -30,7 +31,7 @@ public final class JsonRecords {
     private static final int ELEMENT_BYTES = 1024;
 
     /** To make an answer of so much takes a few milliseconds, in which hundreds of other clients may wait for theirs. */
-    static final int MAX_RECORD_BYTES = 1 << 18;
+    public static final int MAX_RECORD_BYTES = 1 << 18;
 
     /** A longer record is alone in its answer. */
     private static final int MAX_JSON_BYTES = 1 << 18;
@@ -42,7 +43,7 @@ public final class JsonRecords {
     private final LongSupplier room;
 
     /** @param room the memory that is left for answers, of which one answer gets a part */
-    JsonRecords(int maxFrameBytes, LongSupplier room) {
+    public JsonRecords(int maxFrameBytes, LongSupplier room) {
         this.maxFrameBytes = (int) Math.min(maxFrameBytes, HeapBudgets.JSON_RESPONSE.bytes());
         this.room = room;
     }
@@ -52,7 +53,7 @@ public final class JsonRecords {
      *
      * @param mayTakeLong if not, the budget throws a {@link YieldException} when an answer does
      */
-    JsonBudget newBudget(int elements, boolean mayTakeLong) {
+    public JsonBudget newBudget(int elements, boolean mayTakeLong) {
         long max = maxFrameBytes - ENVELOPE_BYTES - (long) ELEMENT_BYTES * elements;
         return new JsonBudget(
                 mayTakeLong ? max : Math.min(max, Cost.MAX_SHORT_JSON_BYTES),
@@ -62,7 +63,7 @@ public final class JsonRecords {
     }
 
     /** Some records, and the offset after the last batch that was read for them. */
-    record Page(List<JsonRecord> records, long nextOffset) {}
+    public record Page(List<JsonRecord> records, long nextOffset) {}
 
     /**
      * Returns the records of {@code region} from {@code offset} on, until the budget is used up. Leaves out markers, and
@@ -73,8 +74,13 @@ public final class JsonRecords {
      *     {@link ErrorCode#UNSUPPORTED_COMPRESSION_TYPE} if the library that decompresses one is missing
      */
     Page read(LogRegion region, long offset, IsolationLevel isolation, JsonBudget budget) {
+        return read(region, from -> Math.max(from, offset), isolation, budget);
+    }
+
+    /** The same for some of the records. {@code wanted} returns the first such offset from a given one on, or {@link Long#MAX_VALUE}. */
+    public Page read(LogRegion region, LongUnaryOperator wanted, IsolationLevel isolation, JsonBudget budget) {
         List<JsonRecord> records = new ArrayList<>();
-        long nextOffset = offset;
+        long nextOffset = wanted.applyAsLong(0);
         RegionTransactions transactions = region.transactions();
         for (RecordBatch batch : RecordBatches.in(region.readFully())) {
             if (!batch.isCrcValid()) {
@@ -86,13 +92,17 @@ public final class JsonRecords {
             }
             Outcome outcome = transactions.next(batch);
             boolean isHidden = outcome == Outcome.ABORTED && isolation == IsolationLevel.READ_COMMITTED;
-            if (isHidden || batch.isControl()) {
+            if (isHidden || batch.isControl() || wanted.applyAsLong(batch.baseOffset()) > batch.lastOffset()) {
                 nextOffset = batch.nextOffset();
                 continue;
             }
             try (RecordCursor cursor = batch.records(budget.inflating())) {
                 while (cursor.next()) {
-                    if (cursor.offset() < offset) {
+                    long next = wanted.applyAsLong(cursor.offset());
+                    if (next > batch.lastOffset()) {
+                        break;
+                    }
+                    if (next > cursor.offset()) {
                         continue;
                     }
                     checkHeaders(cursor);

@@ -19,6 +19,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Brings each request to its handler. Every request of every protocol passes {@link #serve}, so that a rule for all
@@ -95,6 +96,21 @@ public final class Dispatcher {
     public Dispatcher with(HandlerSet feature) {
         features.add(feature);
         return this;
+    }
+
+    /** For a feature that many brokers never use: the first request for one of its {@code methods} loads and creates it. */
+    @SuppressWarnings("unchecked") // as in handle
+    public Dispatcher withOnDemand(Supplier<HandlerSet> feature, ApiMethod... methods) {
+        return with(dispatcher -> {
+            Handler<ApiRequest<ApiMessage>, ApiMessage> first = (request, exchange) -> {
+                with(feature.get());
+                ((Handler<ApiRequest<ApiMessage>, ApiMessage>) handlers().get(request.method()))
+                        .handle(request, exchange);
+            };
+            for (ApiMethod method : methods) {
+                with(method, first);
+            }
+        });
     }
 
     private Map<ApiMethod, Handler<?, ?>> handlers() {

@@ -141,7 +141,8 @@ public record MethodPolicy(
             case ALTER_QUOTAS -> row(ALTER_CONFIGS, OTHER, AUDITED, LOGGED_IN, BY_TIME);
             // As a notification it would lock records that nobody gets.
             case RECEIVE -> row(NONE, WAITING, READ_ONLY, LOGGED_IN, BYTES_OUT).forwardedAs(LISTING);
-            case ACKNOWLEDGE -> row(NONE, OTHER, UNAUDITED, AFTER_DISCONNECT, BY_TIME);
+            case ACKNOWLEDGE ->
+                row(NONE, WAITING, UNAUDITED, AFTER_DISCONNECT, BY_TIME).forwardedAs(OTHER);
             case SHARE_GROUP_HEARTBEAT -> row(NONE, OTHER, UNAUDITED, AFTER_DISCONNECT, NEVER);
             case DESCRIBE_QUEUES -> row(NONE, LISTING, READ_ONLY, LOGGED_IN, BY_TIME);
             case DELETE_SHARE_GROUP_OFFSETS -> row(NONE, OTHER, AUDITED, LOGGED_IN, BY_TIME);

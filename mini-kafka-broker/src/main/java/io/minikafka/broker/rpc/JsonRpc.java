@@ -50,6 +50,16 @@ public final class JsonRpc {
         /** Sends an answer. Takes over the regions. */
         void reply(Json.Writer envelope, List<LogRegion> regions);
 
+        /** What is sent for a result. {@code error} is the first one among its elements. */
+        default Json.Writer ofResult(RpcId id, Json.Writer result, Optional<ErrorCode> error) {
+            return RpcReply.result(id, result);
+        }
+
+        /** What is sent for a request that has failed as a whole. */
+        default Json.Writer ofError(RpcId id, RpcError error) {
+            return RpcReply.error(id, error);
+        }
+
         /** Sends the answer to a request that is not JSON-RPC. */
         default void replyToMalformed(Json.Writer envelope, ErrorCode code) {
             reply(envelope, List.of());
@@ -152,7 +162,7 @@ public final class JsonRpc {
                 regions.forEach(LogRegion::close);
                 outgoing.none();
             } else {
-                Json.Writer reply = RpcReply.result(id, ThrottledResult.of(result, client.throttleMs()));
+                Json.Writer reply = outgoing.ofResult(id, ThrottledResult.of(result, client.throttleMs()), error);
                 outgoing.reply(error.isPresent() ? forClient(reply) : reply, regions);
             }
             return error;
@@ -171,7 +181,7 @@ public final class JsonRpc {
             if (id == null) {
                 outgoing.none();
             } else {
-                outgoing.reply(forClient(RpcReply.error(id, RpcError.of(failure))), List.of());
+                outgoing.reply(forClient(outgoing.ofError(id, RpcError.of(failure))), List.of());
             }
         }
 

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** {@code acknowledge}: says what has become of records that {@link Receive} has returned. */
 public final class Acknowledge {
@@ -102,7 +104,7 @@ public final class Acknowledge {
     /** Receipts, or ranges of partitions that the asked broker leads. */
     public static final class Request implements ApiRequest<Result> {
         /** The types that have a list of receipts, in the order of the result. */
-        public static final List<Type> LISTS = List.of(Type.ACCEPT, Type.RELEASE, Type.REJECT, Type.RENEW);
+        private static final List<Type> LISTS = List.of(Type.ACCEPT, Type.RELEASE, Type.REJECT, Type.RENEW);
 
         public final String group;
         public final Map<Type, List<String>> receipts;
@@ -149,6 +151,15 @@ public final class Acknowledge {
                         "the request has " + count + " receipts or ranges; allowed: " + Receive.MAX_RECORDS);
             }
             return new Request(in.string("group"), receipts, readDelay(in), in.string("reason", ""), partitions);
+        }
+
+        /** The result that has the error of each receipt. */
+        public Result result(Function<String, Optional<RpcError>> errors, int lockMs) {
+            List<Outcome> outcomes = LISTS.stream()
+                    .flatMap(type -> receipts.getOrDefault(type, List.of()).stream())
+                    .map(receipt -> new Outcome(receipt, errors.apply(receipt)))
+                    .collect(Collectors.toList());
+            return new Result(outcomes, List.of(), lockMs);
         }
 
         @Override

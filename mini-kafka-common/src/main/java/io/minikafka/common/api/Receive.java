@@ -14,6 +14,8 @@ public final class Receive {
     /** How many records a request may ask for, and how many receipts or ranges {@link Acknowledge} may have. */
     public static final int MAX_RECORDS = 10_000;
 
+    public static final int DEFAULT_WAIT_MS = 500;
+
     private Receive() {}
 
     /** The form of the result, and how exactly {@code maxRecords} applies. */
@@ -62,7 +64,7 @@ public final class Receive {
                     in.string("group"),
                     in.strings("topics"),
                     in.int32("maxRecords", 1, MAX_RECORDS, 1),
-                    in.int32("maxWaitMs", 0, Integer.MAX_VALUE, 500),
+                    in.int32("maxWaitMs", 0, Integer.MAX_VALUE, DEFAULT_WAIT_MS),
                     in.int32("maxBytes", 0, Integer.MAX_VALUE, 50 << 20),
                     readFormat(in),
                     in.bool("untilDisconnect", false));
