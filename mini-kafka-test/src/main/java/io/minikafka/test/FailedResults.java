@@ -83,7 +83,8 @@ final class FailedResults {
                 AlterConfigs.Request.class,
                 (request, error) -> new AlterConfigs.Result(
                         each(request.topics, asked -> new NamedOutcome(asked.name, error)),
-                        each(request.brokers, asked -> new NamedOutcome(asked.name(), error))));
+                        each(request.brokers, asked -> new NamedOutcome(asked.name(), error)),
+                        each(request.groups, asked -> new NamedOutcome(asked.name, error))));
         add(
                 DeleteGroups.Request.class,
                 (request, error) ->

@@ -35,7 +35,7 @@ public final class JsonBudget {
     }
 
     /** So many bytes are read from the log next. */
-    void read(int storedBytes) {
+    public void read(int storedBytes) {
         stored += storedBytes;
         requireTime();
     }

@@ -210,7 +210,7 @@ public final class Client implements MemberConnection {
      * Sends a finished answer with {@code task}, on the event loop. The task does not wait for the client's time slice: thousands of waiting
      * answers would fill the memory.
      */
-    void onLoopNow(Runnable task) {
+    public void onLoopNow(Runnable task) {
         if (channel.eventLoop().inEventLoop()) {
             task.run();
         } else {

@@ -290,7 +290,7 @@ public final class Exchange<R> {
     }
 
     /** Lets the next request be served. Call it after the answer is sent if the next answer must not overtake this one. */
-    void endHolds() {
+    public void endHolds() {
         try {
             if (holdsResponses) {
                 holdsResponses = false;
