@@ -6,6 +6,7 @@ import io.minikafka.broker.connection.ProtocolService;
 import io.minikafka.broker.connection.ServedConnection;
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.handler.CoordinatorFinder;
+import io.minikafka.broker.queue.Queues;
 import io.minikafka.broker.records.BatchWriter;
 import io.minikafka.broker.records.OffsetLookup;
 import io.minikafka.broker.request.BrokerAddresses;
@@ -24,12 +25,16 @@ import io.netty.channel.Channel;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Serves Apache Kafka's protocol: {@code docs/kafka.md}. */
 public final class KafkaService implements ProtocolService {
     private final KafkaHandlers handlers;
     private final int maxRequestBytes;
     private final SessionBudget sessions;
+    private final SessionBudget budget = new SessionBudget();
+    private Supplier<Queues> queues;
+    private int maxShareSessions;
 
     /**
      * Who keeps the state of clients.
@@ -56,7 +61,7 @@ public final class KafkaService implements ProtocolService {
         this.handlers = new KafkaHandlers(dispatcher);
         this.maxRequestBytes = writer.maxRequestBytes();
         // A hook needs requests that name all partitions.
-        this.sessions = dispatcher.isHooked() ? new SessionBudget(0) : new SessionBudget();
+        this.sessions = dispatcher.isHooked() ? new SessionBudget(0) : budget;
         ApiVersionsApi.addTo(handlers);
         new SaslApi(logins).addTo(handlers);
         new CoordinatorApi(coordinators.finder()).addTo(handlers);
@@ -81,7 +86,7 @@ public final class KafkaService implements ProtocolService {
         TopicPartitionsApi.addTo(handlers);
         new DescribeConfigsApi(configs, addresses, logins).addTo(handlers);
         new AlterConfigsApi(configs, brokerId).addTo(handlers);
-        new ConfigResourcesApi(topics, brokerId).addTo(handlers);
+        new ConfigResourcesApi(topics, configs, brokerId).addTo(handlers);
         new ClusterApi(addresses).addTo(handlers);
         new QuorumApi(addresses).addTo(handlers);
         ClusterChangesApi.addTo(handlers);
@@ -89,7 +94,20 @@ public final class KafkaService implements ProtocolService {
         AclApi.addTo(handlers);
         QuotaApi.addTo(handlers);
         ScramCredentialsApi.addTo(handlers);
-        handlers.complete(() -> {});
+        handlers.complete(() -> addShareGroups(topics));
+    }
+
+    /** To be called before the first connection. {@code supplier} is asked when a worker has come. */
+    public KafkaService withQueues(Supplier<Queues> supplier, int maxSessions) {
+        queues = supplier;
+        maxShareSessions = maxSessions;
+        return this;
+    }
+
+    private void addShareGroups(TopicRegistry topics) {
+        ShareSessions shareSessions = new ShareSessions(queues, budget, maxShareSessions);
+        new ShareFetchApi(topics, queues, shareSessions, handlers.dispatcher().requests()::nanos).addTo(handlers);
+        new ShareAcknowledgeApi(topics, queues, shareSessions).addTo(handlers);
     }
 
     /** Kafka's names of the APIs that the broker serves. */

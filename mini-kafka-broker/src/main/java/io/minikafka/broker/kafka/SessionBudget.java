@@ -4,7 +4,7 @@ import io.minikafka.broker.overload.Budget;
 import io.minikafka.broker.overload.HeapBudgets;
 
 /**
- * Budget: the partitions in all fetch sessions together. Above the limit, a session may stay or shrink, but not grow.
+ * Budget: the partitions in all fetch sessions and share sessions together. Above the limit, a session may stay or shrink, but not grow.
  *
  * <p>Threads: any.
  */
