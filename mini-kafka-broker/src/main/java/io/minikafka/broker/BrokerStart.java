@@ -11,6 +11,7 @@ import io.minikafka.broker.handler.ConfigHandlers;
 import io.minikafka.broker.handler.CoordinatorFinder;
 import io.minikafka.broker.handler.LogLevels;
 import io.minikafka.broker.handler.MetadataHandler;
+import io.minikafka.broker.handler.QueueHandlers;
 import io.minikafka.broker.handler.SingleBrokerHandlers;
 import io.minikafka.broker.handler.TopicHandlers;
 import io.minikafka.broker.health.Watchdog;
@@ -37,6 +38,7 @@ import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.storage.RandomIds;
 import io.minikafka.broker.topic.BrokerChanges;
 import io.minikafka.broker.topic.ConfigViews;
+import io.minikafka.broker.topic.GroupChanges;
 import io.minikafka.broker.topic.InternalConfigs;
 import io.minikafka.broker.topic.NewTopicSettings;
 import io.minikafka.broker.topic.ReplicaRoles;
@@ -46,6 +48,7 @@ import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.topic.Topics;
 import io.minikafka.broker.transaction.TransactionRouting;
 import io.minikafka.common.SoftwareVersion;
+import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.error.BrokerException;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
@@ -205,7 +208,7 @@ final class BrokerStart {
                 topics,
                 new TransactionStart.Leaders(
                         registry, leaders(metadata), groups, new ProducerIds(metadata), routing, folder));
-        return new BrokerState(topics, registry, groups, transactions.run(), new QueueStart());
+        return new BrokerState(topics, registry, groups, transactions.run(), new QueueStart(), configs(metadata));
     }
 
     /** After a failover, no session may end before that of the broker which had the group. */
@@ -247,6 +250,7 @@ final class BrokerStart {
                 .with(new ConfigHandlers(
                         changes,
                         new BrokerChanges(metadata, config.settings(), defaults, internal),
+                        new GroupChanges(metadata, config.settings()),
                         new LogLevels(config.brokerId()),
                         configs(metadata)));
         context.metrics.with(new TopicMetrics(registry));
@@ -261,17 +265,19 @@ final class BrokerStart {
                 context.threads.start("mini-kafka-writer"),
                 context.threads.start("mini-kafka-compressor"),
                 port.memory().forOffloadedRequests());
+        RecordHandlers.RecordLimits limits =
+                new RecordHandlers.RecordLimits(config.autoCreateTopics(), maxBytes, port.memory()::responseCapacity);
         RecordHandlers records = new RecordHandlers(
-                state.topics(),
-                state.registry(),
-                writer,
-                routing.entry(state.transactions()),
-                new RecordHandlers.RecordLimits(config.autoCreateTopics(), maxBytes, port.memory()::responseCapacity),
-                context.clock);
+                state.topics(), state.registry(), writer, routing.entry(state.transactions()), limits, context.clock);
         if (cluster != null) {
             cluster.serveFollowers(records, state.registry());
         }
-        context.dispatcher.with(records);
+        context.dispatcher
+                .with(records)
+                .withOnDemand(
+                        () -> QueueHandlers.of(state.registry(), state.queues().get(), limits),
+                        ApiMethod.RECEIVE,
+                        ApiMethod.ACKNOWLEDGE);
         return writer;
     }
 
@@ -308,17 +314,18 @@ final class BrokerStart {
                 metadata::image);
         port.kafka()
                 .createWith(() -> new KafkaService(
-                        context.dispatcher,
-                        addresses(metadata),
-                        registry,
-                        new KafkaService.Coordinators(
-                                state.groups(),
-                                state.transactions(),
-                                routing.entry(state.transactions()),
-                                coordinators),
-                        configs(metadata),
-                        writer,
-                        security.logins()));
+                                context.dispatcher,
+                                addresses(metadata),
+                                registry,
+                                new KafkaService.Coordinators(
+                                        state.groups(),
+                                        state.transactions(),
+                                        routing.entry(state.transactions()),
+                                        coordinators),
+                                configs(metadata),
+                                writer,
+                                security.logins())
+                        .withQueues(state.queues(), config.queues().maxShareSessions()));
         port.http()
                 .createWith(() -> new HttpServer(
                         config.http(),

@@ -1,6 +1,7 @@
 package io.minikafka.broker;
 
 import io.minikafka.broker.group.GroupCoordinator;
+import io.minikafka.broker.topic.ConfigViews;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.topic.Topics;
 import io.minikafka.broker.transaction.TransactionCoordinator;
@@ -11,4 +12,5 @@ public record BrokerState(
         TopicRegistry registry,
         GroupCoordinator groups,
         TransactionCoordinator transactions,
-        QueueStart queues) {}
+        QueueStart queues,
+        ConfigViews configs) {}
