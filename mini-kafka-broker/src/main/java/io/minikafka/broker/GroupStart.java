@@ -19,6 +19,7 @@ import io.minikafka.broker.records.OffsetLookup;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FolderFeature;
+import io.minikafka.broker.topic.GroupSettings;
 import io.minikafka.broker.topic.OffsetTimestamps;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
@@ -52,7 +53,10 @@ final class GroupStart {
         EventExecutor owner =
                 context.threads.watch("group coordinator thread", context.threads.start("mini-kafka-groups"));
         GroupCoordinator groups = new GroupCoordinator(
-                config,
+                config.with(new MetadataGroupSettings(
+                        metadata,
+                        new GroupSettings(metadata, context.config.settings()),
+                        context.config.queues().maxMembers())),
                 new InternalTopicLogs(
                         registry,
                         leaders,

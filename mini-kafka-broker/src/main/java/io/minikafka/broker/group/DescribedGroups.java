@@ -33,13 +33,7 @@ final class DescribedGroups {
         Optional<Group> group = groups.apply(groupId);
         try {
             RequestChecks.groupId(groupId);
-            if (elements > MAX_DESCRIBED) {
-                throw new BrokerException(
-                        ErrorCode.MESSAGE_TOO_LARGE,
-                        "the groups before \"" + groupId + "\" have " + elements
-                                + " members and partitions; allowed in one answer: " + MAX_DESCRIBED
-                                + ", so ask for fewer groups at once");
-            }
+            requireRoom(groupId);
             DescribeGroups.Group described =
                     group.map(found -> view.apply(found).described()).orElseGet(() -> GroupView.dead(groupId));
             elements += described.members.size() + described.partitions.size();
@@ -51,12 +45,37 @@ final class DescribedGroups {
         }
     }
 
+    /** A share group, without the topics that the client may not see, as Kafka tells the offsets of one. */
+    QueueView asQueue(String groupId, GroupTopics topics) {
+        try {
+            RequestChecks.groupId(groupId);
+            requireRoom(groupId);
+            Group group =
+                    groups.apply(groupId).filter(Group::isShareGroup).orElseThrow(() -> ShareGroups.notFound(groupId));
+            QueueView view = QueueView.of(group, topics, access);
+            elements += view.members().size() + view.partitions().size();
+            return view;
+        } catch (BrokerException e) {
+            return QueueView.refused(groupId, RpcError.of(e));
+        }
+    }
+
+    private void requireRoom(String groupId) {
+        if (elements > MAX_DESCRIBED) {
+            throw new BrokerException(
+                    ErrorCode.MESSAGE_TOO_LARGE,
+                    "the groups before \"" + groupId + "\" have " + elements
+                            + " members and partitions; allowed in one answer: " + MAX_DESCRIBED
+                            + ", so ask for fewer groups at once");
+        }
+    }
+
     GroupDescription forKafka(String groupId) {
         GroupDescription described = groups.apply(groupId)
                 .map(GroupView::describedForKafka)
                 .orElseGet(() -> GroupView.deadForKafka(groupId));
         try {
-            if (described.group().type() == GroupType.CONSUMER) {
+            if (described.group().type() != GroupType.CLASSIC) {
                 described
                         .members()
                         .forEach(member -> requireVisible(member.subscription().topics()));

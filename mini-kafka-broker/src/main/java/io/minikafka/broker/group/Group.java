@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 
 /**
  * One group: its members and its committed offsets. A group without members is of neither kind: the next member that joins
- * decides. On the coordinator's owner only.
+ * decides. Only a share group keeps its type, and has queues in place of offsets. On the coordinator's owner only.
  */
 final class Group {
     private final String id;
@@ -31,6 +31,7 @@ final class Group {
     private final GroupOffsets offsets;
     private final GroupJournal journal;
     private Members members;
+    private GroupQueues queues; // null unless this is a share group
 
     private Group(
             String id, GroupContext context, Supplier<GroupTopics> topics, GroupOffsets offsets, GroupJournal journal) {
@@ -54,6 +55,11 @@ final class Group {
         GroupJournal journal = new GroupJournal(id, context, from.metadata(), true);
         GroupOffsets offsets = new GroupOffsets(id, context, topics, from.offsets(), from.pending());
         Group group = new Group(id, context, topics, offsets, journal);
+        if (from.isShareGroup()) {
+            group.queues = GroupQueues.loaded(id, context, topics, from.share());
+            group.members = new ShareMembers(id, context, topics, journal.log());
+            return group;
+        }
         Optional<ClassicMembers> classic = from.classic()
                 .or(() -> from.metadata()
                         .classicType()
@@ -82,6 +88,51 @@ final class Group {
 
     GroupOffsets offsets() {
         return offsets;
+    }
+
+    boolean isShareGroup() {
+        return queues != null;
+    }
+
+    /** Of a share group only. */
+    GroupQueues queues() {
+        return queues;
+    }
+
+    /** Of a share group only. */
+    ShareMembers shareMembers() {
+        return (ShareMembers) members;
+    }
+
+    int epoch() {
+        return isShareGroup() ? shareMembers().epoch() : journal.metadata().epoch();
+    }
+
+    /** @throws BrokerException GROUP_ID_NOT_FOUND if the group exists with another type */
+    void requireShareGroupOrNew() {
+        if (exists() && !isShareGroup()) {
+            throw new BrokerException(
+                    ErrorCode.GROUP_ID_NOT_FOUND,
+                    "group " + id + " is a consumer group; a share group needs another name, or this one deleted");
+        }
+    }
+
+    /** Creates the share group, for a client at {@code host}, unless it exists. */
+    void becomeShareGroup(String host) {
+        requireShareGroupOrNew();
+        if (!isShareGroup()) {
+            RequestChecks.named(id);
+            queues = GroupQueues.create(id, context, topics, host);
+            journal.committed();
+            replace(new ShareMembers(id, context, topics, journal.log()));
+            journal.log().happened("begins as a share group");
+        }
+    }
+
+    private void requireNoShareGroup() {
+        if (isShareGroup()) {
+            throw ShareMembers.noConsumerGroup(id, ErrorCode.GROUP_ID_NOT_FOUND);
+        }
     }
 
     /** Whether there is anything to remember of it: if not, the coordinator forgets it. */
@@ -138,6 +189,7 @@ final class Group {
 
     /** The offsets count when the producer's transaction is committed. */
     OffsetCommit.Result commitInTransaction(OffsetCommit.Request request, long producerId, short producerEpoch) {
+        requireNoShareGroup();
         OffsetCommit.Result result =
                 offsets.commitInTransaction(request, members, journal.first(), producerId, producerEpoch);
         if (!offsets.pending().isEmpty()) {
@@ -148,6 +200,7 @@ final class Group {
 
     /** Removes commits of topics that the group does not subscribe to. */
     OffsetCommit.Result deleteOffsets(List<TopicPartition> partitions) {
+        requireNoShareGroup();
         if (!journal.metadata().classicType().orElse(ConsumerProtocol.TYPE).equals(ConsumerProtocol.TYPE)) {
             checkEmpty("they are no consumers, so the broker cannot tell which topics they read");
         }
@@ -199,18 +252,26 @@ final class Group {
     void close(BrokerException reason) {
         members.close(reason);
         offsets.close();
+        if (isShareGroup()) {
+            queues.close();
+        }
     }
 
     /** Deletes all records of the group. It must not be used afterwards. */
     void delete() {
         checkEmpty("it can be deleted when all of them have left");
         offsets.requireNonePending();
+        if (isShareGroup()) {
+            queues.delete();
+            end("deleted with all that it had stored");
+            return;
+        }
         int count = offsets.size();
         offsets.remove(offsets.all(), List.of(GroupRecords.noGroup(id)));
         end("deleted with " + count + " offsets");
     }
 
-    private void checkEmpty(String hint) {
+    void checkEmpty(String hint) {
         if (members.size() > 0) {
             throw new BrokerException(
                     ErrorCode.NON_EMPTY_GROUP, "group " + id + " has " + members.size() + " members; " + hint);
@@ -222,6 +283,9 @@ final class Group {
      * empty gets the current time.
      */
     void removeObsolete() {
+        if (isShareGroup()) {
+            queues.removeDeletedTopics();
+        }
         offsets.remove(offsets.ofDeletedTopics(), List.of());
         if (isEmptySinceUnknown()) {
             journal.write(journal.metadata().emptySince(context.clock().epochMillis()), List.of());
@@ -239,7 +303,7 @@ final class Group {
      * @return whether there may be more to remove
      */
     boolean expire(int most) {
-        if (members.size() > 0 || !offsets.pending().isEmpty() || isEmptySinceUnknown()) {
+        if (isShareGroup() || members.size() > 0 || !offsets.pending().isEmpty() || isEmptySinceUnknown()) {
             return false;
         }
         long lastMs = context.clock().ageMillis()

@@ -1,6 +1,7 @@
 package io.minikafka.broker.group;
 
 import java.time.Duration;
+import java.util.OptionalInt;
 
 /**
  * The settings of groups.
@@ -16,7 +17,28 @@ public record GroupConfig(
         int heartbeatIntervalMs,
         int initialRebalanceDelayMs,
         Limits limits,
-        Expiry expiry) {
+        Expiry expiry,
+        LiveSettings live) {
+    /** No group has settings of its own. */
+    public GroupConfig(
+            int minSessionTimeoutMs,
+            int maxSessionTimeoutMs,
+            int consumerSessionTimeoutMs,
+            int heartbeatIntervalMs,
+            int initialRebalanceDelayMs,
+            Limits limits,
+            Expiry expiry) {
+        this(
+                minSessionTimeoutMs,
+                maxSessionTimeoutMs,
+                consumerSessionTimeoutMs,
+                heartbeatIntervalMs,
+                initialRebalanceDelayMs,
+                limits,
+                expiry,
+                LiveSettings.DEFAULTS);
+    }
+
     /**
      * What groups may take.
      *
@@ -43,11 +65,31 @@ public record GroupConfig(
                 heartbeatIntervalMs,
                 initialRebalanceDelayMs,
                 limits,
-                expiry);
+                expiry,
+                live);
+    }
+
+    public GroupConfig with(LiveSettings newLive) {
+        return new GroupConfig(
+                minSessionTimeoutMs,
+                maxSessionTimeoutMs,
+                consumerSessionTimeoutMs,
+                heartbeatIntervalMs,
+                initialRebalanceDelayMs,
+                limits,
+                expiry,
+                newLive);
+    }
+
+    /** Of the members of one consumer group that name none. */
+    int consumerSessionTimeoutMs(String groupId) {
+        OptionalInt own = live.consumerSessionTimeoutMs(groupId);
+        return own.isPresent() ? Math.max(own.getAsInt(), minSessionTimeoutMs) : consumerSessionTimeoutMs;
     }
 
     /** Short enough that a member may lose two heartbeats of its session. */
-    int heartbeatIntervalMs(int sessionTimeoutMs) {
-        return Math.max(1, Math.min(heartbeatIntervalMs, sessionTimeoutMs / 3));
+    int heartbeatIntervalMs(String groupId, int sessionTimeoutMs) {
+        int mostMs = live.consumerHeartbeatIntervalMs(groupId).orElse(heartbeatIntervalMs);
+        return Math.max(1, Math.min(mostMs, sessionTimeoutMs / 3));
     }
 }

@@ -40,7 +40,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * All groups of this broker, of both of Kafka's group protocols.
+ * All groups of this broker, of both of Kafka's group protocols. {@link ShareGroups} has the calls that only share groups need.
  *
  * <p>Threads: {@code owner} alone touches the state. Any thread may call the methods here. Their futures complete on the
  * owner, with the result or with a {@link BrokerException}: see {@link CoordinatorRuntime}. What an answer says has been
@@ -49,10 +49,7 @@ import org.slf4j.LoggerFactory;
 public final class GroupCoordinator {
     private static final Logger LOG = LoggerFactory.getLogger(GroupCoordinator.class);
 
-    /** The owner subscribes a member to so many topics, or commits as many offsets, in a few milliseconds. */
-    private static final int MANY = 1_000;
-
-    private final LargeRequests large = new LargeRequests();
+    final GroupRequests requests;
     private final CoordinatorRuntime<GroupShard> runtime;
     private final LogEnds logEnds;
     private final TransactionEnds transactionEnds = new TransactionEnds();
@@ -76,6 +73,7 @@ public final class GroupCoordinator {
                 log -> new GroupShard(
                         new GroupContext(config, log, logEnds, clock, owner, memory, memberIds), () -> topics),
                 owner);
+        requests = new GroupRequests(runtime);
         outdated = new OutdatedGroups(runtime);
     }
 
@@ -108,6 +106,10 @@ public final class GroupCoordinator {
     /** Another broker leads the partition. Requests that wait fail with NOT_COORDINATOR. */
     public CompletableFuture<Void> deposed(int partition) {
         return runtime.unload(partition);
+    }
+
+    GroupTopics topics() {
+        return topics;
     }
 
     /** Whether the groups are loaded and not closed. */
@@ -143,7 +145,7 @@ public final class GroupCoordinator {
                 .topics()
                 .ifPresent(topics ->
                         topics.forEach(topic -> access.require(AclOperation.DESCRIBE, ResourceType.TOPIC, topic)));
-        return change(
+        return requests.change(
                 access,
                 groupId,
                 heartbeat.subscription().topics().map(List::size).orElse(0),
@@ -233,7 +235,7 @@ public final class GroupCoordinator {
         return PermittedCommits.commit(
                 access,
                 request,
-                permitted -> change(
+                permitted -> requests.change(
                         access,
                         request.groupId,
                         permitted.partitions.size(),
@@ -327,7 +329,7 @@ public final class GroupCoordinator {
 
     private CompletableFuture<OffsetFetch.Result> fetchPermitted(
             Access access, OffsetFetch.Request request, Optional<String> memberId, int memberEpoch) {
-        return change(
+        return requests.change(
                 access,
                 request.groupId,
                 request.partitions.map(List::size).orElse(Integer.MAX_VALUE),
@@ -371,7 +373,10 @@ public final class GroupCoordinator {
         return change(
                 access,
                 groupId,
-                group -> CompletableFuture.completedFuture(group.alterOffsets(moves, dryRun)),
+                group -> CompletableFuture.completedFuture(
+                        group.isShareGroup()
+                                ? new ShareGroups(this).move(group, access.host(), dryRun, moves)
+                                : group.alterOffsets(moves, dryRun)),
                 () -> {});
     }
 
@@ -402,13 +407,9 @@ public final class GroupCoordinator {
     }
 
     private void checkExists(String groupId) {
-        if (find(groupId).isEmpty()) {
+        if (requests.find(groupId).isEmpty()) {
             throw new BrokerException(ErrorCode.GROUP_ID_NOT_FOUND, "there is no group \"" + groupId + "\"");
         }
-    }
-
-    private Optional<Group> find(String groupId) {
-        return runtime.shard(groupId).find(groupId);
     }
 
     /** Those that the client may see. */
@@ -423,11 +424,17 @@ public final class GroupCoordinator {
         return new ListedGroups(runtime).list(access, GroupView::listed, GroupListing::groupId);
     }
 
+    /** The ids of all share groups. Loads no class of theirs. */
+    public CompletableFuture<List<String>> shareGroupIds() {
+        return runtime.call(() -> new ListedGroups(runtime)
+                .all(Group::isShareGroup).stream().map(Group::id).toList());
+    }
+
     /** Groups that would make the answer too long have an error in it. */
     public CompletableFuture<DescribeGroups.Result> describe(Access access, DescribeGroups.Request request) {
         Permitted<String> permitted =
                 access.permitted(AclOperation.DESCRIBE, ResourceType.GROUP, request.groups, groupId -> groupId);
-        DescribedGroups describing = new DescribedGroups(access, this::find);
+        DescribedGroups describing = new DescribedGroups(access, requests::find);
         return runtime.callEach(access, permitted.elements(), id -> describing.inJson(id, this::view))
                 .thenApply(groups -> new DescribeGroups.Result(
                         permitted.complete(groups, (groupId, error) -> GroupView.refused(groupId, error.exception()))));
@@ -445,14 +452,15 @@ public final class GroupCoordinator {
                 ResourceType.GROUP,
                 groupIds.stream().distinct().toList(),
                 groupId -> groupId);
-        return runtime.callEach(access, permitted.elements(), new DescribedGroups(access, this::find)::forKafka)
+        return runtime.callEach(access, permitted.elements(), new DescribedGroups(access, requests::find)::forKafka)
                 .thenApply(groups -> permitted.complete(groups, GroupView::refusedForKafka));
     }
 
-    /** All groups, for metrics. */
+    /** All groups but share groups, for metrics. */
     CompletableFuture<List<GroupView.Observed>> observe() {
         return runtime.callEach(
-                new ListedGroups(runtime)::all, group -> view(group).observed());
+                () -> new ListedGroups(runtime).all(group -> !group.isShareGroup()),
+                group -> view(group).observed());
     }
 
     private GroupView view(Group group) {
@@ -467,28 +475,6 @@ public final class GroupCoordinator {
     /** Runs a request on its group, which may be a new one, and answers when what was written is safe. */
     private <T> CompletableFuture<T> change(
             Access access, String groupId, Function<Group, CompletableFuture<T>> request, Runnable after) {
-        return change(access, groupId, 0, request, after);
-    }
-
-    /** @param elements what the request names. While one with many is served, others like it wait */
-    private <T> CompletableFuture<T> change(
-            Access access,
-            String groupId,
-            int elements,
-            Function<Group, CompletableFuture<T>> request,
-            Runnable after) {
-        Function<Runnable, CompletableFuture<T>> serving = served -> runtime.call(
-                access,
-                groupId,
-                shard -> {
-                    try {
-                        RequestChecks.groupId(groupId);
-                        return shard.change(groupId, request);
-                    } finally {
-                        served.run();
-                    }
-                },
-                after);
-        return elements > MANY ? large.run(serving) : serving.apply(() -> {});
+        return requests.change(access, groupId, 0, request, after);
     }
 }

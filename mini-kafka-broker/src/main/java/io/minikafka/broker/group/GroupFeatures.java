@@ -15,7 +15,8 @@ public final class GroupFeatures {
             new Rule(GroupRecords.CLASSIC, "generation", FolderFeature.CLASSIC_GROUPS),
             new Rule(GroupRecords.GROUP, "classicType", FolderFeature.CLASSIC_GROUPS),
             new Rule(GroupRecords.MEMBER, "subscribedRegex", FolderFeature.REGEX_SUBSCRIPTIONS),
-            new Rule(GroupRecords.PENDING_OFFSET, "producerEpoch", FolderFeature.TRANSACTIONS));
+            new Rule(GroupRecords.PENDING_OFFSET, "producerEpoch", FolderFeature.TRANSACTIONS),
+            new Rule(GroupRecords.SHARE, "createdMs", FolderFeature.SHARE_GROUPS));
 
     private GroupFeatures() {}
 

@@ -13,6 +13,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -62,6 +63,14 @@ public final class GroupLag {
         access.requireCluster(AclOperation.CLUSTER_ACTION);
         return onReader(() -> new DescribeLag.Result(
                 withTimes(request.partitions.stream().map(groups::withLag).toList())));
+    }
+
+    /** Finds the lag behind these offsets. {@code result} gets it with the time, on the reader, because it may take long. */
+    <T> CompletableFuture<T> behind(
+            List<DescribeGroups.Partition> offsets, BiFunction<Iterator<DescribeGroups.Partition>, Long, T> result) {
+        return onReader(() -> withTimes(offsets.stream().map(groups::withLag).toList()))
+                .thenCompose(others::complete)
+                .thenCompose(all -> onReader(() -> result.apply(all.iterator(), epochMillis.getAsLong())));
     }
 
     /** All groups for metrics. Fails as {@link #describe} does. */

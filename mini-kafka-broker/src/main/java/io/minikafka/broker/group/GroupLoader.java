@@ -70,6 +70,8 @@ final class GroupLoader {
                 }
                 case GroupRecords.CLASSIC -> group.putClassic(content.map(GroupLoader::classic));
                 case GroupRecords.GROUP -> group.putMetadata(content.map(GroupLoader::metadata));
+                case GroupRecords.SHARE, GroupRecords.QUEUE, GroupRecords.QUEUE_PAGE ->
+                    group.share().replay(name, content);
                 default -> skipped.merge("type " + type, 1, Integer::sum);
             }
             if (memory.isExceeded()) {

@@ -77,8 +77,17 @@ final class GroupMemory {
          * @throws BrokerException with this code if not
          */
         void check(long newBytes, ErrorCode code) {
+            check(newBytes, code, allowedBytes());
+        }
+
+        /** Whether {@link #check} would refuse any growth. */
+        boolean isFull() {
+            return bytes >= limitBytes / GROUP_PART || usedBytes >= allowedBytes();
+        }
+
+        private long allowedBytes() {
             boolean hasMost = bytesByClient.getOrDefault(client, 0L) > limitBytes / 2;
-            check(newBytes, code, hasMost ? limitBytes - limitBytes / LAST_PART : limitBytes);
+            return hasMost ? limitBytes - limitBytes / LAST_PART : limitBytes;
         }
 
         /** As {@link #check}, for a group without members: it gets nothing of the reserve. */
@@ -168,14 +177,14 @@ final class GroupMemory {
         return (long) OFFSET_BYTES + offset.metadata().length();
     }
 
-    private static long bytesOf(MemberIdentity identity) {
+    static long bytesOf(MemberIdentity identity) {
         return (long) MEMBER_BYTES
                 + identity.memberId().length()
                 + identity.clientId().length()
                 + identity.instanceId().map(String::length).orElse(0);
     }
 
-    private static long bytesOf(SortedSet<String> names) {
+    static long bytesOf(SortedSet<String> names) {
         long bytes = 0;
         for (String name : names) {
             bytes += STRING_BYTES + name.length();

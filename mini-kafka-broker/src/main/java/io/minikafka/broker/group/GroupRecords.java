@@ -26,6 +26,10 @@ final class GroupRecords {
     static final String MEMBER = "member";
     static final String GROUP = "group";
     static final String CLASSIC = "classic";
+    // QueueRecords writes these.
+    static final String SHARE = "share";
+    static final String QUEUE = "queue";
+    static final String QUEUE_PAGE = "queuePage";
 
     /** The topic id of records of older versions, which wrote none. No topic has it. */
     static final String NO_TOPIC_ID = "";
@@ -248,7 +252,7 @@ final class GroupRecords {
     }
 
     /** The same name always gives the same bytes, as compaction needs it. */
-    private static byte[] key(String type, String groupId, Json.Writer fields) {
+    static byte[] key(String type, String groupId, Json.Writer fields) {
         return bytes(out -> {
             out.writeStartObject();
             out.writeStringField("type", type);
@@ -258,7 +262,7 @@ final class GroupRecords {
         });
     }
 
-    private static byte[] bytes(Json.Writer value) {
+    static byte[] bytes(Json.Writer value) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(128);
         try {
             Json.write(bytes, value);

@@ -2,12 +2,14 @@ package io.minikafka.broker.group;
 
 import java.util.Locale;
 
-/** By which of Kafka's two group protocols the members of a group speak. */
+/** By which of Kafka's group protocols the members of a group speak. */
 public enum GroupType {
     /** A member assigns the partitions: JoinGroup, SyncGroup. */
     CLASSIC("Classic"),
     /** The broker assigns the partitions (KIP-848). */
-    CONSUMER("Consumer");
+    CONSUMER("Consumer"),
+    /** All members have all partitions, and their leaders hand out the records (KIP-932). */
+    SHARE("Share");
 
     private final String kafkaName;
 

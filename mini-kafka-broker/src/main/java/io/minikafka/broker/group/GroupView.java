@@ -70,12 +70,14 @@ final class GroupView {
                 group.id(),
                 members.type(),
                 members.state(),
-                group.journal().metadata().classicType().orElse("consumer"));
+                group.journal().metadata().classicType().orElse(group.isShareGroup() ? "share" : "consumer"));
     }
 
     /** Whether the group has never had a member: its consumers choose their partitions themselves. */
     private static boolean hasOnlyOffsets(Group group) {
-        return group.members().size() == 0 && group.journal().metadata().epoch() == 0;
+        return !group.isShareGroup()
+                && group.members().size() == 0
+                && group.journal().metadata().epoch() == 0;
     }
 
     static ListGroups.Group listedInJson(Group group) {
@@ -88,7 +90,7 @@ final class GroupView {
     static GroupDescription describedForKafka(Group group) {
         return new GroupDescription(
                 listed(group),
-                group.journal().metadata().epoch(),
+                group.epoch(),
                 group.members().protocol().orElse(""),
                 group.members().described(),
                 Optional.empty());
@@ -101,9 +103,9 @@ final class GroupView {
                 members.state().wireName(),
                 members.type().wireName(),
                 members.protocol(),
-                group.journal().metadata().epoch(),
+                group.epoch(),
                 members.described().stream().map(GroupView::member).toList(),
-                partitions(),
+                group.isShareGroup() ? List.of() : partitions(), // describeQueues has those
                 group.journal().history().latest().stream()
                         .map(GroupView::rebalance)
                         .toList(),
@@ -138,7 +140,7 @@ final class GroupView {
                         .toList());
     }
 
-    private static DescribeGroups.Member member(GroupDescription.Member member) {
+    static DescribeGroups.Member member(GroupDescription.Member member) {
         return new DescribeGroups.Member(
                 member.identity().memberId(),
                 member.identity().instanceId(),

@@ -113,7 +113,7 @@ final class HeartbeatRules {
     private Outcome takeOver(Member predecessor, Member joining, Membership now, GroupTopics topics) {
         int graceMs = 2
                 * context.config()
-                        .heartbeatIntervalMs(predecessor.subscription().sessionTimeoutMs());
+                        .heartbeatIntervalMs(groupId, predecessor.subscription().sessionTimeoutMs());
         if (!sessions.isGone(predecessor, graceMs)) {
             throw new BrokerException(
                     ErrorCode.UNRELEASED_INSTANCE_ID,
@@ -281,7 +281,7 @@ final class HeartbeatRules {
                         .orElse(DEFAULT_REBALANCE_TIMEOUT_MS),
                 asked.sessionTimeoutMs()
                         .or(() -> before.map(MemberSubscription::sessionTimeoutMs))
-                        .orElse(context.config().consumerSessionTimeoutMs()));
+                        .orElse(context.config().consumerSessionTimeoutMs(groupId)));
     }
 
     private static boolean areSame(List<String> sorted, SortedSet<String> names) {

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Lists groups in steps, between which the owner serves other requests: there may be tens of thousands. Threads: any. */
 record ListedGroups(CoordinatorRuntime<GroupShard> runtime) {
@@ -16,9 +17,10 @@ record ListedGroups(CoordinatorRuntime<GroupShard> runtime) {
     private static final int STEP = 1_000;
 
     /** On the owner only. */
-    List<Group> all() {
+    List<Group> all(Predicate<Group> which) {
         return runtime.shards().stream()
                 .flatMap(shard -> shard.all().stream())
+                .filter(which)
                 .sorted(Comparator.comparing(Group::id))
                 .toList();
     }

@@ -29,6 +29,7 @@ final class LoadedGroup {
     private final Set<String> dropped = new TreeSet<>();
     private Optional<ClassicMembers> classic = Optional.empty();
     private Optional<GroupMetadata> metadata = Optional.empty();
+    private QueueRecords.Replay share; // null without records of a share group, so that its classes are not loaded
     private boolean tooLarge;
 
     LoadedGroup(String id, GroupMemory memory) {
@@ -86,6 +87,18 @@ final class LoadedGroup {
         metadata = newMetadata;
     }
 
+    QueueRecords.Replay share() {
+        if (share == null) {
+            share = new QueueRecords.Replay();
+        }
+        return share;
+    }
+
+    /** An older version skips the records of a share group, and may have given its id to a consumer group. Then that one counts. */
+    boolean isShareGroup() {
+        return share != null && share.exists() && !isConsumerGroup();
+    }
+
     long memberBytes() {
         return memberMemory.bytes();
     }
@@ -122,6 +135,10 @@ final class LoadedGroup {
     }
 
     boolean exists() {
+        return isConsumerGroup() || isShareGroup();
+    }
+
+    private boolean isConsumerGroup() {
         return metadata.isPresent()
                 || classic.isPresent()
                 || !members.isEmpty()

@@ -18,7 +18,7 @@ import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The members of one group. The two kinds of groups differ in who assigns the partitions. Members of a consumer group may
+ * The members of one group. The types of groups differ in who assigns the partitions. Members of a consumer group may
  * speak either protocol. On the coordinator's owner only.
  */
 interface Members {
@@ -61,7 +61,7 @@ interface Members {
 
     List<LeavingMember.Result> leave(List<LeavingMember> leaving);
 
-    void topicsChanged();
+    default void topicsChanged() {}
 
     /** The regular expressions to which they subscribe. */
     default List<String> regexes() {
@@ -69,10 +69,10 @@ interface Members {
     }
 
     /** Takes all partitions from the members, and assigns them again. */
-    void rebalance();
+    default void rebalance() {}
 
     /** Tells every member that has a new assignment, once. */
-    void notifyMembers();
+    default void notifyMembers() {}
 
     /** These members as members of a consumer group; empty if that is not possible, or if they are. */
     default Optional<List<Member>> asConsumers(GroupTopics topics) {
@@ -96,5 +96,5 @@ interface Members {
 
     CompletableFuture<Void> classicHeartbeat(MemberGeneration sender, int maxWaitMs);
 
-    void endClassicHeartbeat(String memberId);
+    default void endClassicHeartbeat(String memberId) {}
 }

@@ -34,6 +34,10 @@ final class RequestChecks {
     /** Whether the client may be a member of this group. */
     static void membership(Access access, String groupId) {
         access.require(AclOperation.READ, ResourceType.GROUP, groupId);
+        named(groupId);
+    }
+
+    static void named(String groupId) {
         if (groupId.isEmpty()) {
             throw new BrokerException(
                     ErrorCode.INVALID_GROUP_ID, "the group id is empty; allowed for a group with members: a name");
@@ -49,6 +53,25 @@ final class RequestChecks {
         subscription.sessionTimeoutMs().ifPresent(timeoutMs -> sessionTimeout(timeoutMs, config));
         subscription.assignor().filter(name -> !name.isEmpty()).ifPresent(RequestChecks::assignor);
         subscription.topics().ifPresent(RequestChecks::topics);
+    }
+
+    static void heartbeat(ShareHeartbeat heartbeat) {
+        identity(heartbeat.member());
+        heartbeat.topics().ifPresent(RequestChecks::topics);
+        if (heartbeat.member().memberId().isBlank()) {
+            throw new BrokerException(
+                    ErrorCode.INVALID_PARAMS, "memberId is blank; allowed: an id that the member chooses");
+        }
+        if (heartbeat.memberEpoch() < MemberHeartbeat.LEAVE) {
+            throw new BrokerException(
+                    ErrorCode.INVALID_PARAMS, "memberEpoch is " + heartbeat.memberEpoch() + "; allowed: -1 or more");
+        }
+        if (heartbeat.memberEpoch() == MemberHeartbeat.JOIN
+                && heartbeat.topics().orElse(List.of()).isEmpty()) {
+            throw new BrokerException(
+                    ErrorCode.INVALID_PARAMS,
+                    "subscribedTopics is empty; allowed for a member that joins: one topic or more");
+        }
     }
 
     static void join(JoinGroup request, GroupConfig config) {

@@ -166,7 +166,7 @@ final class ServerAssigned implements Members {
         int sessionTimeoutMs = member.map(Member::subscription)
                 .map(MemberSubscription::sessionTimeoutMs)
                 .or(heartbeat.subscription()::sessionTimeoutMs)
-                .orElse(context.config().consumerSessionTimeoutMs());
+                .orElse(context.config().consumerSessionTimeoutMs(groupId));
         int epoch = heartbeat.memberEpoch() < 0
                 ? heartbeat.memberEpoch()
                 : member.map(Member::epoch).orElseThrow();
@@ -181,7 +181,7 @@ final class ServerAssigned implements Members {
     }
 
     private int intervalMs(MemberHeartbeat heartbeat, int sessionTimeoutMs) {
-        int most = context.config().heartbeatIntervalMs(sessionTimeoutMs);
+        int most = context.config().heartbeatIntervalMs(groupId, sessionTimeoutMs);
         if (heartbeat.client() == MemberHeartbeat.Client.MINI_KAFKA) {
             return most;
         }

@@ -4,6 +4,7 @@ import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.group.LeaderOffsets;
 import io.minikafka.broker.group.OffsetMove;
+import io.minikafka.broker.group.ShareGroups;
 import io.minikafka.broker.log.TimestampOffset;
 import io.minikafka.broker.records.OffsetLookup;
 import io.minikafka.broker.records.OffsetSearch;
@@ -88,8 +89,10 @@ public final class AlterOffsetsHandler implements Handler<AlterOffsets.Request, 
                 refused.add(Optional.of(new Moved(request.partitions.get(i).partition, -1, -1, error)));
             }
         }
-        return groups.alterOffsets(access, request.groupId, request.dryRun, moves)
-                .thenApply(moved -> new AlterOffsets.Result(inOrder(refused, moved.iterator())));
+        CompletableFuture<List<Moved>> altered = request.share
+                ? new ShareGroups(groups).alterOffsets(access, request.groupId, request.dryRun, moves)
+                : groups.alterOffsets(access, request.groupId, request.dryRun, moves);
+        return altered.thenApply(moved -> new AlterOffsets.Result(inOrder(refused, moved.iterator())));
     }
 
     private OffsetMove move(Access access, AlterOffsets.Partition asked, OffsetSearch search) {

@@ -7,14 +7,16 @@ import io.minikafka.broker.records.OffsetLookup;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.HandlerSet;
+import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.ApiRequest;
 import io.minikafka.common.api.ConsumerGroupHeartbeat;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.DescribeLag;
 import io.minikafka.common.api.ListGroups;
 import io.minikafka.common.api.OffsetFetch;
 
-/** The methods of consumer groups and their offsets. */
+/** The methods of groups and their offsets. */
 public final class GroupHandlers implements HandlerSet {
     private final GroupCoordinator groups;
     private final GroupLag lag;
@@ -46,5 +48,13 @@ public final class GroupHandlers implements HandlerSet {
                 .with(
                         ApiMethod.ALTER_OFFSETS,
                         new AlterOffsetsHandler(offsets, otherOffsets, groups, dispatcher.offload()));
+        Handler<ApiRequest<ApiMessage>, ApiMessage> share = (request, exchange) -> exchange.replyWith(
+                ShareGroupHandlers.serve(request, exchange.client().access(), groups, lag));
+        dispatcher
+                .with(ApiMethod.SHARE_GROUP_HEARTBEAT, share)
+                .with(ApiMethod.DESCRIBE_QUEUES, share)
+                .with(ApiMethod.DELETE_SHARE_GROUP_OFFSETS, share)
+                .with(ApiMethod.LOAD_QUEUE, share)
+                .with(ApiMethod.WRITE_QUEUE, share);
     }
 }

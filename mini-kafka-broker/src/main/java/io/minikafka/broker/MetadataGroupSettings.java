@@ -1,0 +1,33 @@
+package io.minikafka.broker;
+
+import io.minikafka.broker.group.LiveSettings;
+import io.minikafka.broker.metadata.MetadataFormat;
+import io.minikafka.broker.metadata.MetadataStore;
+import io.minikafka.broker.topic.GroupSettings;
+import io.minikafka.broker.topic.ShareSettings;
+import java.util.OptionalInt;
+
+/** The configs of groups and the formats of brokers, as the group coordinator sees them. */
+record MetadataGroupSettings(MetadataStore metadata, GroupSettings settings, int maxShareMembers)
+        implements LiveSettings {
+    @Override
+    public OptionalInt consumerSessionTimeoutMs(String groupId) {
+        return settings.consumerSessionTimeoutMs(groupId);
+    }
+
+    @Override
+    public OptionalInt consumerHeartbeatIntervalMs(String groupId) {
+        return settings.consumerHeartbeatIntervalMs(groupId);
+    }
+
+    @Override
+    public ShareMembership share(String groupId) {
+        ShareSettings share = settings.share(groupId);
+        return new ShareMembership(share.sessionTimeoutMs(), share.heartbeatIntervalMs(), maxShareMembers);
+    }
+
+    @Override
+    public void requireShareGroups() {
+        MetadataFormat.requireAll(metadata.image().brokers(), MetadataFormat.QUEUES);
+    }
+}

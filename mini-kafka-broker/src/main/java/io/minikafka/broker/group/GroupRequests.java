@@ -1,0 +1,50 @@
+package io.minikafka.broker.group;
+
+import io.minikafka.broker.coordinator.CoordinatorRuntime;
+import io.minikafka.broker.security.Access;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** Brings requests to their groups. Threads: any may call {@link #change}; the other methods are for the coordinator's owner. */
+final class GroupRequests {
+    /** The owner subscribes a member to so many topics, or commits as many offsets, in a few milliseconds. */
+    private static final int MANY = 1_000;
+
+    final CoordinatorRuntime<GroupShard> runtime;
+    private final LargeRequests large = new LargeRequests();
+
+    GroupRequests(CoordinatorRuntime<GroupShard> runtime) {
+        this.runtime = runtime;
+    }
+
+    Optional<Group> find(String groupId) {
+        return runtime.shard(groupId).find(groupId);
+    }
+
+    /**
+     * Runs a request on its group, which may be a new one, and answers when what was written is safe.
+     *
+     * @param elements what the request names. While one with many is served, others like it wait
+     */
+    <T> CompletableFuture<T> change(
+            Access access,
+            String groupId,
+            int elements,
+            Function<Group, CompletableFuture<T>> request,
+            Runnable after) {
+        Function<Runnable, CompletableFuture<T>> serving = served -> runtime.call(
+                access,
+                groupId,
+                shard -> {
+                    try {
+                        RequestChecks.groupId(groupId);
+                        return shard.change(groupId, request);
+                    } finally {
+                        served.run();
+                    }
+                },
+                after);
+        return elements > MANY ? large.run(serving) : serving.apply(() -> {});
+    }
+}

@@ -1,0 +1,28 @@
+package io.minikafka.broker.group;
+
+import java.util.OptionalInt;
+
+/** What the metadata says about groups now. The defaults are for a broker without metadata. For any thread; never blocks. */
+public interface LiveSettings {
+    LiveSettings DEFAULTS = new LiveSettings() {};
+
+    /** The rules for the members of one share group, of which it may have {@code maxSize}. */
+    record ShareMembership(int sessionTimeoutMs, int heartbeatIntervalMs, int maxSize) {}
+
+    /** The group's own {@code consumer.session.timeout.ms}. */
+    default OptionalInt consumerSessionTimeoutMs(String groupId) {
+        return OptionalInt.empty();
+    }
+
+    /** The group's own {@code consumer.heartbeat.interval.ms}. */
+    default OptionalInt consumerHeartbeatIntervalMs(String groupId) {
+        return OptionalInt.empty();
+    }
+
+    default ShareMembership share(String groupId) {
+        return new ShareMembership(45_000, 5_000, 1_000);
+    }
+
+    /** Throws UNSUPPORTED_VERSION while a broker that knows no share groups could become their coordinator */
+    default void requireShareGroups() {}
+}
