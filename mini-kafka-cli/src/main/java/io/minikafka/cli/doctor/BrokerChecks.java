@@ -57,6 +57,9 @@ final class BrokerChecks {
         if (broker.methods.contains(ApiMethod.LIST_TRANSACTIONS.wireName())) { // not in older brokers
             findings.addAll(new TransactionChecks(session).findings(logs));
         }
+        if (broker.methods.contains(ApiMethod.DESCRIBE_QUEUES.wireName())) { // not in older brokers
+            findings.addAll(QueueChecks.findings(session));
+        }
         findings.add(exposure());
     }
 
@@ -192,7 +195,8 @@ final class BrokerChecks {
         return exposure(value(configs, "host"), value(configs, "authentication").equals("required"));
     }
 
-    private static String value(List<ConfigEntry> configs, String name) {
+    /** Empty if there is no such config. */
+    static String value(List<ConfigEntry> configs, String name) {
         return configs.stream()
                 .filter(config -> config.name().equals(name))
                 .map(ConfigEntry::value)

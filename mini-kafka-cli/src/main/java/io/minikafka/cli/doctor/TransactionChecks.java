@@ -147,15 +147,7 @@ final class TransactionChecks {
 
     /** An fsync after each record is the policy {@code commit} by another name. */
     static String flushPolicy(List<ConfigEntry> configs, String policy, String messages) {
-        return value(configs, messages).equals("1") ? "commit" : value(configs, policy);
-    }
-
-    private static String value(List<ConfigEntry> configs, String name) {
-        return configs.stream()
-                .filter(config -> config.name().equals(name))
-                .map(ConfigEntry::value)
-                .findFirst()
-                .orElse("");
+        return BrokerChecks.value(configs, messages).equals("1") ? "commit" : BrokerChecks.value(configs, policy);
     }
 
     static List<Finding> ofFlushPolicies(String broker, Map<String, String> topics) {

@@ -1,0 +1,220 @@
+package io.minikafka.cli.doctor;
+
+import io.minikafka.admin.ConfigEntry;
+import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.terminal.Amount;
+import io.minikafka.cli.terminal.SafeText;
+import io.minikafka.common.IsolationLevel;
+import io.minikafka.common.QueueCount;
+import io.minikafka.common.QueueLimit;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.DescribeQueues;
+import io.minikafka.common.api.Fetch;
+import io.minikafka.common.api.ListGroups;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+
+/** Looks for queues that are held up, or that lose records. Finds nothing where there are no share groups. */
+final class QueueChecks {
+    private static final String CHECK = "queues";
+    private static final String LOCKS = "share.partition.max.record.locks";
+    private static final String WAITING = "share.partition.max.waiting.records";
+    private static final int MOST_DESCRIBED = 1_000;
+    private static final int MOST_PARTITIONS = 5; // of one group and one limit
+    private static final int MAX_KEY_BYTES = 100;
+
+    private final BiFunction<TopicPartition, Long, Optional<byte[]>> keys;
+    private final ToLongFunction<String> retentionMs;
+
+    /**
+     * @param keys returns the key of the record at an offset; empty if it has none, or cannot be read
+     * @param retentionMs of a topic; negative if its records never expire
+     */
+    QueueChecks(BiFunction<TopicPartition, Long, Optional<byte[]>> keys, ToLongFunction<String> retentionMs) {
+        this.keys = keys;
+        this.retentionMs = retentionMs;
+    }
+
+    static List<Finding> findings(Session session) {
+        List<String> ids = session.call(new ListGroups.Request()).groups.stream()
+                .filter(group -> group.type.equals("share"))
+                .map(group -> group.groupId)
+                .limit(MOST_DESCRIBED)
+                .toList();
+        if (ids.isEmpty()) {
+            return List.of();
+        }
+        Map<String, Long> retentions = new HashMap<>();
+        return new QueueChecks(
+                        (partition, offset) -> key(session, partition, offset),
+                        topic -> retentions.computeIfAbsent(topic, name -> retentionMs(session, name)))
+                .of(session.call(new DescribeQueues.Request(ids)).groups);
+    }
+
+    List<Finding> of(List<DescribeQueues.Group> queues) {
+        List<Finding> findings = new ArrayList<>();
+        for (DescribeQueues.Group queue : queues) {
+            queue.error.ifPresent(error -> findings.add(
+                    Finding.warn(CHECK, queue.groupId + " cannot be described: " + error.message, "run doctor again")));
+            findings.addAll(ofDeadLetters(queue));
+            findings.addAll(ofLimits(queue));
+            findings.addAll(ofRetention(queue));
+            findings.addAll(ofCounts(queue));
+        }
+        return findings.isEmpty()
+                ? List.of(Finding.ok(CHECK, Amount.count(queues.size(), "queue") + ", none is held up"))
+                : findings;
+    }
+
+    private static List<Finding> ofDeadLetters(DescribeQueues.Group queue) {
+        return queue.partitions.stream()
+                .flatMap(partition -> partition.deadLetterError.stream())
+                .distinct()
+                .map(error -> Finding.fail(
+                        CHECK,
+                        queue.groupId + " cannot copy " + Amount.count(total(queue, QueueCount.DEAD), "dead record")
+                                + " to its dead-letter topic: " + error,
+                        "repair that topic, or name another one in errors.deadletterqueue.topic.name of the group; the"
+                                + " broker keeps the records and goes on trying"))
+                .toList();
+    }
+
+    private List<Finding> ofLimits(DescribeQueues.Group queue) {
+        return queue.partitions.stream()
+                .flatMap(partition -> partition.limits.stream().map(QueueLimit::setting))
+                .distinct()
+                .map(setting -> Finding.warn(
+                        CHECK,
+                        queue.groupId + " has reached " + setting + " in " + places(queue, setting),
+                        todo(setting)))
+                .toList();
+    }
+
+    private String places(DescribeQueues.Group queue, String setting) {
+        List<String> places = new ArrayList<>();
+        int more = 0;
+        for (DescribeQueues.Partition partition : queue.partitions) {
+            for (QueueLimit limit : partition.limits) {
+                if (limit.setting().equals(setting) && places.size() < MOST_PARTITIONS) {
+                    places.add(partition.partition + cause(partition.partition, limit));
+                } else if (limit.setting().equals(setting)) {
+                    more++;
+                }
+            }
+        }
+        return String.join(", ", places) + (more == 0 ? "" : " and " + more + " more");
+    }
+
+    private String cause(TopicPartition partition, QueueLimit limit) {
+        if (limit.offset().isEmpty()) {
+            return "";
+        }
+        long offset = limit.offset().getAsLong();
+        String key = keys.apply(partition, offset)
+                .map(bytes -> " with the key \""
+                        + SafeText.of(Arrays.copyOf(bytes, Math.min(bytes.length, MAX_KEY_BYTES)))
+                        + (bytes.length > MAX_KEY_BYTES ? "...\"" : "\""))
+                .orElse("");
+        return " (because of offset " + offset + key + ")";
+    }
+
+    private static String todo(String setting) {
+        return switch (setting) {
+            case LOCKS ->
+                "workers get no records until they acknowledge some: let them take fewer at once, or raise this config"
+                        + " of the group";
+            case WAITING ->
+                "no new record is read, not even one that is due: get that record finished, move long delays to a topic"
+                        + " of their own, or raise this config of the group";
+            default -> "no new record is read: let the workers finish what waits, or raise this limit of the broker";
+        };
+    }
+
+    /** Warns when three quarters of the retention time have passed. */
+    private List<Finding> ofRetention(DescribeQueues.Group queue) {
+        Map<String, Long> oldestMs = queue.partitions.stream()
+                .filter(partition -> partition.progress.oldestMs.isPresent())
+                .collect(Collectors.toMap(
+                        partition -> partition.partition.topic(),
+                        partition -> partition.progress.oldestMs.getAsLong(),
+                        Math::max));
+        List<Finding> findings = new ArrayList<>();
+        oldestMs.keySet().stream().sorted().forEach(topic -> {
+            long limitMs = retentionMs.applyAsLong(topic);
+            if (limitMs >= 0 && oldestMs.get(topic) >= limitMs - limitMs / 4) {
+                findings.add(Finding.warn(
+                        CHECK,
+                        "the oldest unfinished record of " + queue.groupId + " in " + topic + " is "
+                                + Amount.time(oldestMs.get(topic)) + " old, and retention.ms deletes records after "
+                                + Amount.time(limitMs),
+                        "a deleted record gets no dead letter: add workers, or set retention.ms=-1 and"
+                                + " retention.consumed.by for the topic"));
+            }
+        });
+        return findings;
+    }
+
+    private static List<Finding> ofCounts(DescribeQueues.Group queue) {
+        List<Finding> findings = new ArrayList<>();
+        long expired = total(queue, QueueCount.EXPIRED);
+        if (expired > 0) {
+            findings.add(Finding.warn(
+                    CHECK,
+                    queue.groupId + " has lost " + Amount.count(expired, "unfinished record")
+                            + " to retention or topics trim",
+                    "with retention.ms=-1, retention.bytes=-1 and retention.consumed.by, a topic deletes only what is"
+                            + " finished"));
+        }
+        long dropped = total(queue, QueueCount.DROPPED);
+        if (dropped > 0) {
+            findings.add(Finding.warn(
+                    CHECK,
+                    queue.groupId + " has dropped " + Amount.count(dropped, "dead record"),
+                    "to keep them, name a topic in errors.deadletterqueue.topic.name of the group"));
+        }
+        long unreadable = total(queue, QueueCount.UNREADABLE_DELAYS);
+        if (unreadable > 0) {
+            findings.add(
+                    Finding.warn(
+                            CHECK,
+                            queue.groupId + " could not read the delay of " + Amount.count(unreadable, "record")
+                                    + ", and did not wait",
+                            "x-delay takes milliseconds as text; x-deliver-at takes milliseconds since the epoch, or ISO 8601"));
+        }
+        return findings;
+    }
+
+    private static long total(DescribeQueues.Group queue, QueueCount count) {
+        return queue.partitions.stream()
+                .mapToLong(partition -> partition.count(count))
+                .sum();
+    }
+
+    private static Optional<byte[]> key(Session session, TopicPartition partition, long offset) {
+        Fetch.Partition at = new Fetch.Partition(partition, Optional.empty(), offset, 1);
+        return session
+                .call(new Fetch.Request(0, 0, 1, IsolationLevel.READ_UNCOMMITTED, true, List.of(at)))
+                .partitions
+                .stream()
+                .flatMap(read -> read.records.orElse(List.of()).stream())
+                .filter(record -> record.offset == offset)
+                .findFirst()
+                .map(record -> record.key);
+    }
+
+    private static long retentionMs(Session session, String topic) {
+        List<ConfigEntry> configs = session.getIfAllowed(
+                        session.admin().describeConfigs(List.of(topic)).value(topic))
+                .orElse(List.of());
+        return BrokerChecks.value(configs, "cleanup.policy").contains("delete")
+                ? Long.parseLong(BrokerChecks.value(configs, "retention.ms"))
+                : -1;
+    }
+}
