@@ -2,21 +2,22 @@ package io.minikafka.broker.metrics;
 
 import io.minikafka.broker.http.MetricsSource;
 import io.netty.util.concurrent.EventExecutor;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
  * Builds the response of {@code /metrics} from the metrics of each feature. The first scrape loads the metrics library, so a
  * broker that nobody looks at only pays for its counters.
  *
- * <p>Threads: any may call {@link #scrape}. {@code view} serves one scrape after the other. The thread that starts the broker
- * adds the features before the first scrape.
+ * <p>Threads: any may call {@link #scrape}. {@code view} serves one scrape after the other. Any thread may add a feature, also
+ * after the first scrape.
  */
 public final class BrokerMetrics implements MetricsSource, AutoCloseable {
     private final EventExecutor view;
-    private final List<MetricSet> features = new ArrayList<>();
+    private final List<MetricSet> features = new CopyOnWriteArrayList<>();
+    private int declared; // how many of the features are in meters; owned by view
     private volatile Meters meters; // null before the first scrape; written on view
 
     public BrokerMetrics(EventExecutor view) {
@@ -51,9 +52,10 @@ public final class BrokerMetrics implements MetricsSource, AutoCloseable {
     private String text() {
         assert view.inEventLoop();
         if (meters == null) {
-            Meters created = new Meters();
-            features.forEach(feature -> feature.addTo(created));
-            meters = created;
+            meters = new Meters();
+        }
+        while (declared < features.size()) {
+            features.get(declared++).addTo(meters);
         }
         return meters.text();
     }
