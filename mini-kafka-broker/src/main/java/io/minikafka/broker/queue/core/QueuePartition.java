@@ -156,7 +156,11 @@ public final class QueuePartition {
                     run -> run.state == State.HELD,
                     run -> outcomes.acknowledge(run, said, settings, now));
         }
-        return onlyRenews ? 0 : settlement.round();
+        if (onlyRenews) {
+            return 0;
+        }
+        settlement.change(); // also for finished records: a deposed leader may know other ones at these offsets
+        return settlement.round();
     }
 
     /** Counts a failure for each record of workers that have closed or lost their connection. */
