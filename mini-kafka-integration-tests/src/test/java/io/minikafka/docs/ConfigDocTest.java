@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.admin.AdminConfig;
 import io.minikafka.broker.BrokerConfig;
+import io.minikafka.broker.topic.GroupConfigKeys;
 import io.minikafka.broker.topic.TopicConfig;
 import io.minikafka.common.client.ClientConfig;
 import io.minikafka.common.config.ConfigTable;
@@ -21,7 +22,7 @@ final class ConfigDocTest {
     private static final String HEAD = """
             # Settings
 
-            This file is made from the tables in the code (`BrokerConfig.KEYS`, `TopicConfig.KEYS`, `ClientConfig.KEYS`,
+            This file is made from the tables in the code (`BrokerConfig.KEYS`, `TopicConfig.KEYS`, `GroupConfigKeys.ALL`, `ClientConfig.KEYS`,
             `ProducerConfig.KEYS`, `ConsumerConfig.KEYS`, `AdminConfig.KEYS`); a test fails where it differs. Do not edit it. To write it anew:
 
                 mvn -B -pl mini-kafka-integration-tests -am test -Dtest=ConfigDocTest \\
@@ -45,6 +46,14 @@ final class ConfigDocTest {
                         "Given as `configs` of `createTopics`, changed with `alterConfigs`. Without them the broker's settings hold."
                                 + " A config for which the broker has no setting has a default of its own.",
                         TopicConfig.KEYS)
+                + chapter(
+                        "Group",
+                        "Changed with `alterConfigs`, `mini-kafka queues set` or `kafka-configs --entity-type groups`, also before the group"
+                                + " exists; they stay when it is deleted. Without them the broker's settings hold. These are all group configs of"
+                                + " Apache Kafka 4.3.1, and ours. A session timeout lies between `group.min.session.timeout.ms` and"
+                                + " `group.max.session.timeout.ms`, and above the heartbeat interval. At most 10,000 groups have configs, and a value has"
+                                + " at most 1 KiB. Who has ALTER_CONFIGS on a group can send its dead records to a topic of their own.",
+                        GroupConfigKeys.ALL)
                 + chapter(
                         "All clients",
                         "Producers, consumers and admin clients have these, and those of their own below. A key that is unknown is left out"

@@ -85,6 +85,20 @@ final class FolderFormatTest extends BrokerTestBase {
     }
 
     @Test
+    void aConfigOfAGroupRaisesIt() throws Exception {
+        assertRaises(
+                "share.ordering",
+                () -> client.call("alterConfigs", "{groups:[{name:'mailers',set:{'share.ordering':'key'}}]}")
+                        .result());
+    }
+
+    @Test
+    void aTopicConfigForQueuesRaisesIt() throws Exception {
+        assertRaises(
+                "retention.consumed.by", () -> createTopic(client, "jobs", 1, "{'retention.consumed.by':'mailers'}"));
+    }
+
+    @Test
     void aClassicGroupRaisesIt() throws Exception {
         assertRaises("classic", () -> consume("classic", consumer -> consumer.subscribe(List.of("orders"))));
     }

@@ -2,6 +2,7 @@ package io.minikafka.broker.log;
 
 import io.minikafka.broker.storage.FileSystem;
 import java.io.IOException;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +42,11 @@ final class LogTrim {
 
     /** See {@link PartitionLog#deleteRecordsBefore}. */
     void deleteRecordsBefore(long offset) {
+        moveStart(offset, active -> log.logStartOffset() == log.logEndOffset());
+    }
+
+    /** @param roll whether the active segment is to be rolled, so that it is deleted too */
+    void moveStart(long offset, Predicate<SegmentAppender> roll) {
         try {
             if (offset > log.logStartOffset()) {
                 log.publish(now -> now.withStart(offset));
@@ -48,7 +54,7 @@ final class LogTrim {
                     throw PartitionLog.closedException(log.partition());
                 }
             }
-            files.freeRoom(() -> log.rollIf(active -> log.logStartOffset() == log.logEndOffset(), log.nowMs()));
+            files.freeRoom(() -> log.rollIf(roll, log.nowMs()));
             log.whileOpen(this::removeBeforeStart);
         } catch (IOException e) {
             throw PartitionLog.storageError(

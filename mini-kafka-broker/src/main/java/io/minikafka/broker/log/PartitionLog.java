@@ -349,6 +349,11 @@ public final class PartitionLog implements AutoCloseable {
         trim.deleteRecordsBefore(offset);
     }
 
+    /** The same, but it never rolls the active segment, which would make a new file each time that a queue is empty. */
+    public void moveStart(long offset) {
+        trim.moveStart(offset, active -> false);
+    }
+
     /** Moves the log's start until the log is opened again. Nothing is written, and retention deletes the segments later. */
     public void hideRecordsBefore(long offset) {
         publish(now -> now.withStart(offset));

@@ -314,6 +314,12 @@ public final class Partition {
         return log.logStartOffset();
     }
 
+    /** See {@link PartitionLog#moveStart}. */
+    public void moveStart(long offset) {
+        log.moveStart(offset);
+        wakeWaiters();
+    }
+
     /** Hides records from consumers until the broker is started again, which takes a test less time than to delete them. */
     public void hideRecordsBefore(long offset) {
         log.hideRecordsBefore(offset);

@@ -62,7 +62,7 @@ final class RandomMetadata {
     }
 
     private MetadataChange change() {
-        return switch (random.nextInt(8)) {
+        return switch (random.nextInt(9)) {
             case 0 -> new PutTopic(topic());
             case 1 -> new RemoveTopic(text());
             case 2 -> new PutPartition(new TopicPartition(text(), id()), partition());
@@ -70,6 +70,7 @@ final class RandomMetadata {
             case 4 -> new RemoveBroker(id());
             case 5 -> new ChangeSecurity(securityChange());
             case 6 -> new MetadataChange.PutBrokerConfigs(id(), configs());
+            case 7 -> new MetadataChange.PutGroupConfigs(text(), configs());
             default -> new PutNextProducerId(number());
         };
     }

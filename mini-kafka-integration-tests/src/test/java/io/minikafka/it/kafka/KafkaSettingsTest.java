@@ -212,6 +212,7 @@ final class KafkaSettingsTest {
                         "default.replication.factor",
                         "group.initial.rebalance.delay.ms",
                         "group.max.size",
+                        "group.share.max.size",
                         "group.min.session.timeout.ms",
                         "log.cleaner.dedupe.buffer.size",
                         "log.flush.offset.checkpoint.interval.ms",
