@@ -36,10 +36,6 @@ public final class ConfigHandlers implements HandlerSet {
     private final LogLevels levels;
     private final ConfigViews configs;
 
-    public ConfigHandlers(TopicChanges changes, BrokerChanges brokerChanges, LogLevels levels, ConfigViews configs) {
-        this(changes, brokerChanges, configs.groupChanges(), levels, configs);
-    }
-
     public ConfigHandlers(
             TopicChanges changes,
             BrokerChanges brokerChanges,

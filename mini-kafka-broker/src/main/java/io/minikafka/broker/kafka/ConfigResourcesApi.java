@@ -15,10 +15,6 @@ final class ConfigResourcesApi {
     private final ConfigViews configs;
     private final int brokerId;
 
-    ConfigResourcesApi(TopicRegistry registry, int brokerId) {
-        this(registry, null, brokerId);
-    }
-
     ConfigResourcesApi(TopicRegistry registry, ConfigViews configs, int brokerId) {
         this.configs = configs;
         this.registry = registry;
@@ -50,7 +46,7 @@ final class ConfigResourcesApi {
                     .keySet()
                     .forEach(topic -> answer.configResources.add(resource(ConfigCodes.TOPIC, topic)));
         }
-        if (configs != null && isAsked(request, ConfigCodes.GROUP)) {
+        if (isAsked(request, ConfigCodes.GROUP)) {
             configs.groups(access).forEach(group -> answer.configResources.add(resource(ConfigCodes.GROUP, group)));
         }
         for (byte type : new byte[] {ConfigCodes.BROKER, ConfigCodes.LOGGERS}) {

@@ -185,10 +185,6 @@ public final class ConfigViews {
         return metadata.image().groupConfigs().byGroup().keySet();
     }
 
-    public GroupChanges groupChanges() {
-        return new GroupChanges(metadata, broker);
-    }
-
     private ConfigView view(Key<?> key, Map<String, String> ofGroup) {
         Key<?> inherited = broker.defaultOf(key).orElse(key);
         List<Synonym> synonyms = synonyms(inherited, BrokerConfigs.EMPTY, BrokerConfigs.ALL);
