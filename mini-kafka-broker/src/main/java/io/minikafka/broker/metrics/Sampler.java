@@ -5,6 +5,7 @@ import io.minikafka.broker.group.GroupObservation;
 import io.minikafka.broker.health.PeriodicTasks;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.api.DescribeHistory;
+import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.netty.util.concurrent.EventExecutor;
@@ -32,11 +33,13 @@ public final class Sampler {
     private static final Logger LOG = LoggerFactory.getLogger(Sampler.class);
 
     private final Supplier<CompletableFuture<List<GroupObservation>>> groups;
+    private final Supplier<CompletableFuture<List<DescribeQueues.Group>>> queues;
     private final Supplier<List<Partition>> partitions;
     private final TimerClock clock;
     private final EventExecutor view;
     private final History history = new History();
     private volatile List<GroupObservation> latest = List.of(); // written by view
+    private volatile List<DescribeQueues.Group> latestQueues = List.of(); // written by whoever completes a sample
     private CompletableFuture<Void> running; // the first sample since sampling started; null while stopped
     private final AtomicBoolean failed = new AtomicBoolean(); // sampling has ended with a failure; set by any thread
     private long wantedUntilNanos;
@@ -47,7 +50,17 @@ public final class Sampler {
             Supplier<List<Partition>> partitions,
             TimerClock clock,
             EventExecutor view) {
+        this(groups, () -> CompletableFuture.completedFuture(List.of()), partitions, clock, view);
+    }
+
+    public Sampler(
+            Supplier<CompletableFuture<List<GroupObservation>>> groups,
+            Supplier<CompletableFuture<List<DescribeQueues.Group>>> queues,
+            Supplier<List<Partition>> partitions,
+            TimerClock clock,
+            EventExecutor view) {
         this.groups = groups;
+        this.queues = queues;
         this.partitions = partitions;
         this.clock = clock;
         this.view = view;
@@ -56,6 +69,11 @@ public final class Sampler {
     /** The groups in the latest sample. */
     List<GroupObservation> groups() {
         return latest;
+    }
+
+    /** The share groups in the latest sample. */
+    List<DescribeQueues.Group> queues() {
+        return latestQueues;
     }
 
     /** Samples from now on until the broker stops. The first sample comes after an interval, to leave the start alone. */
@@ -95,7 +113,12 @@ public final class Sampler {
     }
 
     private CompletableFuture<Void> take() {
-        CompletableFuture<Void> taken = groups.get().handleAsync(this::store, view);
+        CompletableFuture<Void> taken = groups.get()
+                .thenCombine(queues.get(), (observed, described) -> {
+                    latestQueues = described;
+                    return observed;
+                })
+                .handleAsync(this::store, view);
         return taken.whenComplete((done, failure) -> failed.compareAndSet(false, failure != null));
     }
 
