@@ -3,13 +3,12 @@ package io.minikafka.broker.handler;
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.group.GroupLag;
 import io.minikafka.broker.group.LeaderOffsets;
+import io.minikafka.broker.group.ShareGroups;
 import io.minikafka.broker.records.OffsetLookup;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.HandlerSet;
-import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.ApiMethod;
-import io.minikafka.common.api.ApiRequest;
 import io.minikafka.common.api.ConsumerGroupHeartbeat;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.DescribeLag;
@@ -48,13 +47,12 @@ public final class GroupHandlers implements HandlerSet {
                 .with(
                         ApiMethod.ALTER_OFFSETS,
                         new AlterOffsetsHandler(offsets, otherOffsets, groups, dispatcher.offload()));
-        Handler<ApiRequest<ApiMessage>, ApiMessage> share = (request, exchange) -> exchange.replyWith(
-                ShareGroupHandlers.serve(request, exchange.client().access(), groups, lag));
-        dispatcher
-                .with(ApiMethod.SHARE_GROUP_HEARTBEAT, share)
-                .with(ApiMethod.DESCRIBE_QUEUES, share)
-                .with(ApiMethod.DELETE_SHARE_GROUP_OFFSETS, share)
-                .with(ApiMethod.LOAD_QUEUE, share)
-                .with(ApiMethod.WRITE_QUEUE, share);
+        dispatcher.withOnDemand(
+                () -> new ShareGroupHandlers(new ShareGroups(groups), lag),
+                ApiMethod.SHARE_GROUP_HEARTBEAT,
+                ApiMethod.DESCRIBE_QUEUES,
+                ApiMethod.DELETE_SHARE_GROUP_OFFSETS,
+                ApiMethod.LOAD_QUEUE,
+                ApiMethod.WRITE_QUEUE);
     }
 }

@@ -118,7 +118,7 @@ final class ConsumerGroupApi {
         return topics.topicUuid(topic);
     }
 
-    private static Map<String, int[]> byTopic(Collection<TopicPartition> partitions) {
+    static Map<String, int[]> byTopic(Collection<TopicPartition> partitions) {
         return partitions.stream()
                 .collect(Collectors.groupingBy(
                         TopicPartition::topic,
