@@ -18,8 +18,11 @@ import io.minikafka.broker.group.GroupLag;
 import io.minikafka.broker.group.MemberConnection;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.overload.HeapBudgets;
+import io.minikafka.broker.queue.Queues;
+import io.minikafka.broker.queue.Worker;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.ConfigViews;
+import io.minikafka.broker.topic.GroupChanges;
 import io.minikafka.broker.topic.LogDirs;
 import io.minikafka.broker.topic.RetentionManager;
 import io.minikafka.broker.topic.TopicChanges;
@@ -70,10 +73,12 @@ final class ArchitectureTest {
 
     private static final Set<Class<?>> DOORS = Set.of(
             ConfigViews.class,
+            GroupChanges.class,
             GroupCoordinator.class,
             GroupLag.class,
             LogDirs.class,
             MetadataStore.class,
+            Queues.class,
             RetentionManager.class,
             TopicChanges.class,
             TopicRegistry.class,
@@ -81,12 +86,16 @@ final class ArchitectureTest {
             TransactionCoordinator.class,
             TransactionalOffsets.class);
 
+    /** An access, and what cannot be made without one. */
+    private static final Set<Class<?>> ASKERS = Set.of(Access.class, MemberConnection.class, Worker.class);
+
     /** Methods of doors that give nothing away: names and ids, brokers, and what follows after a check. */
     private static final Set<String> HARMLESS = Set.of(
             "ask",
             "brokers",
             "controller",
             "enter",
+            "groupChanges",
             "isCluster",
             "prepareSubscription",
             "replicaIn",
@@ -187,6 +196,18 @@ final class ArchitectureTest {
     }
 
     @Test
+    void theRulesOfQueuesKnowNoThreadFileOrClock() {
+        noClasses()
+                .that()
+                .resideInAPackage("..broker.queue.core..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(
+                        "java.util.concurrent..", "java.nio.file..", "java.time..", "io.netty.util.concurrent..")
+                .check(CLASSES);
+    }
+
+    @Test
     void theRecordFormatKnowsNothingButItself() {
         noClasses()
                 .that()
@@ -268,7 +289,6 @@ final class ArchitectureTest {
                 && DOORS.stream().anyMatch(method.getOwner()::isEquivalentTo)
                 && !HARMLESS.contains(method.getName())
                 && method.getRawParameterTypes().stream()
-                        .noneMatch(type ->
-                                type.isEquivalentTo(Access.class) || type.isEquivalentTo(MemberConnection.class));
+                        .noneMatch(type -> ASKERS.stream().anyMatch(type::isEquivalentTo));
     }
 }
