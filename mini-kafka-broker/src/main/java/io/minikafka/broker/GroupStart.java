@@ -85,7 +85,8 @@ final class GroupStart {
                 context.clock::millis,
                 context.threads.start("mini-kafka-lag"),
                 otherLeaders);
-        Sampler sampler = new Sampler(lag::observe, registry::partitions, context.clock.clients(), context.view);
+        Sampler sampler = new Sampler(
+                lag::observe, lag::observeQueues, registry::partitions, context.clock.clients(), context.view);
         context.onWatch(sampler::runAlways);
         context.dispatcher
                 .with(new GroupHandlers(groups, lag, new OffsetLookup(registry), otherOffsets))
