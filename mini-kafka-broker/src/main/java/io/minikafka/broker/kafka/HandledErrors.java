@@ -336,7 +336,7 @@ final class HandledErrors {
         return ofGroup()
                 .with(REQUEST_TIMED_OUT, UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION, FENCED_INSTANCE_ID)
                 .with(UNKNOWN_TOPIC_OR_PARTITION, TOPIC_AUTHORIZATION_FAILED)
-                .with(OFFSET_METADATA_TOO_LARGE, INVALID_COMMIT_OFFSET_SIZE);
+                .with(OFFSET_METADATA_TOO_LARGE, INVALID_COMMIT_OFFSET_SIZE, GROUP_ID_NOT_FOUND);
     }
 
     private static HandledErrors ofTransaction(int firstVersionWithFenced) {

@@ -94,7 +94,7 @@ public final class KafkaService implements ProtocolService {
         AclApi.addTo(handlers);
         QuotaApi.addTo(handlers);
         ScramCredentialsApi.addTo(handlers);
-        handlers.complete(() -> addShareGroups(topics));
+        handlers.complete(() -> addShareGroups(topics, groups));
     }
 
     /** To be called before the first connection. {@code supplier} is asked when a worker has come. */
@@ -104,7 +104,9 @@ public final class KafkaService implements ProtocolService {
         return this;
     }
 
-    private void addShareGroups(TopicRegistry topics) {
+    private void addShareGroups(TopicRegistry topics, GroupCoordinator groups) {
+        new ShareGroupApi(groups, topics).addTo(handlers);
+        new ShareOffsetsApi(topics).addTo(handlers);
         ShareSessions shareSessions = new ShareSessions(queues, budget, maxShareSessions);
         new ShareFetchApi(topics, queues, shareSessions, handlers.dispatcher().requests()::nanos).addTo(handlers);
         new ShareAcknowledgeApi(topics, queues, shareSessions).addTo(handlers);
