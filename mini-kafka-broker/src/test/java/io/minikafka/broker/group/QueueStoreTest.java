@@ -18,8 +18,11 @@ import io.minikafka.broker.queue.core.Position;
 import io.minikafka.broker.queue.core.QueueWrite;
 import io.minikafka.broker.queue.core.Run;
 import io.minikafka.broker.security.Access;
+import io.minikafka.broker.security.Authorizer;
 import io.minikafka.common.QueueCount;
 import io.minikafka.common.QueueLimit;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.api.AlterOffsets;
 import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.DeleteShareGroupOffsets;
@@ -108,15 +111,17 @@ final class QueueStoreTest {
     }
 
     private DescribeQueues.Group described() {
+        return described(Access.BROKER);
+    }
+
+    private DescribeQueues.Group described(Access access) {
         GroupLag lag = new GroupLag(
                 harness.coordinator,
                 (partition, offset) -> OptionalLong.of(1_000 - offset),
                 () -> 1_000,
                 Runnable::run,
                 LeaderLag.NONE);
-        return outcome(shares().describe(Access.BROKER, List.of(GROUP), lag))
-                .groups
-                .get(0);
+        return outcome(shares().describe(access, List.of(GROUP), lag)).groups.get(0);
     }
 
     private AlterOffsets.Moved alter(OffsetMove.How how, long value, boolean dryRun) {
@@ -390,6 +395,44 @@ final class QueueStoreTest {
         assertThat(partition.deadLetterError).contains("too large");
         load(0);
         assertThat(described().partitions.get(0).count(QueueCount.HELD)).isZero();
+    }
+
+    @Test
+    void aDescriptionLeavesOutTheTopicsThatTheClientMayNotSeeAndTheirMembers() {
+        storeSome();
+        harness.setTopic("jobs", 1);
+        for (String topic : List.of("jobs", "orders")) {
+            ShareGroupHeartbeat.Request join =
+                    new ShareGroupHeartbeat.Request(GROUP, "reads " + topic, 0, "", List.of(topic));
+            outcome(shares().heartbeat(Access.BROKER, GROUP, ShareHeartbeat.ofJson(join, "")));
+        }
+
+        DescribeQueues.Group group = described(new Access("User:ann", "", new AllBut("orders")));
+
+        assertThat(group.partitions)
+                .extracting(partition -> partition.partition.topic())
+                .containsExactly("jobs");
+        assertThat(group.members).extracting(member -> member.memberId).containsExactly("reads jobs");
+    }
+
+    private record AllBut(String hidden) implements Authorizer {
+        @Override
+        public boolean allows(String principal, String host, AclOperation operation, ResourceType type, String name) {
+            return !name.equals(hidden);
+        }
+
+        @Override
+        public boolean allowsAny(String principal, String host, AclOperation operation, ResourceType type) {
+            return true;
+        }
+
+        @Override
+        public void refused(String principal, String host, AclOperation operation, ResourceType type, String name) {}
+
+        @Override
+        public long version() {
+            return 0;
+        }
     }
 
     @Test
