@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.minikafka.broker.connection.AdvertisedAddress;
 import io.minikafka.broker.log.RetentionConfig;
 import io.minikafka.broker.security.SecurityConfig;
+import io.minikafka.broker.topic.GroupDefaults;
 import io.minikafka.broker.topic.InternalConfigs;
 import io.minikafka.broker.topic.TopicConfig;
 import io.minikafka.common.config.ConfigException;
@@ -262,6 +263,11 @@ final class BrokerConfigTest {
                 "controller.quorum.bootstrap.servers", "",
                 "controller.listener.names", "",
                 "cluster.joinable", "true"));
+        properties.putAll(Map.of(
+                "group.share.max.size", "51",
+                "group.share.max.share.sessions", "52",
+                "queue.memory.max.bytes", "53"));
+        GroupDefaults.KEYS.forEach(key -> properties.put(key.name(), "540")); // see GroupSettingsTest
         assertThat(properties.keySet())
                 .containsExactlyInAnyOrderElementsOf(BrokerConfig.KEYS.stream()
                         .filter(key -> !ListenerKeys.KEYS.contains(key)) // they replace others, and have their own test
@@ -294,6 +300,7 @@ final class BrokerConfigTest {
         assertThat(config.http().toString())
                 .isEqualTo("HttpConfig[maxHeaderBytes=300, maxBodyBytes=1025, requestTimeout=PT0.034S, maxStreams=35, "
                         + "heartbeat=PT0.036S, allowedHosts=[[::1], broker.example, a.example, b.example]]");
+        assertThat(config.queues()).isEqualTo(new QueueLimits(51, 52, 53));
         assertThat(config.dataDir()).isEqualTo(Path.of("/x"));
         assertThat(config.autoCreateTopics()).isFalse();
         assertThat(config.defaultPartitions()).isEqualTo(4);
@@ -322,7 +329,8 @@ final class BrokerConfigTest {
                         "GroupConfig[minSessionTimeoutMs=13, maxSessionTimeoutMs=14, consumerSessionTimeoutMs=50, heartbeatIntervalMs=15, "
                                 + "initialRebalanceDelayMs=39, "
                                 + "limits=Limits[maxSize=16, offsetMetadataMaxBytes=12, memoryBytes=40], "
-                                + "expiry=Expiry[retention=PT33M, checkInterval=PT0.034S]]");
+                                + "expiry=Expiry[retention=PT33M, checkInterval=PT0.034S], live="
+                                + config.groups().live() + "]");
         assertThat(config.transactions().toString())
                 .isEqualTo(
                         "TransactionSettings[statePartitions=41, stateSegmentBytes=1042, stateReplicas=48, stateMinInsync=49, "

@@ -6,6 +6,7 @@ import io.minikafka.broker.BrokerConfig;
 import io.minikafka.broker.metadata.LocalMetadata;
 import io.minikafka.broker.metadata.MetadataCommand;
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.common.config.Key;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,6 +47,13 @@ final class GroupSettingsTest {
                 .join();
 
         assertThat(heard).containsExactly("mailers 3", "mailers 7");
+    }
+
+    @Test
+    void eachDefaultOfTheBrokerBelongsToAConfig() {
+        assertThat(GroupConfigKeys.ALL)
+                .extracting(config -> GroupDefaults.PREFIX + config.name())
+                .containsAll(GroupDefaults.KEYS.stream().map(Key::name).toList());
     }
 
     @Test

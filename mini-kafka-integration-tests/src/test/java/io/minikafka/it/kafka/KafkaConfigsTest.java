@@ -112,8 +112,8 @@ final class KafkaConfigsTest extends KafkaTestBase {
                         .all(),
                 UnknownTopicOrPartitionException.class,
                 "nobody");
-        ConfigResource group = new ConfigResource(ConfigResource.Type.GROUP, "billing");
-        assertFails(admin.describeConfigs(List.of(group)).all(), InvalidRequestException.class, "billing");
+        ConfigResource metrics = new ConfigResource(ConfigResource.Type.CLIENT_METRICS, "billing");
+        assertFails(admin.describeConfigs(List.of(metrics)).all(), InvalidRequestException.class, "billing");
     }
 
     @Test
@@ -290,7 +290,7 @@ final class KafkaConfigsTest extends KafkaTestBase {
                         .finalizedFeatures()
                         .get("metadata.version")
                         .maxVersionLevel())
-                .isEqualTo((short) 25);
+                .isEqualTo((short) 28);
         assertThat(configs.get("node.id").value()).isEqualTo("1");
         assertThat(Path.of(configs.get("log.dirs").value(), "meta.json")).exists();
         assertThat(configs.get("log.dirs").isReadOnly()).isTrue();
