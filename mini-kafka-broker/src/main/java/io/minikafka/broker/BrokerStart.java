@@ -46,6 +46,7 @@ import io.minikafka.broker.topic.TopicChanges;
 import io.minikafka.broker.topic.TopicDefaults;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.topic.Topics;
+import io.minikafka.broker.transaction.TransactionCoordinator;
 import io.minikafka.broker.transaction.TransactionRouting;
 import io.minikafka.common.SoftwareVersion;
 import io.minikafka.common.api.ApiMethod;
@@ -62,7 +63,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Builds a broker, in this order: data folder, logs, port, cluster, topics, groups, transactions, records.
+ * Builds a broker, in this order: data folder, logs, port, cluster, topics, groups, transactions, queues, records.
  * Only the classes {@code …Start} of this package create the parts of a broker.
  *
  * <p>Threads: the one that starts the broker.
@@ -78,6 +79,7 @@ final class BrokerStart {
     private PortStart port; // null before run
     private ClusterStart cluster; // null for a single broker, which loads no class of a cluster
     private InetSocketAddress address; // of a single broker; null before its port opens
+    private BatchWriter writer; // null before the state is started
     private TransactionRouting routing = TransactionRouting.SINGLE_BROKER;
     private LeaderLag otherLeaders = LeaderLag.NONE;
     private LeaderOffsets otherOffsets = LeaderOffsets.NONE;
@@ -135,7 +137,7 @@ final class BrokerStart {
             cluster.awaitActive();
         }
         security.serve(folder, metadata);
-        BrokerState state = startState(identity, folder, metadata, registry);
+        BrokerState state = startState(identity, folder, metadata, registry, logs);
         if (cluster != null) {
             CoordinatorElections elections = new CoordinatorElections(metadata, state.groups(), state.transactions());
             metadataThread.execute(() -> registry.onLeadership(elections));
@@ -198,7 +200,11 @@ final class BrokerStart {
     }
 
     private BrokerState startState(
-            BrokerIdentity identity, DataFolder folder, MetadataStore metadata, TopicRegistry registry) {
+            BrokerIdentity identity,
+            DataFolder folder,
+            MetadataStore metadata,
+            TopicRegistry registry,
+            LogsStart logs) {
         Topics topics = serveTopics(identity, metadata, registry);
         GroupStart groupStart = new GroupStart(context, metadata, leaders(metadata), registry);
         GroupCoordinator groups = groupStart.coordinator(groupConfig(), folder);
@@ -208,7 +214,23 @@ final class BrokerStart {
                 topics,
                 new TransactionStart.Leaders(
                         registry, leaders(metadata), groups, new ProducerIds(metadata), routing, folder));
-        return new BrokerState(topics, registry, groups, transactions.run(), new QueueStart(), configs(metadata));
+        TransactionCoordinator coordinator = transactions.run();
+        writer = new BatchWriter(
+                config.network().maxRequestBytes(),
+                context.clock,
+                context.threads.start("mini-kafka-writer"),
+                context.threads.start("mini-kafka-compressor"),
+                port.memory().forOffloadedRequests());
+        QueueStart queues = new QueueStart(context, metadata, registry, groups, writer, cluster);
+        return new BrokerState(
+                topics,
+                registry,
+                groups,
+                coordinator,
+                queues,
+                configs(metadata),
+                new GroupChanges(metadata, config.settings()),
+                logs.deleteConsumed(metadata, registry, queues.stores()));
     }
 
     /** After a failover, no session may end before that of the broker which had the group. */
@@ -257,14 +279,8 @@ final class BrokerStart {
         return topics;
     }
 
-    private BatchWriter serveRecords(BrokerState state) {
+    private void serveRecords(BrokerState state) {
         int maxBytes = config.network().maxRequestBytes();
-        BatchWriter writer = new BatchWriter(
-                maxBytes,
-                context.clock,
-                context.threads.start("mini-kafka-writer"),
-                context.threads.start("mini-kafka-compressor"),
-                port.memory().forOffloadedRequests());
         RecordHandlers.RecordLimits limits =
                 new RecordHandlers.RecordLimits(config.autoCreateTopics(), maxBytes, port.memory()::responseCapacity);
         RecordHandlers records = new RecordHandlers(
@@ -278,7 +294,6 @@ final class BrokerStart {
                         () -> QueueHandlers.of(state.registry(), state.queues().get(), limits),
                         ApiMethod.RECEIVE,
                         ApiMethod.ACKNOWLEDGE);
-        return writer;
     }
 
     /** Serves clients in all protocols. */
@@ -290,7 +305,7 @@ final class BrokerStart {
             SecurityStart security)
             throws IOException {
         TopicRegistry registry = state.registry();
-        BatchWriter writer = serveRecords(state);
+        serveRecords(state);
         CoordinatorFinder coordinators = new CoordinatorFinder(
                 leaders(metadata),
                 addresses(metadata),
@@ -339,6 +354,7 @@ final class BrokerStart {
             context.teardown.onClose("network", server); // before the logs, although it was opened before them
         }
         context.teardown.onClose("requests under way", server::drain);
+        context.teardown.onClose("queues", state.queues()::stop);
         context.teardown.onClose("watchdog", watchdog);
         context.onWatch(() -> watchdog.start(BrokerThreads.WATCHDOG_INTERVAL, server::ensureOpen));
         context.gate.open();

@@ -2,15 +2,24 @@ package io.minikafka.broker;
 
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.topic.ConfigViews;
+import io.minikafka.broker.topic.GroupChanges;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.topic.Topics;
 import io.minikafka.broker.transaction.TransactionCoordinator;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
-/** Topics, their partitions, groups, transactions and queues of a running broker. */
+/**
+ * Topics, their partitions, groups, transactions and queues of a running broker.
+ *
+ * @param deleteConsumed deletes at once what share groups have finished, for a test that moves the clock
+ */
 public record BrokerState(
         Topics topics,
         TopicRegistry registry,
         GroupCoordinator groups,
         TransactionCoordinator transactions,
         QueueStart queues,
-        ConfigViews configs) {}
+        ConfigViews configs,
+        GroupChanges groupChanges,
+        Supplier<CompletableFuture<Void>> deleteConsumed) {}

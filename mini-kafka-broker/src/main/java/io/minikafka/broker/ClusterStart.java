@@ -6,6 +6,7 @@ import io.minikafka.broker.cluster.ClusterLag;
 import io.minikafka.broker.cluster.ClusterMode;
 import io.minikafka.broker.cluster.ClusterOffsets;
 import io.minikafka.broker.cluster.ClusterTransactions;
+import io.minikafka.broker.cluster.Peers;
 import io.minikafka.broker.cluster.RaftRelay;
 import io.minikafka.broker.connection.ProtocolService;
 import io.minikafka.broker.forward.Forwarder;
@@ -183,6 +184,11 @@ final class ClusterStart {
     /** Lets transactions have coordinators and partitions on several brokers. */
     TransactionRouting transactions() {
         return new ClusterTransactions(leaders(), mode.newPeers());
+    }
+
+    /** Connections of their own, so that writes of queues wait for no other request. On any thread. */
+    Peers queuePeers() {
+        return mode.newPeers();
     }
 
     LeaderLag lag() {

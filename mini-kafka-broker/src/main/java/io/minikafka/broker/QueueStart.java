@@ -1,6 +1,22 @@
 package io.minikafka.broker;
 
+import io.minikafka.broker.cluster.ClusterAppender;
+import io.minikafka.broker.cluster.ClusterQueueStore;
+import io.minikafka.broker.group.GroupCoordinator;
+import io.minikafka.broker.group.QueueStore;
+import io.minikafka.broker.group.ShareGroups;
+import io.minikafka.broker.metadata.MetadataStore;
+import io.minikafka.broker.metadata.PartitionLeaders;
+import io.minikafka.broker.metrics.QueueMemoryMetrics;
+import io.minikafka.broker.overload.HeapBudgets;
+import io.minikafka.broker.queue.Appender;
+import io.minikafka.broker.queue.LocalAppender;
+import io.minikafka.broker.queue.QueueContext;
 import io.minikafka.broker.queue.Queues;
+import io.minikafka.broker.records.BatchWriter;
+import io.minikafka.broker.topic.GroupSettings;
+import io.minikafka.broker.topic.TopicRegistry;
+import io.netty.util.concurrent.EventExecutor;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -10,17 +26,40 @@ import java.util.function.Supplier;
  * <p>Threads: any; the monitor of {@code building} lets one thread build them.
  */
 public final class QueueStart implements Supplier<Queues> {
+    private final StartContext context;
+    private final MetadataStore metadata;
+    private final TopicRegistry registry;
+    private final GroupCoordinator groups;
+    private final BatchWriter writer;
+    private final ClusterStart cluster; // null for a single broker
+    private final PartitionLeaders leaders;
+    private final EventExecutor owner;
     private final Object building = new Object();
     private volatile Queues queues; // null until the first use
 
-    QueueStart() {}
+    QueueStart(
+            StartContext context,
+            MetadataStore metadata,
+            TopicRegistry registry,
+            GroupCoordinator groups,
+            BatchWriter writer,
+            ClusterStart cluster) {
+        this.context = context;
+        this.metadata = metadata;
+        this.registry = registry;
+        this.groups = groups;
+        this.writer = writer;
+        this.cluster = cluster;
+        this.leaders = new PartitionLeaders(context.config.brokerId(), metadata);
+        this.owner = context.threads.start("mini-kafka-queues");
+    }
 
     @Override
     public Queues get() {
         if (queues == null) {
             synchronized (building) {
                 if (queues == null) {
-                    queues = new Queues();
+                    queues = new Parts().queues();
                 }
             }
         }
@@ -30,5 +69,47 @@ public final class QueueStart implements Supplier<Queues> {
     /** Empty if no worker has asked since the broker started. */
     public Optional<Queues> ifUsed() {
         return Optional.ofNullable(queues);
+    }
+
+    /** The way to the coordinators of share groups. */
+    Supplier<QueueStore> stores() {
+        return new Supplier<>() { // a lambda would load the class of its result
+            @Override
+            public QueueStore get() {
+                return new Parts().store();
+            }
+        };
+    }
+
+    void stop() {
+        if (queues != null) {
+            queues.stop();
+        }
+    }
+
+    /** A class of its own, because the virtual machine loads the interfaces that a class converts to when it verifies it. */
+    private final class Parts {
+        Queues queues() {
+            Appender own = new LocalAppender(registry, writer, owner);
+            long configured = context.config.queues().memoryBytes();
+            Queues built = new Queues(new QueueContext(
+                    registry,
+                    metadata,
+                    leaders,
+                    new GroupSettings(metadata, context.config.settings()),
+                    store(),
+                    cluster == null ? own : new ClusterAppender(leaders, cluster.queuePeers(), own),
+                    context.clock,
+                    context.threads.watch("thread of the queues", owner),
+                    context.worker,
+                    configured > 0 ? configured : HeapBudgets.QUEUES.bytes()));
+            context.metrics.with(new QueueMemoryMetrics(built::usedBytes, built.maxBytes()));
+            return built;
+        }
+
+        QueueStore store() {
+            QueueStore own = new ShareGroups(groups);
+            return cluster == null ? own : new ClusterQueueStore(leaders, cluster.queuePeers(), own);
+        }
     }
 }

@@ -38,6 +38,7 @@ final class StartContext {
     final Teardown teardown;
     final BrokerThreads threads;
     final EventExecutor view;
+    final EventExecutor worker;
     final Dispatcher dispatcher;
     final BrokerMetrics metrics;
     final StartGate gate;
@@ -65,9 +66,10 @@ final class StartContext {
         this.threads =
                 new BrokerThreads(clock, new PeriodicTasks(config.watchdogTimeout(), BrokerClock.system()), teardown);
         this.view = threads.start("mini-kafka-view");
+        this.worker = threads.start("mini-kafka-worker");
         this.dispatcher = new Dispatcher(
                 new RequestStats(System::nanoTime),
-                new Offload(threads.start("mini-kafka-worker"), threads.start("mini-kafka-long")),
+                new Offload(worker, threads.start("mini-kafka-long")),
                 new WaitingRequests(HeapBudgets.WAITING_REQUESTS.bytes()));
         hook.ifPresent(dispatcher::with);
         this.metrics = new BrokerMetrics(view).with(new RequestMetrics(dispatcher.requests()));

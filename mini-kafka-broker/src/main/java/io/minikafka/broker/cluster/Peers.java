@@ -9,9 +9,11 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Connection;
 import io.minikafka.common.tls.ClientTls;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -99,27 +101,39 @@ public final class Peers implements AutoCloseable {
      *     ErrorCode#REQUEST_TIMED_OUT}, and then the broker may have served the request
      */
     public <R extends ApiMessage> CompletableFuture<R> ask(int brokerId, ApiRequest<R> request, Duration timeout) {
-        return ask(brokerId, Sender.SELF, request, timeout);
+        return ask(brokerId, Sender.SELF, request, Unpooled.EMPTY_BUFFER, timeout);
+    }
+
+    /** The same with an attachment, which nobody changes any more. */
+    <R extends ApiMessage> CompletableFuture<R> ask(
+            int brokerId, ApiRequest<R> request, ByteBuffer attachment, Duration timeout) {
+        return ask(brokerId, Sender.SELF, request, Unpooled.wrappedBuffer(attachment), timeout);
     }
 
     /** The same for a user: the other broker serves the request only if he may send it. */
     public <R extends ApiMessage> CompletableFuture<R> askFor(
             Access user, int brokerId, ApiRequest<R> request, Duration timeout) {
-        return ask(brokerId, new Sender(user.host() + " " + user.principal(), Optional.of(user)), request, timeout);
+        return ask(
+                brokerId,
+                new Sender(user.host() + " " + user.principal(), Optional.of(user)),
+                request,
+                Unpooled.EMPTY_BUFFER,
+                timeout);
     }
 
     /** The same for a client of a cluster without logins. */
     public <R extends ApiMessage> CompletableFuture<R> askForHost(
             String host, int brokerId, ApiRequest<R> request, Duration timeout) {
         int key = Math.floorMod(ClientKey.of(host).hashCode(), CONNECTIONS_OF_CLIENTS);
-        return ask(brokerId, new Sender(Integer.toString(key), Optional.empty()), request, timeout);
+        return ask(
+                brokerId, new Sender(Integer.toString(key), Optional.empty()), request, Unpooled.EMPTY_BUFFER, timeout);
     }
 
     private <R extends ApiMessage> CompletableFuture<R> ask(
-            int brokerId, Sender sender, ApiRequest<R> request, Duration timeout) {
+            int brokerId, Sender sender, ApiRequest<R> request, ByteBuf attachment, Duration timeout) {
         return addresses
                 .apply(brokerId)
-                .map(address -> ask(address, sender, request, timeout))
+                .map(address -> ask(address, sender, request, attachment, timeout))
                 .orElseGet(() -> CompletableFuture.failedFuture(new BrokerException(
                         ErrorCode.NETWORK_EXCEPTION, "broker " + brokerId + " is not in the metadata")));
     }
@@ -127,18 +141,18 @@ public final class Peers implements AutoCloseable {
     /** For a broker of which only the address is known. */
     public <R extends ApiMessage> CompletableFuture<R> ask(
             InetSocketAddress address, ApiRequest<R> request, Duration timeout) {
-        return ask(address, Sender.SELF, request, timeout);
+        return ask(address, Sender.SELF, request, Unpooled.EMPTY_BUFFER, timeout);
     }
 
     private <R extends ApiMessage> CompletableFuture<R> ask(
-            InetSocketAddress address, Sender sender, ApiRequest<R> request, Duration timeout) {
+            InetSocketAddress address, Sender sender, ApiRequest<R> request, ByteBuf attachment, Duration timeout) {
         CompletableFuture<R> answer = new CompletableFuture<>();
         try {
             loop.execute(() -> {
                 Link link = link(address, sender, timeout);
                 link.unanswered++;
                 link.opened
-                        .thenCompose(connection -> connection.call(request, Unpooled.EMPTY_BUFFER, timeout))
+                        .thenCompose(connection -> connection.call(request, attachment, timeout))
                         .whenComplete((reply, failure) -> {
                             link.unanswered--;
                             if (failure == null) {

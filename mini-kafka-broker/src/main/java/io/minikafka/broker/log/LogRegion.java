@@ -100,6 +100,12 @@ public final class LogRegion implements AutoCloseable {
         return channel;
     }
 
+    /** Gives this region away for one with only the batches between two positions of the file, which have so many offsets. */
+    LogRegion narrowTo(int start, int end, long offsets) {
+        closed.set(true);
+        return new LogRegion(segment, channel, start, end - start, offsets, transactions);
+    }
+
     /** Copies the bytes into a new buffer. */
     public ByteBuffer readFully() {
         ByteBuffer bytes = ByteBuffer.allocate(sizeInBytes);

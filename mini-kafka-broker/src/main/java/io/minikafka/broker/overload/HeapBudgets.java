@@ -16,7 +16,9 @@ public enum HeapBudgets {
     WAITING_REQUESTS(4, Scope.BROKER),
 
     /** Batches that record streams hold while their clients read. */
-    STREAMS(4, Scope.BROKER),
+    STREAMS(8, Scope.BROKER),
+    /** The unfinished records of all queues, unless {@code queue.memory.max.bytes} is set. */
+    QUEUES(8, Scope.BROKER),
 
     /** Large requests, from their parsing until their responses are written. */
     LARGE_REQUESTS(8, Scope.BROKER),

@@ -1,9 +1,11 @@
 package io.minikafka.broker.queue;
 
 import io.minikafka.broker.log.LogRegion;
-import io.minikafka.broker.queue.core.Acquired;
+import io.minikafka.broker.queue.core.Acquired.Range;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.error.BrokerException;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,47 +17,136 @@ import java.util.Optional;
  * <p>Threads: one owner at a time, any thread.
  */
 public final class Delivery implements AutoCloseable {
+    private final Worker worker;
+    private final QueueThread thread;
+    private final int lockMs;
+    private final List<Taken> taken = new ArrayList<>();
+    private final List<Part> parts = new ArrayList<>();
+    private final Map<Partition, BrokerException> failures = new HashMap<>();
+    private List<Optional<BrokerException>> acknowledged = List.of();
+    private boolean isClosed;
+    private volatile boolean isDecided; // whether its records are sent or given back
+
     /**
      * The records of one partition.
      *
      * @param region a borrow: whole batches, which may have other records too
      * @param ranges ascending, not empty. They have no markers and no aborted batches, but may have holes of a compacted batch
      */
-    public record Part(Partition partition, LogRegion region, List<Acquired.Range> ranges) {}
+    public record Part(Partition partition, LogRegion region, List<Range> ranges) {}
 
-    Delivery() {}
+    private static final class Taken {
+        final LedQueue queue;
+        final Part part;
+        long end = Long.MAX_VALUE; // the records from here on are not sent
+
+        Taken(LedQueue queue, Part part) {
+            this.queue = queue;
+            this.part = part;
+        }
+    }
+
+    Delivery(Worker worker, QueueThread thread, int lockMs) {
+        this.worker = worker;
+        this.thread = thread;
+        this.lockMs = lockMs;
+    }
+
+    void add(LedQueue queue, Part part) {
+        taken.add(new Taken(queue, part));
+        parts.add(part);
+    }
+
+    Delivery with(List<Optional<BrokerException>> outcomes) {
+        acknowledged = outcomes;
+        return this;
+    }
 
     public List<Part> parts() {
-        return List.of();
+        return parts;
     }
 
     /** The partitions that cannot be read, for example because another broker leads them. Never for a missing coordinator. */
     public Map<Partition, BrokerException> failures() {
-        return Map.of();
+        return failures;
     }
 
     /** The outcome of each element of the fetch's acknowledgements, in their order. */
     public List<Optional<BrokerException>> acknowledged() {
-        return List.of();
+        return acknowledged;
     }
 
-    /** The random number for the receipts of these records. */
+    /** The number for the receipts of these records. */
     public long lock() {
-        return 0;
+        return worker.holder();
     }
 
     public int lockMs() {
-        return 0;
+        return lockMs;
     }
 
-    /** Gives back the records of a part from {@code offset} on, without a failure: they do not fit into the response. */
-    public void giveBack(Part part, long offset) {}
+    /** Leaves out the records of a part from {@code offset} on, because they do not fit into the response. */
+    public void giveBack(Part part, long offset) {
+        for (Taken one : taken) {
+            if (one.part.partition == part.partition) {
+                one.end = offset;
+            }
+        }
+    }
 
     /** Counts the records as delivered, and gives the regions away, one for each part. To be called just before the reply. */
     public List<LogRegion> send() {
-        return List.of();
+        List<LogRegion> regions = new ArrayList<>();
+        if (!isClosed) {
+            for (Taken one : taken) {
+                long records = 0;
+                for (Range range : one.part.ranges) {
+                    records += Math.max(0, Math.min(range.last() + 1, one.end) - range.first());
+                }
+                one.part.partition.traffic().out(records, one.part.region.sizeInBytes());
+                regions.add(one.part.region);
+                giveBackFrom(one, one.end);
+            }
+        }
+        isClosed = true;
+        isDecided = true;
+        return regions;
     }
 
     @Override
-    public void close() {}
+    public void close() {
+        if (!isClosed) {
+            isClosed = true;
+            parts.clear();
+            for (Taken one : taken) {
+                one.part.region.close();
+                giveBackFrom(one, 0);
+            }
+        }
+    }
+
+    private void giveBackFrom(Taken one, long offset) {
+        List<Range> all = one.part.ranges;
+        if (all.get(all.size() - 1).last() >= offset) {
+            List<Range> rest = all.stream()
+                    .filter(range -> range.last() >= offset)
+                    .map(range -> new Range(Math.max(range.first(), offset), range.last(), range.deliveryCount()))
+                    .toList();
+            thread.execute(() -> {
+                isDecided = true;
+                one.queue.giveBack(worker, rest);
+            });
+        }
+    }
+
+    boolean isDecided() {
+        return isDecided;
+    }
+
+    /** Unlocks the records unless they were sent. On the thread of the queues, while another may own the delivery. */
+    void takeBack() {
+        if (!isDecided) {
+            taken.forEach(one -> one.queue.giveBack(worker, one.part.ranges));
+        }
+    }
 }

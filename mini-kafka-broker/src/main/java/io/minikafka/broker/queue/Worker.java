@@ -1,14 +1,34 @@
 package io.minikafka.broker.queue;
 
+import io.minikafka.broker.overload.ClientKey;
+import io.minikafka.broker.topic.Partition;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
 /**
- * Who holds records of one share group: a share session, or a connection. Threads: any.
+ * Who holds records of one share group: a share session, a connection, or the receipts of one response.
+ *
+ * <p>Threads: the methods are for any; the thread of the queues owns the collections and {@code isNew}.
  */
 public final class Worker {
     final String group;
-    private final long holder = new java.util.Random().nextLong();
+    final ClientKey address;
+    final Set<Partition> partitions = new HashSet<>(); // of which it has got records
+    final Set<QueueFetch> fetches = new HashSet<>(); // that wait
+    final List<Delivery> deliveries = new ArrayList<>(); // that may not be sent yet
+    boolean isNew = true;
+    volatile boolean hasLeft; // written by leave
+    private final long holder;
+    private final Consumer<Worker> leaving;
 
-    Worker(String group) {
+    Worker(String group, ClientKey address, long holder, Consumer<Worker> leaving) {
         this.group = group;
+        this.address = address;
+        this.holder = holder;
+        this.leaving = leaving;
     }
 
     /** The random number for its acknowledgements and receipts. */
@@ -16,13 +36,12 @@ public final class Worker {
         return holder;
     }
 
-    public String group() {
-        return group;
-    }
-
     /**
      * The worker has closed or disconnected: its records fail, and its waiting fetch ends. Records that were not {@linkplain
      * Delivery#send sent} go back without a failure. It comes after all earlier calls for this worker, and may be repeated.
      */
-    public void leave() {}
+    public void leave() {
+        hasLeft = true;
+        leaving.accept(this);
+    }
 }

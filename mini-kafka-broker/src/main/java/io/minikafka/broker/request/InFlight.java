@@ -113,6 +113,15 @@ public final class InFlight {
         blocked.add(task);
     }
 
+    /** Runs {@code task} now if the client can take a response or has disconnected, and else as soon as that is so. */
+    public void onceWritable(Runnable task) {
+        if (isWritable() || !channel.isActive()) {
+            task.run();
+        } else {
+            whenWritable(() -> loopShare.run(() -> onceWritable(task)));
+        }
+    }
+
     /** The client has read responses: to be called by the protocol. */
     public void responsesRead() {
         while (isWritable() && !blocked.isEmpty()) {

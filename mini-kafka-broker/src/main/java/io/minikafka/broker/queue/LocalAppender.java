@@ -1,0 +1,41 @@
+package io.minikafka.broker.queue;
+
+import io.minikafka.broker.records.BatchWriter;
+import io.minikafka.broker.security.Access;
+import io.minikafka.broker.topic.Partition;
+import io.minikafka.broker.topic.PartitionRole;
+import io.minikafka.broker.topic.TopicRegistry;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.api.TopicIdPartition;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/** Writes to the partitions that this broker leads. */
+public record LocalAppender(TopicRegistry registry, BatchWriter writer, ScheduledExecutorService timers)
+        implements Appender {
+    @Override
+    public CompletableFuture<Void> append(TopicIdPartition id, ByteBuffer batch) {
+        Partition partition =
+                registry.partition(Access.BROKER, AclOperation.WRITE, id.partition, Optional.of(id.topicId));
+        PartitionRole role = partition.role();
+        role.requireWritable(true);
+        long last = writer.write(Runnable::run, partition, batch, writer.newBudget())
+                .appended()
+                .lastOffset();
+        CompletableFuture<Void> committed = role.whenCommitted(last + 1);
+        Future<?> timer = timers.schedule(
+                () -> committed.completeExceptionally(BrokerException.ofElement(
+                        ErrorCode.REQUEST_TIMED_OUT,
+                        "not all replicas in sync of " + id.partition + " have the record after " + TIMEOUT_MS
+                                + " ms")),
+                TIMEOUT_MS,
+                TimeUnit.MILLISECONDS);
+        return committed.whenComplete((safe, failure) -> timer.cancel(false));
+    }
+}

@@ -1,0 +1,203 @@
+package io.minikafka.broker.queue;
+
+import io.minikafka.broker.metadata.PartitionLeaders;
+import io.minikafka.broker.queue.core.Acquired;
+import io.minikafka.broker.queue.core.Claim;
+import io.minikafka.broker.queue.core.QueueTime;
+import io.minikafka.broker.records.PartitionReader;
+import io.minikafka.broker.request.Client;
+import io.minikafka.broker.security.Access;
+import io.minikafka.broker.topic.Partition;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.acl.ResourceType;
+import io.minikafka.common.error.BrokerException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+
+/**
+ * A worker's request for records. It ends with the first records or failures, or when its time is over. Even then it waits for
+ * partitions that are being loaded, checked or read ahead, so that an empty response means that there is nothing.
+ *
+ * <p>Threads: that of the queues.
+ */
+final class QueueFetch {
+    /** A worker that asks one broker at a time must not wait here while another broker has records. */
+    private static final int MAX_WAIT_AMONG_LEADERS_MS = 100;
+
+    final CompletableFuture<Delivery> result = new CompletableFuture<>();
+    private final Client client;
+    private final Worker worker;
+    private final Wanted wanted;
+    private final List<LedQueue> queues = new ArrayList<>();
+    private LedGroup group; // null before it begins
+    private long stamp; // it takes records only from queues whose owner was checked since then
+    private Future<?> timer; // null unless it waits
+    private boolean isLate;
+
+    QueueFetch(Client client, Worker worker, Wanted wanted) {
+        this.client = client;
+        this.worker = worker;
+        this.wanted = wanted;
+    }
+
+    void begin(LedGroup of) {
+        group = of;
+        isLate = wanted.maxWaitMs() <= 0;
+        Delivery delivery = newDelivery();
+        find(delivery);
+        long nowMs = group.thread.steadyMs();
+        for (LedQueue queue : queues) {
+            queue.serveWaiting(); // they have come first
+            if (worker.isNew || queue.hasPaused(nowMs)) {
+                stamp = stamp == 0 ? group.writer.nextStamp() : stamp;
+                queue.checkOwner();
+            }
+        }
+        worker.isNew = false;
+        if (!answer(delivery)) {
+            group.fetches++;
+            worker.fetches.add(this);
+            queues.forEach(queue -> queue.add(this));
+            timer = isLate ? endLater() : group.thread.later(this::timeIsOver, maxWaitMs());
+        }
+    }
+
+    private int maxWaitMs() {
+        PartitionLeaders leaders = group.context.leaders();
+        boolean hasOtherLeaders = leaders.isCluster()
+                && !wanted.wholeBatches()
+                && wanted.partitions().stream()
+                        .map(partition -> partition.id().topic())
+                        .distinct()
+                        .anyMatch(topic -> IntStream.range(0, leaders.partitionCount(topic))
+                                .anyMatch(number -> !leaders.isOwn(new TopicPartition(topic, number))));
+        return hasOtherLeaders ? Math.min(wanted.maxWaitMs(), MAX_WAIT_AMONG_LEADERS_MS) : wanted.maxWaitMs();
+    }
+
+    private void timeIsOver() {
+        isLate = true;
+        timer = endLater();
+        lookAgain();
+    }
+
+    private Future<?> endLater() {
+        return group.thread.later(this::end, Confirmation.TIMEOUT_MS);
+    }
+
+    boolean isLate() {
+        return isLate;
+    }
+
+    boolean mayTakeFrom(LedQueue queue) {
+        return queue.isCheckedSince(stamp);
+    }
+
+    /** Something has happened in one of its partitions. */
+    void lookAgain() {
+        if (!result.isDone()) {
+            List<LedQueue> before = List.copyOf(queues);
+            Delivery delivery = newDelivery();
+            find(delivery);
+            if (!queues.equals(before)) {
+                before.forEach(queue -> queue.remove(this));
+                queues.forEach(queue -> queue.add(this));
+            }
+            answer(delivery);
+        }
+    }
+
+    /** Ends it without records. */
+    void end() {
+        if (!result.isDone()) {
+            complete(newDelivery());
+        }
+    }
+
+    void fail(Partition partition, BrokerException failure) {
+        if (!result.isDone()) {
+            Delivery delivery = newDelivery();
+            delivery.failures().put(partition, failure);
+            complete(delivery);
+        }
+    }
+
+    private Delivery newDelivery() {
+        return new Delivery(worker, group.thread, group.settings().lockMs());
+    }
+
+    /** Permissions and leaders may change while it waits. */
+    private void find(Delivery delivery) {
+        Access access = client.access();
+        boolean isMember = timer == null || access.allows(AclOperation.READ, ResourceType.GROUP, worker.group);
+        long nowMs = group.thread.steadyMs();
+        queues.clear();
+        for (Partition partition : wanted.partitions()) {
+            try {
+                if (!isMember) {
+                    throw access.refusal(AclOperation.READ, ResourceType.GROUP, worker.group);
+                }
+                group.queue(access, partition, nowMs).ifPresent(queues::add);
+            } catch (BrokerException e) {
+                delivery.failures().put(partition, e);
+            }
+        }
+    }
+
+    /** Returns false if it has to wait. */
+    private boolean answer(Delivery delivery) {
+        boolean isGone = worker.hasLeft || !client.isOpen();
+        if (!isGone) {
+            acquire(delivery);
+        }
+        boolean isOver = isGone
+                || !delivery.parts().isEmpty()
+                || !delivery.failures().isEmpty()
+                || (isLate && queues.stream().allMatch(queue -> mayTakeFrom(queue) && queue.isPrepared()));
+        if (isOver) {
+            complete(delivery);
+        }
+        return isOver;
+    }
+
+    private void acquire(Delivery delivery) {
+        QueueTime now = group.thread.now();
+        int records = Math.min(wanted.maxRecords(), Queues.MAX_RECORDS);
+        int bytes = Math.min(wanted.maxBytes(), PartitionReader.MAX_BYTES);
+        List<Delivery.Part> parts = delivery.parts();
+        for (int i = 0, start = group.turn; i < queues.size() && records > 0; i++) {
+            int index = Math.floorMod(start + i, queues.size());
+            LedQueue queue = queues.get(index);
+            try {
+                Claim claim = new Claim(worker.holder(), records, wanted.wholeBatches(), parts.isEmpty());
+                Acquired acquired = mayTakeFrom(queue) ? queue.acquire(claim, bytes, delivery, now) : LogClaim.NOTHING;
+                if (acquired.records() > 0) {
+                    group.turn = parts.size() == 1 ? index + 1 : group.turn;
+                    worker.partitions.add(queue.partition);
+                    bytes -= parts.get(parts.size() - 1).region().sizeInBytes();
+                    boolean isFull = acquired.alone() || bytes <= 0 || parts.size() == PartitionReader.MAX_PARTITIONS;
+                    records = isFull ? 0 : records - acquired.records();
+                }
+            } catch (BrokerException e) {
+                delivery.failures().put(queue.partition, e);
+            }
+        }
+    }
+
+    private void complete(Delivery delivery) {
+        if (timer != null) {
+            timer.cancel(false);
+            group.fetches--;
+            worker.fetches.remove(this);
+            queues.forEach(queue -> queue.remove(this));
+        }
+        if (!delivery.parts().isEmpty()) {
+            worker.deliveries.removeIf(Delivery::isDecided);
+            worker.deliveries.add(delivery);
+        }
+        result.complete(delivery);
+    }
+}
