@@ -21,6 +21,7 @@ import io.minikafka.cli.configs.ConfigsShow;
 import io.minikafka.cli.configs.ConfigsUnset;
 import io.minikafka.cli.demo.DemoCommand;
 import io.minikafka.cli.demo.DemoConsumerCommand;
+import io.minikafka.cli.demo.DemoWorkerCommand;
 import io.minikafka.cli.demo.JavaProgram;
 import io.minikafka.cli.doctor.Doctor;
 import io.minikafka.cli.groups.GroupsCommand;
@@ -28,10 +29,19 @@ import io.minikafka.cli.groups.GroupsDelete;
 import io.minikafka.cli.groups.GroupsDescribe;
 import io.minikafka.cli.groups.GroupsList;
 import io.minikafka.cli.groups.GroupsResetOffsets;
+import io.minikafka.cli.groups.QueuesReset;
 import io.minikafka.cli.perf.PerfCommand;
 import io.minikafka.cli.perf.PerfConsume;
 import io.minikafka.cli.perf.PerfLatency;
 import io.minikafka.cli.perf.PerfProduce;
+import io.minikafka.cli.queues.QueuesCommand;
+import io.minikafka.cli.queues.QueuesCreate;
+import io.minikafka.cli.queues.QueuesDelete;
+import io.minikafka.cli.queues.QueuesDescribe;
+import io.minikafka.cli.queues.QueuesList;
+import io.minikafka.cli.queues.QueuesRedrive;
+import io.minikafka.cli.queues.QueuesSet;
+import io.minikafka.cli.queues.QueuesWork;
 import io.minikafka.cli.quotas.QuotasCommand;
 import io.minikafka.cli.quotas.QuotasList;
 import io.minikafka.cli.quotas.QuotasSet;
@@ -78,6 +88,7 @@ final class Commands {
     static final List<String> NAMES = List.of(
             "topics",
             "groups",
+            "queues",
             "transactions",
             "configs",
             "users",
@@ -98,7 +109,8 @@ final class Commands {
             "meta",
             "dump-log",
             "completion",
-            "demo-consumer");
+            "demo-consumer",
+            "demo-worker");
 
     private final Streams streams;
     private final JavaProgram self;
@@ -128,6 +140,16 @@ final class Commands {
                         .addSubcommand(new GroupsDescribe(streams))
                         .addSubcommand(new GroupsResetOffsets(streams))
                         .addSubcommand(new GroupsDelete(streams));
+            case "queues" ->
+                new CommandLine(new QueuesCommand())
+                        .addSubcommand(new QueuesCreate(streams))
+                        .addSubcommand(new QueuesList(streams))
+                        .addSubcommand(new QueuesDescribe(streams))
+                        .addSubcommand(new QueuesSet(streams))
+                        .addSubcommand(new QueuesReset(streams))
+                        .addSubcommand(new QueuesDelete(streams))
+                        .addSubcommand(new QueuesWork(streams))
+                        .addSubcommand(new QueuesRedrive(streams));
             case "transactions" ->
                 new CommandLine(new TransactionsCommand())
                         .addSubcommand(new TransactionsList(streams))
@@ -191,6 +213,7 @@ final class Commands {
             case "dump-log" -> forwarding(new DumpLog(brokerJar()));
             case "completion" -> new CommandLine(new Completion(streams));
             case "demo-consumer" -> new CommandLine(new DemoConsumerCommand());
+            case "demo-worker" -> new CommandLine(new DemoWorkerCommand());
             default -> throw new IllegalStateException("no command " + name);
         };
     }

@@ -144,7 +144,9 @@ final class Acknowledger<K, V> {
         inFlight--;
         renewalsInFlight -= sent.renewed.size();
         if (failure.isPresent()) {
-            sent.renewed.forEach(delivery -> delivery.state = State.GONE);
+            sent.renewed.stream()
+                    .filter(delivery -> delivery.state == State.RENEWED)
+                    .forEach(delivery -> delivery.state = State.LAPSED);
         }
         if (callback != null) {
             report(sent);

@@ -11,6 +11,8 @@ final class Delivery<K, V> {
         RETURNED,
         /** Its lock was renewed; the next poll returns it again. */
         RENEWED,
+        /** A renewal has failed. No poll returns it, but the application may still try to acknowledge it. */
+        LAPSED,
         /** The consumer does not hold it any more. */
         GONE
     }

@@ -90,7 +90,7 @@ final class HeldRecords<K, V> {
             } else if (offset > delivery.last) {
                 low = middle + 1;
             } else {
-                boolean isKnown = delivery.state == State.RETURNED || delivery.state == State.RENEWED;
+                boolean isKnown = delivery.state != State.NEW && delivery.state != State.GONE;
                 return isKnown && delivery.decision != Acknowledge.Type.GAP ? Optional.of(delivery) : Optional.empty();
             }
         }
@@ -120,7 +120,7 @@ final class HeldRecords<K, V> {
         parts.forEach((partition, part) -> {
             if (topics.test(partition.topic())) {
                 part.deliveries.stream()
-                        .filter(delivery -> delivery.state != State.GONE)
+                        .filter(delivery -> delivery.state != State.GONE && delivery.state != State.LAPSED)
                         .filter(delivery -> delivery.decision == null || delivery.decision == Acknowledge.Type.RENEW)
                         .forEach(delivery -> delivery.decision = Acknowledge.Type.RELEASE);
             }

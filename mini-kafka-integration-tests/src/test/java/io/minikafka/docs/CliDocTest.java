@@ -50,7 +50,7 @@ final class CliDocTest {
             On a terminal, control characters in records and names are shown as `\\n`, `\\x1b` or `\\u202e`, so they cannot do any
             harm. Keys and values are written unchanged to a pipe or file.
 
-            `topics delete`, `topics trim`, `groups delete`, `groups reset-offsets` and `users remove` ask for confirmation.
+            `topics delete`, `topics trim`, `groups delete`, `groups reset-offsets`, `queues delete`, `queues reset` and `users remove` ask for confirmation.
             `--yes` does not ask, and `--dry-run` only shows the effect. A script has to use one of them.
 
             ## Files and standard input
@@ -79,11 +79,11 @@ final class CliDocTest {
 
             | exit code | meaning |
             |---|---|
-            | 0 | Success. Also if the reader of a pipe has gone (`\\| head`), or if Ctrl-C has ended `consume --follow` |
+            | 0 | Success. Also if the reader of a pipe has gone (`\\| head`), or if Ctrl-C has ended `consume --follow` or `queues work` |
             | 1 | The broker has refused the request, or the command has failed. `doctor` has found a problem. `demo` has lost an event |
             | 2 | The command line is wrong, or nobody can be asked. Nothing was changed |
             | 3 | No broker can be reached |
-            | 4 | The topic, group, config or method does not exist |
+            | 4 | The topic, group, queue, config or method does not exist |
             | 5 | The user has not confirmed. Nothing was changed |
             | 130 | Ctrl-C has ended the command early |
 

@@ -5,27 +5,56 @@ import io.minikafka.admin.ConfigEntry;
 import io.minikafka.admin.Execution;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.config.SettingText;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Changes configs of a topic or of brokers, and shows their values before and after. */
-final class ConfigChange {
+/** Changes configs of a topic, a group or brokers, and shows their values before and after. */
+public final class ConfigChange {
     private final Streams streams;
     private final CommonOptions common;
     private final boolean dryRun;
 
-    ConfigChange(Streams streams, CommonOptions common, boolean dryRun) {
+    public ConfigChange(Streams streams, CommonOptions common, boolean dryRun) {
         this.streams = streams;
         this.common = common;
         this.dryRun = dryRun;
+    }
+
+    /** Reads words of the form KEY=VALUE. */
+    public static ConfigChanges parse(List<String> words) {
+        ConfigChanges changes = ConfigChanges.NONE;
+        for (String word : words) {
+            int equals = word.indexOf('=');
+            if (equals <= 0) {
+                throw CliException.usage("'" + word + "' is not KEY=VALUE", "for example retention.ms=7d");
+            }
+            String name = word.substring(0, equals);
+            changes = changes.set(name, toNumbers(name, word.substring(equals + 1)));
+        }
+        return changes;
+    }
+
+    /** As {@link SettingText#toNumber}, also for a list of times. */
+    public static String toNumbers(String name, String value) {
+        return Arrays.stream(value.split(",", -1))
+                .map(element -> SettingText.toNumber(name, element))
+                .collect(Collectors.joining(","));
+    }
+
+    public int applyToGroup(String groupId, ConfigChanges changes) {
+        BrokerOptions options = new BrokerOptions();
+        options.group = groupId;
+        return apply(new ConfigTarget(options, List.of()), changes);
     }
 
     int apply(ConfigTarget target, ConfigChanges changes) {
@@ -61,9 +90,7 @@ final class ConfigChange {
         if (common.json()) {
             names.forEach(name -> streams.out().json(out -> {
                 out.writeStartObject();
-                if (!target.isBroker()) {
-                    out.writeStringField("topic", target.topic());
-                }
+                target.writeName(out);
                 out.writeStringField("name", name);
                 out.writeStringField("before", old.get(name));
                 out.writeStringField("value", now.get(name));

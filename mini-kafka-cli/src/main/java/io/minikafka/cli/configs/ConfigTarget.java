@@ -1,5 +1,6 @@
 package io.minikafka.cli.configs;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import io.minikafka.admin.BrokerResource;
 import io.minikafka.admin.ConfigChanges;
 import io.minikafka.admin.ConfigEntry;
@@ -9,11 +10,12 @@ import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.common.api.Metadata;
 import io.minikafka.common.config.Nearest;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a {@code configs} command is about: a topic, the settings of brokers, or the loggers of one. */
+/** What a {@code configs} command is about: a topic, a group, the settings of brokers, or the loggers of one. */
 final class ConfigTarget {
     private final BrokerOptions brokers;
     private final String topic;
@@ -21,23 +23,33 @@ final class ConfigTarget {
 
     /** @param words the parameters of the command line; the topic is the first one */
     ConfigTarget(BrokerOptions brokers, List<String> words) {
-        if (!brokers.isGiven() && words.isEmpty()) {
+        if (brokers.isGiven() && brokers.group != null) {
+            throw CliException.usage("--group cannot be used with an option for brokers", "");
+        }
+        if (!brokers.isGiven() && brokers.group == null && words.isEmpty()) {
             throw CliException.usage("the topic is missing", "name one, or use --broker");
         }
         if (brokers.id != null && brokers.id < 0) {
             throw CliException.usage("--broker-id is " + brokers.id, "allowed: 0 or more");
         }
         this.brokers = brokers;
-        this.topic = isBroker() ? "" : words.get(0);
-        this.rest = isBroker() ? words : words.subList(1, words.size());
+        this.topic = isTopic() ? words.get(0) : "";
+        this.rest = isTopic() ? words.subList(1, words.size()) : words;
     }
 
     boolean isBroker() {
         return brokers.isGiven();
     }
 
-    String topic() {
-        return topic;
+    private boolean isTopic() {
+        return !isBroker() && brokers.group == null;
+    }
+
+    /** Writes the field that names the topic or the group. */
+    void writeName(JsonGenerator out) throws IOException {
+        if (!isBroker()) {
+            out.writeStringField(isTopic() ? "topic" : "groupId", isTopic() ? topic : brokers.group);
+        }
     }
 
     /** The parameters after the topic. */
@@ -47,6 +59,9 @@ final class ConfigTarget {
 
     /** What {@code configs show} lists. */
     List<ConfigEntry> entries(Session session) {
+        if (brokers.group != null) {
+            return session.get(session.admin().describeGroupConfigs(brokers.group));
+        }
         if (!isBroker()) {
             return session.getOfTopic(topic, session.admin().describeConfigs(topic));
         }
@@ -66,6 +81,8 @@ final class ConfigTarget {
     void alter(Session session, ConfigChanges changes, Execution execution) {
         if (isBroker()) {
             session.get(session.admin().alterBrokerConfigs(resource(session), changes, execution));
+        } else if (brokers.group != null) {
+            session.get(session.admin().alterGroupConfigs(brokers.group, changes, execution));
         } else {
             session.getOfTopic(
                     topic,
@@ -100,14 +117,14 @@ final class ConfigTarget {
     void requireName(String name, List<ConfigEntry> entries) {
         List<String> names = entries.stream().map(ConfigEntry::name).toList();
         if (!names.contains(name)) {
-            String options = brokers.loggers ? "--loggers" : "--broker";
+            String options = brokers.loggers ? "--loggers" : isBroker() ? "--broker" : "--group GROUP";
             throw new CliException(
                     ExitCode.NOT_FOUND,
-                    (isBroker() ? "the broker" : "topic " + topic)
+                    (isBroker() ? "the broker" : isTopic() ? "topic " + topic : "group " + brokers.group)
                             + (brokers.loggers ? " has no logger " : " has no config ")
                             + name,
                     Nearest.settingHint(
-                            name, names, "mini-kafka configs show " + (isBroker() ? options : topic) + " lists them"));
+                            name, names, "mini-kafka configs show " + (isTopic() ? topic : options) + " lists them"));
         }
     }
 }

@@ -6,7 +6,7 @@ import picocli.CommandLine.Option;
 /** The parent of the {@code configs} commands. */
 @Command(
         name = "configs",
-        description = "Shows and changes the configs of topics, and the settings and log levels of brokers.")
+        description = "Shows and changes the configs of topics and groups, and the settings and log levels of brokers.")
 public final class ConfigsCommand {
     @Option(
             names = {"-h", "--help"},

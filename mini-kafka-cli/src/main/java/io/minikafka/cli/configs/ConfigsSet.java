@@ -4,7 +4,6 @@ import io.minikafka.admin.ConfigChanges;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.terminal.Streams;
-import io.minikafka.common.config.SettingText;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -16,7 +15,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "set",
         description =
-                "Sets configs of a topic, or for brokers the defaults of topics, throttles and log levels. They apply at once, without a restart.")
+                "Sets configs of a topic or group, or for brokers the defaults of topics, throttles and log levels. They apply at once, without a restart.")
 public final class ConfigsSet implements Callable<Integer> {
     private final Streams streams;
 
@@ -42,15 +41,7 @@ public final class ConfigsSet implements Callable<Integer> {
     @Override
     public Integer call() {
         ConfigTarget target = new ConfigTarget(brokers, words);
-        ConfigChanges changes = ConfigChanges.NONE;
-        for (String word : target.rest()) {
-            int equals = word.indexOf('=');
-            if (equals <= 0) {
-                throw CliException.usage("'" + word + "' is not KEY=VALUE", "for example retention.ms=7d");
-            }
-            String name = word.substring(0, equals);
-            changes = changes.set(name, SettingText.toNumber(name, word.substring(equals + 1)));
-        }
+        ConfigChanges changes = ConfigChange.parse(target.rest());
         if (changes.toSet().isEmpty()) {
             throw CliException.usage("no config to set", "add KEY=VALUE after the topic");
         }

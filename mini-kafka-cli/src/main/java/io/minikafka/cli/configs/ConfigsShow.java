@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "show",
         description =
-                "Shows the configs of a topic, or the settings or log levels of a broker, and where each value comes from.")
+                "Shows the configs of a topic or group, or the settings or log levels of a broker, and where each value comes from.")
 public final class ConfigsShow implements Callable<Integer> {
     private final Streams streams;
 
@@ -84,9 +84,7 @@ public final class ConfigsShow implements Callable<Integer> {
     private void printJson(ConfigTarget target, ConfigEntry config) {
         streams.out().json(out -> {
             out.writeStartObject();
-            if (!target.isBroker()) {
-                out.writeStringField("topic", target.topic());
-            }
+            target.writeName(out);
             out.writeStringField("name", config.name());
             out.writeStringField("value", config.value());
             out.writeStringField("default", config.defaultValue());

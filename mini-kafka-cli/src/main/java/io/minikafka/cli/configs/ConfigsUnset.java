@@ -12,7 +12,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code configs unset}. */
-@Command(name = "unset", description = "Removes configs of a topic or of brokers, so that the defaults apply again.")
+@Command(
+        name = "unset",
+        description = "Removes configs of a topic, a group or brokers, so that the defaults apply again.")
 public final class ConfigsUnset implements Callable<Integer> {
     private final Streams streams;
 

@@ -9,6 +9,7 @@ import io.minikafka.common.config.References;
 import io.minikafka.common.config.Settings;
 import io.minikafka.common.tls.ClientTls;
 import io.minikafka.consumer.ConsumerConfig;
+import io.minikafka.consumer.ShareConsumerConfig;
 import io.minikafka.producer.ProducerConfig;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -149,7 +150,8 @@ public final class CommonOptions {
         return switch (command.name()) {
             case "produce" -> ProducerConfig.KEYS;
             case "consume" -> ConsumerConfig.KEYS;
-            case "latency" ->
+            case "work" -> ShareConsumerConfig.KEYS;
+            case "latency", "redrive" ->
                 Stream.concat(ProducerConfig.KEYS.stream(), ConsumerConfig.KEYS.stream())
                         .toList();
             default -> List.of();

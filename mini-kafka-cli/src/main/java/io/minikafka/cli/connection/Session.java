@@ -69,7 +69,8 @@ public final class Session implements AutoCloseable {
             return Optional.of(await(future));
         } catch (CompletionException e) {
             if (isAbout(e, ErrorCode.CLUSTER_AUTHORIZATION_FAILED)
-                    || isAbout(e, ErrorCode.TOPIC_AUTHORIZATION_FAILED)) {
+                    || isAbout(e, ErrorCode.TOPIC_AUTHORIZATION_FAILED)
+                    || isAbout(e, ErrorCode.GROUP_AUTHORIZATION_FAILED)) {
                 return Optional.empty();
             }
             throw failure(e);

@@ -31,6 +31,13 @@ public final class DemoCommand implements Callable<Integer> {
     private boolean cluster;
 
     @Option(
+            names = "--queue",
+            description =
+                    "Shows a queue instead: three workers take jobs, one of them is killed, and a job that always fails"
+                            + " ends as a dead letter.")
+    private boolean queue;
+
+    @Option(
             names = {"-h", "--help"},
             usageHelp = true,
             description = "Prints this help.")
@@ -53,6 +60,13 @@ public final class DemoCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         Console console = new Console(System.out, System.err, terminal);
+        if (queue && (cluster || file != null)) {
+            console.error("mini-kafka demo: --queue cannot be used with --cluster or a file");
+            return BAD_INPUT;
+        }
+        if (queue) {
+            return run((workspace, brokers) -> new QueueDemo(workspace, java, brokers, console).run(), console);
+        }
         Events events;
         try {
             events = file == null ? EventFile.builtIn() : EventFile.read(file);
@@ -66,22 +80,26 @@ public final class DemoCommand implements Callable<Integer> {
                 events.source(),
                 events.keyName(),
                 Console.count(events.keyCount(), "key")));
-        return run(events, console);
+        return run(
+                (workspace, brokers) -> {
+                    Summary summary = new Demo(events, workspace, java, brokers, console).run();
+                    console.line("");
+                    summary.lines().forEach(console::line);
+                    return summary.isGood();
+                },
+                console);
     }
 
-    private Summary run(Events events, Workspace workspace, Console console)
-            throws DemoException, IOException, InterruptedException {
-        Brokers brokers = new Brokers(workspace, java, brokerClassPath, cluster ? 3 : 1);
-        return new Demo(events, workspace, java, brokers, console).run();
+    private interface Scenario {
+        /** Returns whether all promises were kept. */
+        boolean run(Workspace workspace, Brokers brokers) throws DemoException, IOException, InterruptedException;
     }
 
-    private int run(Events events, Console console) throws InterruptedException {
+    private int run(Scenario scenario, Console console) throws InterruptedException {
         try (Workspace workspace = Workspace.open()) {
             try {
-                Summary summary = run(events, workspace, console);
-                console.line("");
-                summary.lines().forEach(console::line);
-                return summary.isGood() ? 0 : BROKEN_PROMISE;
+                Brokers brokers = new Brokers(workspace, java, brokerClassPath, cluster ? 3 : 1);
+                return scenario.run(workspace, brokers) ? 0 : BROKEN_PROMISE;
             } catch (DemoException | IOException e) {
                 if (workspace.isInterrupted()) {
                     return INTERRUPTED;

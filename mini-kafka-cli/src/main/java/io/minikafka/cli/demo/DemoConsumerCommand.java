@@ -48,7 +48,7 @@ public final class DemoConsumerCommand implements Callable<Integer> {
     public Integer call() {
         ByteArrayDeserializer bytes = new ByteArrayDeserializer();
         try (MiniKafkaConsumer<byte[], byte[]> consumer = new MiniKafkaConsumer<>(properties(), bytes, bytes)) {
-            wakeUpAtEndOfInput(consumer);
+            atEndOfInput(consumer::wakeup);
             consumer.subscribe(List.of(Demo.TOPIC), new Ownership());
             while (true) {
                 report(consumer.poll(POLL));
@@ -69,7 +69,7 @@ public final class DemoConsumerCommand implements Callable<Integer> {
         return properties;
     }
 
-    private static void wakeUpAtEndOfInput(MiniKafkaConsumer<?, ?> consumer) {
+    static void atEndOfInput(Runnable action) {
         Thread thread = new Thread(
                 () -> {
                     try {
@@ -77,7 +77,7 @@ public final class DemoConsumerCommand implements Callable<Integer> {
                     } catch (IOException e) {
                         // the demo has ended already
                     }
-                    consumer.wakeup();
+                    action.run();
                 },
                 "demo-consumer-input");
         thread.setDaemon(true);

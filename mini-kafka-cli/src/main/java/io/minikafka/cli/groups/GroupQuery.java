@@ -33,6 +33,10 @@ final class GroupQuery {
         return groups;
     }
 
+    static boolean isQueue(DescribeGroups.Group group) {
+        return group.type.equals("share");
+    }
+
     /** In records, of all partitions. Empty if the group has no partitions. */
     static OptionalLong lag(DescribeGroups.Group group) {
         return group.partitions.stream().mapToLong(partition -> partition.lag).reduce(Long::sum);

@@ -56,6 +56,11 @@ public final class GroupsDelete implements Callable<Integer> {
         groups.forEach(group ->
                 table.row(GroupQuery.shown(group.groupId), group.state, group.members.size(), committed(group)));
         table.printTo(streams.out());
+        if (groups.stream().anyMatch(GroupQuery::isQueue)) {
+            streams.out()
+                    .line("a share group keeps its configs and its place in retention.consumed.by;"
+                            + " mini-kafka queues delete removes these, too");
+        }
     }
 
     private static long committed(DescribeGroups.Group group) {

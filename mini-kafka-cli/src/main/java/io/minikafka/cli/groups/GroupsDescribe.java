@@ -4,6 +4,8 @@ import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.NameSelection;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.queues.QueueQuery;
+import io.minikafka.cli.queues.QueuesDescribe;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Output;
 import io.minikafka.cli.terminal.SafeText;
@@ -50,6 +52,8 @@ public final class GroupsDescribe implements Callable<Integer> {
             for (DescribeGroups.Group group : GroupQuery.describe(session, ids)) {
                 if (common.json()) {
                     streams.out().json(group);
+                } else if (GroupQuery.isQueue(group)) {
+                    QueuesDescribe.print(session, QueueQuery.describe(session, group.groupId), streams.out());
                 } else {
                     print(group);
                 }

@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code groups list}. */
-@Command(name = "list", description = "Lists consumer groups with their members and lag.")
+@Command(name = "list", description = "Lists consumer groups and share groups with their members and lag.")
 public final class GroupsList implements Callable<Integer> {
     private final Streams streams;
 
@@ -57,7 +57,7 @@ public final class GroupsList implements Callable<Integer> {
             OptionalLong lagMs = GroupQuery.lagMs(group);
             table.row(
                     GroupQuery.shown(group.groupId),
-                    group.state,
+                    group.state + (GroupQuery.isQueue(group) ? " (queue)" : ""),
                     group.members.size(),
                     lag.isPresent() ? Amount.count(lag.getAsLong()) : "-",
                     lagMs.isPresent() ? Amount.time(lagMs.getAsLong()) : "-");

@@ -1,0 +1,39 @@
+package io.minikafka.cli.groups;
+
+import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.queues.QueueQuery;
+import io.minikafka.cli.terminal.Streams;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code queues reset}, which works as {@code groups reset-offsets}. */
+@Command(
+        name = "reset",
+        description = {
+            "Lets a queue without workers begin at another record. All records from there on are delivered, also those"
+                    + " that were finished; earlier ones count as finished.",
+            "Shows the start of each partition before and after, and asks."
+        },
+        footer = {"Example, which skips all records:", "  mini-kafka queues reset mailers --to latest"})
+public final class QueuesReset implements Callable<Integer> {
+    @Mixin
+    private CommonOptions common;
+
+    @Mixin
+    private final ResetOffsets reset;
+
+    @Parameters(paramLabel = "GROUP", description = "Id of the share group.")
+    private String groupId;
+
+    public QueuesReset(Streams streams) {
+        this.reset = new ResetOffsets(streams);
+    }
+
+    @Override
+    public Integer call() {
+        return reset.run(common, groupId, session -> Optional.of(QueueQuery.describe(session, groupId)));
+    }
+}

@@ -1,0 +1,206 @@
+package io.minikafka.cli.groups;
+
+import io.minikafka.admin.AdminResults;
+import io.minikafka.admin.Execution;
+import io.minikafka.admin.GroupPartition;
+import io.minikafka.admin.OffsetReset;
+import io.minikafka.admin.OffsetSpec;
+import io.minikafka.admin.TopicDescription;
+import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.connection.StartPlace;
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.Amount;
+import io.minikafka.cli.terminal.Confirmation;
+import io.minikafka.cli.terminal.Streams;
+import io.minikafka.cli.terminal.TextTable;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.api.DescribeQueues;
+import java.time.InstantSource;
+import java.time.ZoneId;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options and the work of the commands that change where a group reads. */
+final class ResetOffsets {
+    private final Streams streams;
+    private CommonOptions common; // these three are set by run
+    private String groupId;
+    private Optional<DescribeQueues.Group> queue;
+
+    @Mixin
+    private Confirmation consent;
+
+    @Option(
+            names = {"-t", "--topic"},
+            paramLabel = "TOPIC[:PARTITION]",
+            description =
+                    "Changes only this topic or partition. May be repeated. Default: all partitions that the group has"
+                            + " committed or subscribes to.")
+    private List<String> chosen = List.of();
+
+    @ArgGroup(multiplicity = "1")
+    private Target target;
+
+    /** The user has to set exactly one of these. */
+    static final class Target {
+        @Option(
+                names = "--to",
+                required = true,
+                paramLabel = "PLACE",
+                description = "New position: " + StartPlace.FORMS + ".")
+        private String place;
+
+        @Option(
+                names = "--shift-by",
+                required = true,
+                paramLabel = "N",
+                description = "Moves forward by N records, or back if N is negative.")
+        private Long shift;
+    }
+
+    ResetOffsets(Streams streams) {
+        this.streams = streams;
+    }
+
+    /** @param asQueue describes the group if it is a share group */
+    int run(CommonOptions options, String id, Function<Session, Optional<DescribeQueues.Group>> asQueue) {
+        common = options;
+        groupId = id;
+        OffsetSpec spec = spec();
+        try (Session session = new Session(common, AclOperation.READ)) {
+            queue = asQueue.apply(session);
+            Set<TopicPartition> partitions = chosen.isEmpty() ? all(session) : chosen(session);
+            Map<TopicPartition, OffsetReset> plan = reset(session, partitions, spec, Execution.DRY_RUN);
+            if (common.json() && consent.isDryRun()) {
+                plan.forEach(this::printJson);
+            } else if (!common.json()) {
+                show(plan);
+            }
+            if (consent.isDryRun()) {
+                say("nothing was changed");
+                return ExitCode.OK;
+            }
+            consent.ask(
+                    streams,
+                    "Change " + Amount.count(plan.size(), "offset") + " of group " + GroupQuery.shown(groupId) + "?");
+            Map<TopicPartition, OffsetReset> done = reset(session, partitions, spec, Execution.APPLY);
+            if (common.json()) {
+                done.forEach(this::printJson);
+            } else {
+                say(Amount.count(done.size(), "offset") + " changed");
+            }
+        }
+        return ExitCode.OK;
+    }
+
+    private OffsetSpec spec() {
+        if (target.place == null) {
+            return OffsetSpec.shiftBy(target.shift);
+        }
+        StartPlace place = StartPlace.parse("--to", target.place, InstantSource.system(), ZoneId.systemDefault());
+        return switch (place.kind()) {
+            case EARLIEST -> OffsetSpec.earliest();
+            case LATEST -> OffsetSpec.latest();
+            case OFFSET -> OffsetSpec.offset(place.number());
+            case TIME -> OffsetSpec.forTimestamp(place.number());
+        };
+    }
+
+    private Set<TopicPartition> all(Session session) {
+        Set<TopicPartition> partitions = new LinkedHashSet<>();
+        if (queue.isPresent()) {
+            queue.get().partitions.forEach(one -> partitions.add(one.partition));
+        } else {
+            session.getOfGroup(groupId, session.admin().describeGroup(groupId)).partitions().stream()
+                    .map(GroupPartition::partition)
+                    .forEach(partitions::add);
+        }
+        if (partitions.isEmpty()) {
+            throw CliException.usage(
+                    "group " + GroupQuery.shown(groupId) + " has no committed offsets", "--topic chooses partitions");
+        }
+        return partitions;
+    }
+
+    private Set<TopicPartition> chosen(Session session) {
+        Set<TopicPartition> partitions = new LinkedHashSet<>();
+        for (String text : chosen) {
+            int colon = text.indexOf(':');
+            String name = colon < 0 ? text : text.substring(0, colon);
+            TopicDescription topic = session.getOfTopic(name, session.admin().describeTopic(name));
+            if (colon < 0) {
+                topic.partitions().forEach(p -> partitions.add(new TopicPartition(name, p.partition())));
+            } else {
+                partitions.add(new TopicPartition(name, partition(text.substring(colon + 1), topic)));
+            }
+        }
+        return partitions;
+    }
+
+    private static int partition(String text, TopicDescription topic) {
+        int count = topic.partitions().size();
+        if (!text.matches("[0-9]{1,9}") || Integer.parseInt(text) >= count) {
+            throw CliException.usage(
+                    "topic " + topic.name() + " has no partition '" + text + "'", "it has 0 to " + (count - 1));
+        }
+        return Integer.parseInt(text);
+    }
+
+    private Map<TopicPartition, OffsetReset> reset(
+            Session session, Set<TopicPartition> partitions, OffsetSpec spec, Execution execution) {
+        Map<TopicPartition, OffsetSpec> specs = new LinkedHashMap<>();
+        partitions.forEach(partition -> specs.put(partition, spec));
+        AdminResults<TopicPartition, OffsetReset> results = queue.isPresent()
+                ? session.admin().alterShareGroupOffsets(groupId, specs, execution)
+                : session.admin().resetOffsets(groupId, specs, execution);
+        return session.getOfGroup(groupId, results.all());
+    }
+
+    private void show(Map<TopicPartition, OffsetReset> plan) {
+        TextTable table = new TextTable("TOPIC", ">PARTITION", ">OFFSET", ">NEW OFFSET", ">CHANGE");
+        plan.forEach((partition, reset) -> table.row(
+                partition.topic(),
+                partition.partition(),
+                reset.oldOffset().isPresent() ? reset.oldOffset().getAsLong() : "-",
+                reset.newOffset(),
+                reset.oldOffset().isPresent()
+                        ? String.format(
+                                "%+d", reset.newOffset() - reset.oldOffset().getAsLong())
+                        : "-"));
+        table.printTo(streams.out());
+    }
+
+    private void say(String text) {
+        if (!common.json()) {
+            streams.out().line(text);
+        }
+    }
+
+    private void printJson(TopicPartition partition, OffsetReset reset) {
+        streams.out().json(out -> {
+            out.writeStartObject();
+            out.writeStringField("groupId", groupId);
+            out.writeStringField("topic", partition.topic());
+            out.writeNumberField("partition", partition.partition());
+            if (reset.oldOffset().isPresent()) {
+                out.writeNumberField("oldOffset", reset.oldOffset().getAsLong());
+            } else {
+                out.writeNullField("oldOffset");
+            }
+            out.writeNumberField("offset", reset.newOffset());
+            out.writeBooleanField("dryRun", consent.isDryRun());
+            out.writeEndObject();
+        });
+    }
+}

@@ -1,0 +1,115 @@
+package io.minikafka.cli.queues;
+
+import io.minikafka.admin.ConfigChanges;
+import io.minikafka.admin.NewTopic;
+import io.minikafka.cli.configs.ConfigChange;
+import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.common.TopicName;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import picocli.CommandLine.Option;
+
+/** The options of {@code queues create} and {@code queues set}. Each stands for a config of the group. */
+final class QueueOptions {
+    private static final String NONE = "none";
+    private static final String TAKES_DEAD_LETTERS = "errors.deadletterqueue.group.enable";
+    private static final String MAX_BYTES = "max.message.bytes";
+    private static final int HEADER_BYTES = 64 << 10; // a dead letter is larger than its record
+
+    @Option(
+            names = "--backoff",
+            paramLabel = "TIME,...",
+            description = "How long a record waits after its first, second and further failure, for example 1s,10s,1m."
+                    + " The last time repeats.")
+    private String backoff;
+
+    @Option(
+            names = "--deliveries",
+            paramLabel = "N",
+            description = "A record is dead after so many failed deliveries. The broker's default is 5.")
+    private String deliveries;
+
+    @Option(
+            names = "--lock",
+            paramLabel = "TIME",
+            description = "How long a worker may hold a record without renewing. The broker's default is 30s.")
+    private String lock;
+
+    @Option(
+            names = "--ordering",
+            paramLabel = "key|none",
+            description = "With key, a record waits until the earlier records of its key are finished.")
+    private String ordering;
+
+    @Option(
+            names = "--dead-letters",
+            paramLabel = "TOPIC|none",
+            description = "The topic for dead records, which is created if necessary. With none they are dropped.")
+    private String deadLetters;
+
+    /** The configs of the options that are given, without the dead-letter topic. */
+    Map<String, String> configs() {
+        Map<String, String> configs = new HashMap<>();
+        configs.put("share.redelivery.backoff.ms", backoff);
+        configs.put("share.delivery.count.limit", deliveries);
+        configs.put("share.record.lock.duration.ms", lock);
+        configs.put("share.ordering", ordering);
+        configs.values().removeIf(Objects::isNull);
+        configs.replaceAll(ConfigChange::toNumbers);
+        return configs;
+    }
+
+    /** Empty if the option is not given; empty text for no topic. */
+    Optional<String> deadLetterTopic() {
+        return Optional.ofNullable(deadLetters).map(name -> name.equals(NONE) ? "" : name);
+    }
+
+    static ConfigChanges setting(Map<String, String> configs) {
+        ConfigChanges changes = ConfigChanges.NONE;
+        for (Map.Entry<String, String> config : configs.entrySet()) {
+            changes = changes.set(config.getKey(), config.getValue());
+        }
+        return changes;
+    }
+
+    /** @throws CliException if the name is not allowed, or if the dead letters would come again as records */
+    static void checkDeadLetterTopic(String name, Set<String> sources) {
+        if (sources.contains(TopicName.check(name))) {
+            throw CliException.usage("the queue reads " + name + ", so its dead letters need another topic", "");
+        }
+    }
+
+    /** Makes the topic take the dead records of {@code sources}. Returns whether it is new; then it keeps them for ever. */
+    static boolean provideDeadLetterTopic(Session session, NewTopic topic, Set<String> sources) {
+        Map<String, String> configs = new HashMap<>(Map.of(TAKES_DEAD_LETTERS, "true", "retention.ms", "-1"));
+        sources.stream()
+                .map(source -> session.getOfTopic(source, session.admin().describeConfigs(source)))
+                .mapToLong(entries -> Long.parseLong(QueueQuery.value(entries, MAX_BYTES)))
+                .max()
+                .ifPresent(max -> configs.put(MAX_BYTES, "" + Math.min(Integer.MAX_VALUE, max + HEADER_BYTES)));
+        if (create(session, topic.withConfigs(configs))) {
+            return true;
+        }
+        session.get(session.admin().alterConfigs(topic.name(), ConfigChanges.NONE.set(TAKES_DEAD_LETTERS, "true")));
+        return false;
+    }
+
+    /** Returns false if the topic exists already. */
+    static boolean create(Session session, NewTopic topic) {
+        try {
+            session.get(session.admin().createTopic(topic));
+            return true;
+        } catch (CliException e) {
+            if (e.getCause() instanceof BrokerException refusal && refusal.code() == ErrorCode.TOPIC_ALREADY_EXISTS) {
+                return false;
+            }
+            throw e;
+        }
+    }
+}

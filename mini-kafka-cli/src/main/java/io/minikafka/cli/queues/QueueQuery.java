@@ -1,0 +1,102 @@
+package io.minikafka.cli.queues;
+
+import io.minikafka.admin.ConfigEntry;
+import io.minikafka.admin.GroupListing;
+import io.minikafka.admin.GroupType;
+import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.common.QueueCount;
+import io.minikafka.common.api.ApiRequest;
+import io.minikafka.common.api.DescribeQueues;
+import io.minikafka.common.config.Nearest;
+import io.minikafka.common.error.ErrorCode;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Finds and describes share groups. */
+public final class QueueQuery {
+    static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
+    static final String CONSUMED_BY = "retention.consumed.by";
+
+    private QueueQuery() {}
+
+    /** The ids of all share groups. */
+    static List<String> ids(Session session) {
+        return session.get(session.admin().listGroups()).stream()
+                .filter(group -> group.type() == GroupType.SHARE)
+                .map(GroupListing::groupId)
+                .toList();
+    }
+
+    /** Describes those of these groups that are share groups. */
+    static List<DescribeQueues.Group> find(Session session, List<String> ids) {
+        List<DescribeQueues.Group> groups = new ArrayList<>();
+        for (int from = 0; from < ids.size(); from += ApiRequest.MAX_NAMES) {
+            List<String> some = ids.subList(from, Math.min(ids.size(), from + ApiRequest.MAX_NAMES));
+            for (DescribeQueues.Group group : session.call(new DescribeQueues.Request(some)).groups) {
+                if (group.error.isEmpty()) {
+                    groups.add(group);
+                } else if (group.error.get().code != ErrorCode.GROUP_ID_NOT_FOUND) {
+                    throw session.failure(group.error.get().exception());
+                }
+            }
+        }
+        return groups;
+    }
+
+    /** Fails if there is no such share group. */
+    public static DescribeQueues.Group describe(Session session, String id) {
+        return find(session, List.of(id)).stream().findFirst().orElseThrow(() -> {
+            requireNoConsumerGroup(session, id);
+            return new CliException(
+                    ExitCode.NOT_FOUND,
+                    "there is no queue " + id,
+                    Nearest.hint(id, ids(session), "mini-kafka queues list shows all queues"));
+        });
+    }
+
+    /** For an id that no share group has. */
+    static void requireNoConsumerGroup(Session session, String id) {
+        if (session.groupIds().contains(id)) {
+            throw new CliException(
+                    ExitCode.FAILED, id + " is a consumer group, not a queue", "mini-kafka groups describe shows it");
+        }
+    }
+
+    /** The topics that the group has read or subscribes to. */
+    static Set<String> topics(DescribeQueues.Group group) {
+        Set<String> topics = new TreeSet<>();
+        group.partitions.forEach(partition -> topics.add(partition.partition.topic()));
+        group.members.forEach(member -> topics.addAll(member.subscribedTopics));
+        return topics;
+    }
+
+    /** The sum of these counts in all partitions. */
+    static long count(DescribeQueues.Group group, QueueCount... counts) {
+        return group.partitions.stream()
+                .flatMapToLong(partition -> Arrays.stream(counts).mapToLong(partition::count))
+                .sum();
+    }
+
+    /** Empty text if there is no such config. */
+    static String value(List<ConfigEntry> configs, String name) {
+        return configs.stream()
+                .filter(config -> config.name().equals(name))
+                .map(ConfigEntry::value)
+                .findFirst()
+                .orElse("");
+    }
+
+    /** The groups that must finish a record of the topic before it is deleted. */
+    static List<String> consumedBy(Session session, String topic) {
+        String groups = value(session.getOfTopic(topic, session.admin().describeConfigs(topic)), CONSUMED_BY);
+        return Arrays.stream(groups.split(",", -1))
+                .map(String::strip)
+                .filter(group -> !group.isEmpty())
+                .toList();
+    }
+}

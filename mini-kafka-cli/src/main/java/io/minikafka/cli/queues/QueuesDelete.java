@@ -1,0 +1,112 @@
+package io.minikafka.cli.queues;
+
+import io.minikafka.admin.ConfigChanges;
+import io.minikafka.admin.ConfigEntry;
+import io.minikafka.admin.Execution;
+import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.NameSelection;
+import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.Amount;
+import io.minikafka.cli.terminal.Confirmation;
+import io.minikafka.cli.terminal.SafeText;
+import io.minikafka.cli.terminal.Streams;
+import io.minikafka.cli.terminal.TextTable;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.api.DescribeQueues;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code queues delete}. */
+@Command(
+        name = "delete",
+        description = "Deletes share groups that have no workers, with their configs. Their topics stay, and no longer"
+                + " wait for these groups; topics delete removes them.")
+public final class QueuesDelete implements Callable<Integer> {
+    private final Streams streams;
+
+    @Mixin
+    private CommonOptions common;
+
+    @Mixin
+    private Confirmation consent;
+
+    @Parameters(arity = "1..*", paramLabel = "GROUP", description = NameSelection.HELP)
+    private List<String> words;
+
+    public QueuesDelete(Streams streams) {
+        this.streams = streams;
+    }
+
+    @Override
+    public Integer call() {
+        try (Session session = new Session(common, AclOperation.DELETE)) {
+            List<DescribeQueues.Group> groups =
+                    NameSelection.names(words, "queue", () -> QueueQuery.ids(session)).stream()
+                            .map(id -> QueueQuery.describe(session, id))
+                            .toList();
+            if (!common.json()) {
+                show(groups);
+            }
+            if (!consent.isDryRun()) {
+                consent.ask(streams, "Delete " + Amount.count(groups.size(), "queue") + "?");
+            }
+            groups.forEach(group -> delete(session, group));
+        }
+        return ExitCode.OK;
+    }
+
+    private void show(List<DescribeQueues.Group> groups) {
+        TextTable table = new TextTable("GROUP", "TOPICS", ">WORKERS", ">UNFINISHED");
+        groups.forEach(group -> table.row(
+                group.groupId,
+                String.join(",", QueueQuery.topics(group)),
+                group.members.size(),
+                Amount.count(group.partitions.stream()
+                        .mapToLong(one -> one.progress.lag)
+                        .sum())));
+        table.printTo(streams.out());
+    }
+
+    private void delete(Session session, DescribeQueues.Group group) {
+        if (!consent.isDryRun()) {
+            session.get(session.admin().deleteGroup(group.groupId));
+            QueueQuery.topics(group).forEach(topic -> stopWaiting(session, topic, group.groupId));
+            ConfigChanges own = ConfigChanges.NONE;
+            for (ConfigEntry config : session.get(session.admin().describeGroupConfigs(group.groupId))) {
+                own = config.source() == ConfigEntry.Source.GROUP ? own.unset(config.name()) : own;
+            }
+            if (!own.toUnset().isEmpty()) {
+                session.get(session.admin().alterGroupConfigs(group.groupId, own, Execution.APPLY));
+            }
+        }
+        if (common.json()) {
+            streams.out().json(out -> {
+                out.writeStartObject();
+                out.writeStringField("groupId", group.groupId);
+                out.writeBooleanField("deleted", !consent.isDryRun());
+                out.writeBooleanField("dryRun", consent.isDryRun());
+                out.writeEndObject();
+            });
+        } else {
+            String what =
+                    consent.isDryRun() ? " would be deleted; nothing was changed" : " was deleted; its topics stay";
+            streams.out().line("queue " + SafeText.of(group.groupId) + what);
+        }
+    }
+
+    /** A topic that waits for a deleted group would keep all records, also those that its other groups have finished. */
+    private static void stopWaiting(Session session, String topic, String groupId) {
+        List<String> groups = new ArrayList<>(QueueQuery.consumedBy(session, topic));
+        if (groups.removeIf(groupId::equals)) {
+            ConfigChanges change = groups.isEmpty()
+                    ? ConfigChanges.NONE.unset(QueueQuery.CONSUMED_BY)
+                    : ConfigChanges.NONE.set(QueueQuery.CONSUMED_BY, String.join(",", groups));
+            session.get(session.admin().alterConfigs(topic, change));
+        }
+    }
+}

@@ -1,0 +1,151 @@
+package io.minikafka.cli.queues;
+
+import io.minikafka.admin.ConfigEntry;
+import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.NameSelection;
+import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.Amount;
+import io.minikafka.cli.terminal.Output;
+import io.minikafka.cli.terminal.SafeText;
+import io.minikafka.cli.terminal.Streams;
+import io.minikafka.cli.terminal.TextTable;
+import io.minikafka.common.QueueCount;
+import io.minikafka.common.api.DescribeQueues;
+import io.minikafka.common.api.MemberName;
+import java.util.Arrays;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code queues describe}. */
+@Command(
+        name = "describe",
+        description = {
+            "Shows the workers of queues, and which records are ready, held or waiting, and why.",
+            "BACKOFF: they wait after a failure. DELAY: for the time in their header. KEY: for an earlier record of their"
+                    + " key. DEAD: for their copy in the dead-letter topic."
+        })
+public final class QueuesDescribe implements Callable<Integer> {
+    private final Streams streams;
+
+    @Mixin
+    private CommonOptions common;
+
+    @Parameters(arity = "1..*", paramLabel = "GROUP", description = NameSelection.HELP)
+    private List<String> words;
+
+    public QueuesDescribe(Streams streams) {
+        this.streams = streams;
+    }
+
+    @Override
+    public Integer call() {
+        try (Session session = new Session(common)) {
+            for (String id : NameSelection.names(words, "queue", () -> QueueQuery.ids(session))) {
+                DescribeQueues.Group group = QueueQuery.describe(session, id);
+                if (common.json()) {
+                    streams.out().json(group);
+                } else {
+                    print(session, group, streams.out());
+                }
+            }
+        }
+        return ExitCode.OK;
+    }
+
+    /** Prints a share group for people. */
+    public static void print(Session session, DescribeQueues.Group group, Output out) {
+        out.line(SafeText.of(group.groupId) + ": queue, " + Amount.count(group.members.size(), "worker"));
+        session.getIfAllowed(session.admin().describeGroupConfigs(group.groupId))
+                .ifPresent(configs -> out.line(SafeText.of(rules(configs))));
+        if (!group.members.isEmpty()) {
+            TextTable workers = new TextTable("WORKER", "HOST", "TOPICS");
+            group.members.forEach(member -> workers.row(
+                    MemberName.of(member.memberId, member.instanceId, member.clientId),
+                    member.host,
+                    String.join(",", member.subscribedTopics)));
+            workers.printTo(out);
+        }
+        if (!group.partitions.isEmpty()) {
+            printPartitions(group, out);
+        }
+        note(
+                out,
+                group,
+                QueueCount.DEAD_LETTERED,
+                "went to the dead-letter topic; mini-kafka queues redrive retries them");
+        note(out, group, QueueCount.DROPPED, "died without a dead letter");
+        note(out, group, QueueCount.EXPIRED, "expired: deleted before they were finished");
+        note(out, group, QueueCount.UNREADABLE_DELAYS, "came at once, because the delay header could not be read");
+        for (DescribeQueues.Partition one : group.partitions) {
+            one.limits.forEach(limit -> out.line(SafeText.of(one.partition + " has reached " + limit)));
+            one.deadLetterError.ifPresent(
+                    error -> out.line(SafeText.of(one.partition + " cannot write dead letters: " + error)));
+        }
+    }
+
+    private static String rules(List<ConfigEntry> configs) {
+        String backoff = QueueQuery.value(configs, "share.redelivery.backoff.ms");
+        String deadLetters = QueueQuery.value(configs, QueueQuery.DEAD_LETTER_TOPIC);
+        return "lock " + times(QueueQuery.value(configs, "share.record.lock.duration.ms"))
+                + "; " + QueueQuery.value(configs, "share.delivery.count.limit") + " deliveries"
+                + "; backoff " + (backoff.isBlank() ? "none" : times(backoff))
+                + "; delays " + (Boolean.parseBoolean(QueueQuery.value(configs, "share.delay.enable")) ? "on" : "off")
+                + "; ordering " + QueueQuery.value(configs, "share.ordering")
+                + "; dead letters " + (deadLetters.isEmpty() ? "none" : deadLetters);
+    }
+
+    private static String times(String listOfMs) {
+        return Arrays.stream(listOfMs.split(",", -1))
+                .map(String::strip)
+                .filter(ms -> !ms.isEmpty())
+                .map(ms -> Amount.time(Long.parseLong(ms)))
+                .collect(Collectors.joining(", "));
+    }
+
+    private static void printPartitions(DescribeQueues.Group group, Output out) {
+        TextTable table = new TextTable(
+                "TOPIC",
+                ">PARTITION",
+                ">START",
+                ">END",
+                ">READY",
+                ">HELD",
+                ">BACKOFF",
+                ">DELAY",
+                ">KEY",
+                ">DEAD",
+                ">OLDEST");
+        for (DescribeQueues.Partition one : group.partitions) {
+            table.row(
+                    one.partition.topic(),
+                    one.partition.partition(),
+                    one.progress.startOffset < 0 ? "-" : one.progress.startOffset,
+                    one.progress.endOffset,
+                    Amount.count(one.count(QueueCount.READY)),
+                    Amount.count(one.count(QueueCount.HELD)),
+                    Amount.count(one.count(QueueCount.WAITING_BACKOFF)),
+                    Amount.count(one.count(QueueCount.WAITING_DELAY)),
+                    Amount.count(one.count(QueueCount.WAITING_KEY)),
+                    Amount.count(one.count(QueueCount.DEAD)),
+                    age(one.progress.oldestMs));
+        }
+        table.printTo(out);
+    }
+
+    private static void note(Output out, DescribeQueues.Group group, QueueCount count, String text) {
+        long records = QueueQuery.count(group, count);
+        if (records > 0) {
+            out.line(Amount.count(records, "record") + " " + text);
+        }
+    }
+
+    static String age(OptionalLong ms) {
+        return ms.isPresent() ? Amount.time(ms.getAsLong()) : "-";
+    }
+}

@@ -1,0 +1,64 @@
+package io.minikafka.cli.queues;
+
+import io.minikafka.admin.Execution;
+import io.minikafka.admin.NewTopic;
+import io.minikafka.cli.configs.ConfigChange;
+import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.acl.AclOperation;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code queues set}. */
+@Command(
+        name = "set",
+        description = "Changes the configs of a queue, at once. configs show --group GROUP lists them all.",
+        footer = {"Example:", "  mini-kafka queues set mailers --lock 5m share.isolation.level=read_committed"})
+public final class QueuesSet implements Callable<Integer> {
+    private final Streams streams;
+
+    @Mixin
+    private CommonOptions common;
+
+    @Mixin
+    private QueueOptions options;
+
+    @Parameters(index = "0", paramLabel = "GROUP", description = "Id of the share group.")
+    private String groupId;
+
+    @Parameters(index = "1..*", paramLabel = "KEY=VALUE", description = "Any config of the group.")
+    private List<String> words = new ArrayList<>();
+
+    public QueuesSet(Streams streams) {
+        this.streams = streams;
+    }
+
+    @Override
+    public Integer call() {
+        Map<String, String> configs = new HashMap<>(ConfigChange.parse(words).toSet());
+        configs.putAll(options.configs());
+        if (configs.isEmpty() && options.deadLetterTopic().isEmpty()) {
+            throw CliException.usage("no config to set", "add an option such as --backoff 1s,10s, or KEY=VALUE");
+        }
+        try (Session session = new Session(common, AclOperation.ALTER_CONFIGS)) {
+            Set<String> topics = QueueQuery.topics(QueueQuery.describe(session, groupId));
+            options.deadLetterTopic().filter(name -> !name.isEmpty()).ifPresent(name -> {
+                QueueOptions.checkDeadLetterTopic(name, topics);
+                session.get(
+                        session.admin().alterGroupConfigs(groupId, QueueOptions.setting(configs), Execution.DRY_RUN));
+                QueueOptions.provideDeadLetterTopic(session, new NewTopic(name, 1), topics);
+            });
+        }
+        options.deadLetterTopic().ifPresent(name -> configs.put(QueueQuery.DEAD_LETTER_TOPIC, name));
+        return new ConfigChange(streams, common, false).applyToGroup(groupId, QueueOptions.setting(configs));
+    }
+}

@@ -1,0 +1,326 @@
+package io.minikafka.consumer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.Acknowledge;
+import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.ConsumerGroupHeartbeat;
+import io.minikafka.common.api.FindCoordinator;
+import io.minikafka.common.api.PartitionOutcomes;
+import io.minikafka.common.api.Receive;
+import io.minikafka.common.api.ShareGroupHeartbeat;
+import io.minikafka.common.api.TopicIdPartition;
+import io.minikafka.common.config.ConfigException;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.RpcError;
+import io.minikafka.common.serialization.Deserializer;
+import io.minikafka.common.serialization.StringDeserializer;
+import io.minikafka.doubles.ScriptedCall;
+import io.minikafka.doubles.ScriptedServer;
+import io.minikafka.doubles.ScriptedTopics;
+import io.netty.buffer.Unpooled;
+import io.netty.util.LeakPresenceDetector;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Against a server that hands out what the test has put in, and notes what it is told. */
+@Timeout(60)
+final class ShareConsumerTest {
+    private static final Duration LONG = Duration.ofSeconds(30);
+    private static final TopicPartition JOBS = new TopicPartition("jobs", 0);
+
+    private final ScriptedServer server = new ScriptedServer();
+    private final ScriptedTopics topics = new ScriptedTopics(server);
+    private final Queue<Receive.Range> ready = new ArrayDeque<>(); // on the server's thread
+    private final List<String> acknowledged = new CopyOnWriteArrayList<>();
+    private final List<Integer> epochs = new CopyOnWriteArrayList<>();
+    private final List<Receive.Request> receives = new CopyOnWriteArrayList<>();
+    private volatile Optional<RpcError> refusal = Optional.empty();
+    private volatile boolean silent;
+    private volatile int lockMs = 600_000;
+    private MiniKafkaShareConsumer<String, String> worker;
+
+    @BeforeEach
+    void startServer() {
+        server.answer(
+                ApiMethod.FIND_COORDINATOR,
+                FindCoordinator.Request.class,
+                request -> new FindCoordinator.Result(1, "127.0.0.1", server.port()));
+        server.answer(ApiMethod.SHARE_GROUP_HEARTBEAT, ShareGroupHeartbeat.Request.class, request -> {
+            epochs.add(request.memberEpoch);
+            return new ConsumerGroupHeartbeat.Result(request.memberId, 1, 10, Optional.empty());
+        });
+        server.serve(ApiMethod.RECEIVE, Receive.Request.class, this::receive);
+        server.serve(ApiMethod.ACKNOWLEDGE, Acknowledge.Request.class, this::acknowledge);
+        server.listen();
+        server.run(() -> topics.create("jobs", 1));
+    }
+
+    @AfterEach
+    void closeAndLookForLeaks() {
+        if (worker != null) {
+            worker.close(Duration.ZERO);
+        }
+        server.close();
+        LeakPresenceDetector.check();
+    }
+
+    @Test
+    void theNextPollAcceptsInOneRangeAndDoesNotWaitForTheResponse() {
+        silent = true;
+        start("implicit", 0, 499);
+        offer(500, 501);
+
+        assertThat(poll()).hasSize(500).allMatch(job -> job.deliveryCount().equals(Optional.of((short) 2)));
+        List<ConsumerRecord<String, String>> next = poll();
+
+        assertThat(next).extracting(ConsumerRecord::value).containsExactly("job 500", "job 501");
+        assertThat(acknowledged).containsExactly("0-499 accept");
+        assertThat(worker.acquisitionLockTimeoutMs()).contains(600_000);
+        assertThat(receives.get(0).format).isEqualTo(Receive.Format.WHOLE_BATCHES);
+        assertThatThrownBy(() -> worker.acknowledge(next.get(0))).hasMessageContaining("mode=explicit");
+        assertThat(worker.commitSync(Duration.ZERO).get(JOBS).map(BrokerException::code))
+                .contains(ErrorCode.REQUEST_TIMED_OUT);
+    }
+
+    @Test
+    void explicitDecisionsAreSentAsRangesWithDelayAndReason() {
+        start("explicit", 0, 4);
+        List<ConsumerRecord<String, String>> jobs = poll();
+
+        worker.acknowledge(jobs.get(1));
+        worker.acknowledge(jobs.get(0), AcknowledgeType.REJECT);
+        worker.acknowledge("jobs", 0, 0, AcknowledgeType.ACCEPT);
+        worker.release(jobs.get(2), Duration.ofSeconds(5));
+        worker.reject(jobs.get(4), "no such user");
+
+        assertThatThrownBy(() -> worker.poll(LONG)).hasMessageContaining("jobs-0 at offset 3 is not acknowledged");
+        assertThat(worker.commitSync()).isEqualTo(Map.of(JOBS, Optional.empty()));
+        assertThat(acknowledged).containsExactly("0-1 accept", "2-2 release 5000", "4-4 reject no such user");
+        assertThatThrownBy(() -> worker.acknowledge(jobs.get(0))).hasMessageContaining("does not hold");
+        assertThatThrownBy(() -> worker.release(jobs.get(3), Duration.ofDays(367)))
+                .hasMessageContaining("366 days");
+    }
+
+    @Test
+    void manyRangesAreSplitIntoRequests() {
+        start("explicit", 0, 1200);
+
+        poll().forEach(job ->
+                worker.acknowledge(job, job.offset() % 2 == 0 ? AcknowledgeType.ACCEPT : AcknowledgeType.RELEASE));
+
+        assertThat(worker.commitSync()).isEqualTo(Map.of(JOBS, Optional.empty()));
+        assertThat(acknowledged).hasSize(1201).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aRenewedRecordComesAgainUntilARenewalFails() {
+        start("explicit", 0, 0);
+        offer(1, 1);
+        ConsumerRecord<String, String> job = poll().get(0);
+
+        worker.acknowledge(job, AcknowledgeType.RENEW);
+        assertThat(poll()).containsExactly(job);
+
+        refusal = Optional.of(new RpcError(ErrorCode.INVALID_RECORD_STATE, "too late"));
+        worker.acknowledge(job, AcknowledgeType.RENEW);
+        assertThat(poll()).extracting(ConsumerRecord::value).containsExactly("job 1");
+    }
+
+    @Test
+    void theCallbackHearsOfFailuresAndMayNotCallTheConsumer() {
+        refusal = Optional.of(new RpcError(ErrorCode.INVALID_RECORD_STATE, "too late"));
+        start("implicit", 3, 4);
+        List<String> heard = new ArrayList<>();
+        worker.setAcknowledgementCommitCallback((offsets, failure) -> {
+            assertThatThrownBy(worker::commitAsync).isInstanceOf(IllegalStateException.class);
+            heard.add(offsets + " " + failure.getMessage());
+        });
+        poll();
+
+        assertThat(worker.commitSync().get(JOBS).map(BrokerException::code)).contains(ErrorCode.INVALID_RECORD_STATE);
+        assertThat(heard).containsExactly("{jobs-0=[3, 4]} too late");
+    }
+
+    @Test
+    void aRecordThatCannotBeDeserializedIsReleasedAndTheOthersGoOn() {
+        start(Map.of(), (topic, bytes) -> Integer.toString(1 / (bytes[4] - '1')));
+        offer(0, 2);
+
+        assertThat(poll()).extracting(ConsumerRecord::offset).containsExactly(0L);
+        assertThatThrownBy(this::poll).isInstanceOf(RecordDeserializationException.class);
+        assertThat(poll()).extracting(ConsumerRecord::offset).containsExactly(2L);
+        worker.commitSync();
+
+        assertThat(acknowledged).containsExactly("0-0 accept", "1-1 release", "2-2 accept");
+    }
+
+    @Test
+    void closeSendsDecisionsReleasesTheRestAndLeaves() {
+        start("explicit", 0, 2);
+        worker.acknowledge(poll().get(0));
+
+        worker.close();
+
+        assertThat(acknowledged).containsExactly("0-0 accept", "1-2 release");
+        assertThat(epochs).startsWith(0).endsWith(-1);
+        assertThatThrownBy(this::poll).hasMessageContaining("closed");
+    }
+
+    @Test
+    void unsubscribeAcceptsNothingImplicitlyAndTheConsumerCanJoinAgain() {
+        start("implicit", 0, 2);
+        poll();
+
+        worker.unsubscribe();
+
+        assertThat(acknowledged).containsExactly("0-2 release");
+        assertThatThrownBy(this::poll).hasMessageContaining("no subscription");
+        offer(3, 3);
+        worker.subscribe(List.of("jobs", "missing"));
+        assertThat(poll()).hasSize(1);
+        assertThat(receives).allMatch(request -> request.topics.equals(List.of("jobs")));
+    }
+
+    @Test
+    void aLostConnectionFailsTheCommitAndTheWorkGoesOn() {
+        start("implicit", 0, 0);
+        poll();
+
+        server.cutConnections();
+        offer(1, 1);
+
+        assertThat(worker.commitSync().get(JOBS).map(BrokerException::code)).contains(ErrorCode.NETWORK_EXCEPTION);
+        assertThat(poll()).extracting(ConsumerRecord::offset).containsExactly(1L);
+    }
+
+    @Test
+    void recordsWhoseLockHasEndedBeforeThePollAreNotReturned() {
+        lockMs = -1;
+        start("implicit", 0, 0);
+
+        await().pollInSameThread().until(() -> {
+            assertThat(worker.poll(Duration.ZERO)).isEmpty();
+            return receives.size() > 1;
+        });
+    }
+
+    @Test
+    void aRefusedHeartbeatIsThrownAndTheNextPollJoins() {
+        server.fail(call -> Optional.of(ErrorCode.GROUP_ID_NOT_FOUND)
+                .filter(code -> call.method().equals("shareGroupHeartbeat")));
+        start("implicit", 0, 0);
+
+        assertThatThrownBy(this::poll)
+                .isInstanceOfSatisfying(
+                        BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND));
+        assertThat(receives).isEmpty();
+        server.fail(call -> Optional.empty());
+        assertThat(poll()).hasSize(1);
+    }
+
+    @Test
+    void aForbiddenTopicIsThrown() {
+        server.run(() -> topics.fail(name -> Optional.of(ErrorCode.TOPIC_AUTHORIZATION_FAILED)));
+        start("implicit", 0, 0);
+
+        assertThatThrownBy(this::poll)
+                .isInstanceOfSatisfying(
+                        BrokerException.class,
+                        e -> assertThat(e.code()).isEqualTo(ErrorCode.TOPIC_AUTHORIZATION_FAILED));
+    }
+
+    @Test
+    void aWorkerThatStopsPollingLeavesTheGroup() {
+        start(Map.of("max.poll.interval.ms", "1"), new StringDeserializer());
+        offer(0, 0);
+        poll();
+
+        await().until(() -> epochs.contains(-1));
+        offer(1, 1);
+        assertThat(poll()).hasSize(1);
+    }
+
+    @Test
+    void wakeupEndsOnePoll() {
+        start("implicit", 0, 0);
+
+        worker.wakeup();
+
+        assertThatThrownBy(this::poll).isInstanceOf(WakeupException.class);
+        assertThat(poll()).hasSize(1);
+    }
+
+    @Test
+    void settingsOfOtherConsumersAreRefusedWithWhatToUse() {
+        assertThatThrownBy(() -> start(Map.of("auto.offset.reset", "earliest"), new StringDeserializer()))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContaining("share.auto.offset.reset");
+        assertThatThrownBy(() -> start(Map.of("group.id", ""), new StringDeserializer()))
+                .hasMessageContaining("group.id is missing");
+    }
+
+    private void start(String mode, long first, long last) {
+        start(Map.of("share.acknowledgement.mode", mode), new StringDeserializer());
+        offer(first, last);
+    }
+
+    private void start(Map<String, String> own, Deserializer<String> values) {
+        Map<String, String> settings =
+                new HashMap<>(Map.of("bootstrap.servers", server.address(), "group.id", "mailers"));
+        settings.putAll(own);
+        worker = new MiniKafkaShareConsumer<>(settings, new StringDeserializer(), values);
+        worker.subscribe(List.of("jobs"));
+    }
+
+    private void offer(long first, long last) {
+        server.on(() -> ready.add(new Receive.Range(first, last, 2)));
+    }
+
+    private List<ConsumerRecord<String, String>> poll() {
+        return worker.poll(LONG).records(JOBS);
+    }
+
+    private void receive(Receive.Request request, ScriptedCall call) {
+        receives.add(request);
+        Receive.Range range = ready.poll();
+        if (range == null) {
+            call.result(new Receive.Result(List.of(), List.of(), lockMs));
+            return;
+        }
+        ByteBuffer batch = DeliveryReaderTest.batch(range.first, (int) (range.last - range.first + 1), false);
+        Receive.Partition part = new Receive.Partition(
+                new TopicIdPartition(JOBS, topics.id("jobs").orElseThrow()),
+                batch.remaining(),
+                List.of(range),
+                Optional.empty());
+        call.result(new Receive.Result(List.of(), List.of(part), lockMs), Unpooled.wrappedBuffer(batch));
+    }
+
+    private void acknowledge(Acknowledge.Request request, ScriptedCall call) {
+        for (Acknowledge.Range range : request.partitions.get(0).ranges) {
+            String detail = range.delayMs == Acknowledge.BACKOFF ? range.reason : Long.toString(range.delayMs);
+            acknowledged.add((range.first + "-" + range.last + " " + range.type.wireName() + " " + detail).strip());
+        }
+        if (!silent) {
+            call.result(
+                    new Acknowledge.Result(List.of(), List.of(new PartitionOutcomes.Outcome(JOBS, refusal)), lockMs));
+        }
+    }
+}
