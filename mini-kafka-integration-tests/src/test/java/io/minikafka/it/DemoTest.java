@@ -87,6 +87,21 @@ final class DemoTest {
 
     @Test
     @Tag("slow")
+    void aQueueLosesNoJobWithAWorkerAndEndsWithADeadLetter() throws Exception {
+        start("--queue");
+
+        assertThat(endsWith()).as(output()).isZero();
+        assertThat(out())
+                .containsPattern("worker-[123] is killed \\(SIGKILL\\) while it holds job 150")
+                .containsPattern("worker-[123] gets job 150")
+                .contains("delivery 3 of 3; it is dead")
+                .containsPattern("300 jobs: 299 done, \\d+ done twice, 0 lost; dead letters in dlq.jobs: \\[13]");
+        assertThat(err()).isEmpty();
+        assertThatNothingIsLeft();
+    }
+
+    @Test
+    @Tag("slow")
     void whoEndsItFindsNothingLeft() throws Exception {
         start();
         awaitTraffic();

@@ -109,7 +109,7 @@ final class QueueDemo {
                 .set("share.redelivery.backoff.ms", "500,1000")
                 .set("errors.deadletterqueue.topic.name", DEAD_LETTERS);
         admin.alterGroupConfigs(GROUP, rules, Execution.APPLY).join();
-        console.step("broker 1 is up at " + brokers.addresses() + "; a job gets " + DELIVERIES
+        console.step("broker 1 is up at " + brokers.addresses() + ", a job gets " + DELIVERIES
                 + " deliveries, with a backoff of 0.5 s and 1 s");
     }
 

@@ -32,6 +32,7 @@ import picocli.CommandLine.Parameters;
 /** {@code queues work}. */
 @Command(
         name = "work",
+        customSynopsis = "mini-kafka queues work [OPTION]... GROUP TOPIC... --exec PROGRAM [ARG]...",
         description = {
             "Runs a program for each record of a queue, one at a time, and renews the lock while it runs. Start more"
                     + " workers to do more at once.",

@@ -1,0 +1,292 @@
+package io.minikafka.it.cli;
+
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.awaitility.Awaitility.await;
+import java.net.URI;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.minikafka.cli.terminal.Interrupts;
+import io.minikafka.cli.terminal.Terminals;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+@Tag("slow")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the jobs are scripts for sh")
+final class QueuesCommandsTest extends CliTestBase {
+    private static final Duration LONG = Duration.ofSeconds(60);
+
+    @Test
+    void createMakesTopicsGroupAndConfigsAndCanBeRepeated() {
+        Ran created = ok(run("queues", "create", "mailers", "mails", "--backoff", "1s,10s,1m", "-p", "2"));
+
+        assertThat(created.out())
+                .isEqualTo("queue mailers was created: it reads mails, and dead letters go to dlq.mails\n");
+        assertThat(ok(run("configs", "show", "mails", "--changed")).out())
+                .containsPattern("retention.consumed.by +mailers")
+                .containsPattern("retention.ms +-1")
+                .contains("16MiB");
+        assertThat(ok(run("queues", "describe", "mailers")).out())
+                .contains("mailers: queue, 0 workers")
+                .contains(
+                        "5 deliveries; backoff 1.0 s, 10.0 s, 1 min; delays on; ordering none; dead letters dlq.mails")
+                .containsPattern("(?m)^mails +1 +0 +0 ");
+        assertThat(ok(run("queues", "list")).out()).containsPattern("(?m)^mailers +mails +0 +0 ");
+        assertThat(ok(run("queues", "create", "mailers", "mails")).out()).contains("exists already");
+        ok(run("queues", "create", "archivers", "mails"));
+        assertThat(config("mails", "retention.consumed.by")).isEqualTo("mailers,archivers");
+    }
+
+    @Test
+    void anExistingTopicKeepsItsRecords() {
+        create("audit", 1);
+
+        assertThat(ok(run("queues", "create", "auditors", "audit", "--dead-letters", "none"))
+                        .out())
+                .contains("drops dead records", "topic audit keeps its retention");
+        assertThat(config("audit", "retention.consumed.by")).isEmpty();
+        assertFails(run("queues", "redrive", "auditors"), 1, "queues redrive: queue auditors has no dead-letter topic");
+    }
+
+    @Test
+    void wrongInputIsNamedAndCreatesNothing() {
+        create("read", 1);
+        ok(run("groups", "reset-offsets", "readers", "-t", "read", "--to", "earliest", "--yes"));
+
+        Ran wrong = run("queues", "create", "g", "never", "--backoff", "soon");
+        assertFails(wrong, 1, "queues create: ");
+        assertThat(wrong.err()).contains("share.redelivery.backoff.ms", "soon");
+        assertFails(run("queues", "create", "a,b", "never"), 2, "queues create: the group is 'a,b'");
+        assertFails(
+                run("queues", "create", "g", "never", "--dead-letters", "never"),
+                2,
+                "queues create: the queue reads never");
+        assertFails(run("queues", "create", "readers", "never"), 1, "queues create: readers is a consumer group");
+        assertFails(run("queues", "describe", "nobody"), 4, "queues describe: there is no queue nobody");
+        assertFails(run("queues", "set", "nobody", "--lock", "1m"), 4, "queues set: there is no queue nobody");
+        assertFails(run("queues", "work", "g", "never", "--exec", "true"), 4, "queues work: there is no topic never");
+        assertFails(
+                run("queues", "work", "g", "read", "--exec", "echo hi"),
+                2,
+                "queues work: --exec: 'echo hi' is not a program");
+        assertThat(ok(run("topics", "list", "--names")).out()).doesNotContain("never");
+    }
+
+    @Test
+    void aJobGetsItsRecordAsDataAndNeverAsACommand() throws IOException {
+        ok(run("queues", "create", "printers", "prints"));
+        Path touched = folder.resolve("touched");
+        String text = "$(touch " + touched + "); `touch " + touched + "`";
+        produce(
+                "prints",
+                text + "|" + text + "\n",
+                "-k",
+                "|",
+                "-H",
+                "trace-id=" + text,
+                "-H",
+                "raw=a\0b",
+                "-H",
+                "big=" + "x".repeat(200_000));
+
+        Ran worked = work("printers", "prints", 1, "cat; echo; env | grep ^QUEUE_");
+
+        assertThat(worked.err().lines())
+                .contains(text, "QUEUE_KEY=" + text, "QUEUE_HEADER_TRACE_ID=" + text, "QUEUE_HEADER_RAW_BASE64=YQBi")
+                .contains("QUEUE_GROUP=printers", "QUEUE_TOPIC=prints", "QUEUE_OFFSET=0", "QUEUE_DELIVERY_COUNT=1")
+                .anyMatch(line -> line.endsWith("do not all fit into the variables"));
+        assertThat(Files.exists(touched)).isFalse();
+        assertThat(outcomes(worked)).containsExactly("0 x1 accepted");
+    }
+
+    @Test
+    void exitCodesDecideAndDeadLettersAreRedrivenOnce() {
+        ok(run("queues", "create", "coders", "codes", "--deliveries", "2"));
+        produce("codes", "0\n65\n1\n", "-H", "x-delay=1", "-H", "own=kept");
+
+        assertThat(outcomes(work("coders", "codes", 4, "exit $(cat)")))
+                .containsExactlyInAnyOrder("0 x1 accepted", "1 x1 rejected", "2 x1 released", "2 x2 released");
+        await().atMost(LONG).until(() -> count("coders", "lag") == 0);
+        assertThat(ok(run("consume", "dlq.codes", "--json")).out()).contains("exit code 65 of sh");
+
+        assertThat(ok(run("queues", "redrive", "coders", "--dry-run")).out())
+                .startsWith("2 dead letters would be copied");
+        assertThat(ok(run("queues", "redrive", "coders")).out())
+                .isEqualTo("2 dead letters copied from dlq.codes to codes\n");
+        assertThat(ok(run("queues", "redrive", "coders")).out()).contains("no new dead letters");
+        assertThat(work("coders", "codes", 2, "env | grep ^QUEUE_HEADER").err().lines())
+                .containsExactly("QUEUE_HEADER_OWN=kept", "QUEUE_HEADER_OWN=kept");
+    }
+
+    @Test
+    void redriveMindsOtherReadersAndOnlyWritesToTheTopicsOfTheQueue() {
+        ok(run("queues", "create", "payers", "bills"));
+        create("secrets", 1);
+        letter("payers", "bills");
+        letter("payers", "secrets");
+        letter("others", "bills");
+        ok(run("groups", "reset-offsets", "counters", "-t", "bills", "--to", "earliest", "--yes"));
+
+        assertFails(
+                run("queues", "redrive", "payers"),
+                1,
+                "queues redrive: other groups read bills, and would get the records again: counters");
+        JsonNode forced = ok(run("queues", "redrive", "payers", "--force", "--json"))
+                .json()
+                .get(0);
+
+        assertThat(List.of(forced.get("records").asInt(), forced.get("skipped").asInt()))
+                .containsExactly(1, 1);
+        assertThat(ok(run("consume", "bills")).out()).isEqualTo("payers\n");
+        assertThat(run("consume", "secrets").out()).isEmpty();
+    }
+
+    @Test
+    void laterRecordsPassADelayedOne() {
+        ok(run("queues", "create", "timers", "timed"));
+        produce("timed", "tomorrow\n", "-H", "x-delay=86400000");
+        produce("timed", "now\n");
+
+        assertThat(outcomes(work("timers", "timed", 1, "true"))).containsExactly("1 x1 accepted");
+        await().atMost(LONG).until(() -> count("timers", "waitingDelay") == 1);
+    }
+
+    @Test
+    void aWorkerRenewsAndAfterCtrlCFinishesItsJobAndTakesNoOther() throws Exception {
+        ok(run("queues", "create", "slowers", "slow", "--lock", "3s"));
+        produce("slow", "a\nb\n");
+        Path started = folder.resolve("started");
+        Path mayEnd = folder.resolve("may-end");
+        Interrupts interrupts = new Interrupts();
+        CompletableFuture<Ran> worker = CompletableFuture.supplyAsync(
+                () -> run(
+                        "",
+                        Terminals.NONE,
+                        interrupts,
+                        "queues",
+                        "work",
+                        "slowers",
+                        "slow",
+                        "--json",
+                        "--exec",
+                        "sh",
+                        "-c",
+                        "touch \"$0\"; until [ -e \"$1\" ]; do sleep 0.1; done",
+                        started.toString(),
+                        mayEnd.toString()),
+                task -> new Thread(task).start());
+        Thread ctrlC = new Thread(() -> assertThatCode(interrupts::shutDown).doesNotThrowAnyException());
+        try {
+            await().atMost(LONG).until(() -> Files.exists(started));
+            double before = acknowledgeCalls();
+            await().atMost(LONG).until(() -> acknowledgeCalls() > before);
+            assertThat(ok(run("groups", "describe", "slowers")).out()).contains("slowers: queue, 1 worker");
+            ctrlC.start();
+            await().atMost(LONG).until(() -> ctrlC.getState() == Thread.State.TIMED_WAITING);
+        } finally {
+            Files.createFile(mayEnd);
+        }
+
+        assertThat(worker.get().status()).isZero();
+        assertThat(outcomes(worker.get())).singleElement().asString().endsWith("accepted");
+        ctrlC.join();
+    }
+
+    @Test
+    void setResetAndDeleteChangeAQueue() {
+        ok(run("queues", "create", "movers", "moves"));
+        ok(run("queues", "create", "stayers", "moves"));
+        produce("moves", "a\nb\nc\n");
+
+        assertThat(ok(run(
+                                "queues",
+                                "set",
+                                "movers",
+                                "--lock",
+                                "5m",
+                                "--dead-letters",
+                                "morgue",
+                                "share.redelivery.backoff.ms=1s,2s"))
+                        .out())
+                .contains("300000 (5m)", "1000,2000", "morgue");
+        ok(run("configs", "unset", "--group", "movers", "share.record.lock.duration.ms"));
+        assertThat(ok(run("configs", "show", "--group", "movers", "--changed")).out())
+                .contains("morgue")
+                .doesNotContain("lock");
+        ok(run("queues", "reset", "movers", "--to", "2", "--yes"));
+        assertThat(count("movers", "lag")).isEqualTo(1);
+        ok(run("groups", "reset-offsets", "movers", "--to", "earliest", "--yes"));
+        assertThat(count("movers", "lag")).isEqualTo(3);
+        assertThat(ok(run("groups", "list")).out()).containsPattern("movers +empty \\(queue\\)");
+
+        assertFails(run("queues", "delete", "movers"), 2, "queues delete: nobody can be asked");
+        ok(run("queues", "delete", "movers", "--yes"));
+
+        assertThat(ok(run("queues", "list", "--names")).out())
+                .contains("stayers")
+                .doesNotContain("movers");
+        assertThat(config("moves", "retention.consumed.by")).isEqualTo("stayers");
+        assertThat(ok(run("configs", "show", "--group", "movers", "--changed", "--json"))
+                        .out())
+                .isEmpty();
+    }
+
+    private static Ran work(String group, String topic, int deliveries, String script) {
+        Ran ran = run("queues", "work", group, topic, "--json", "--max", "" + deliveries, "--exec", "sh", "-c", script);
+        assertThat(ran.status()).as(ran.err()).isZero();
+        return ran;
+    }
+
+    private static List<String> outcomes(Ran worked) {
+        return worked.json().stream()
+                .map(one -> one.get("offset") + " x" + one.get("deliveryCount") + " "
+                        + one.get("outcome").asText())
+                .toList();
+    }
+
+    private static void letter(String group, String topic) {
+        produce(
+                "dlq.bills",
+                group + "\n",
+                "-H",
+                "__dlq.errors.group=" + group,
+                "-H",
+                "__dlq.errors.topic=" + topic,
+                "-H",
+                "__dlq.errors.partition=0");
+    }
+
+    private static double acknowledgeCalls() throws IOException {
+        try (InputStream metrics = URI.create("http://" + address() + "/metrics").toURL().openStream()) {
+            return new String(metrics.readAllBytes(), StandardCharsets.UTF_8).lines()
+                    .filter(line -> line.startsWith("minikafka_requests_total") && line.contains("\"acknowledge\""))
+                    .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+                    .sum();
+        }
+    }
+
+    private static long count(String group, String field) {
+        return ok(run("queues", "describe", group, "--json"))
+                .json()
+                .get(0)
+                .at("/partitions/0/" + field)
+                .asLong(-1);
+    }
+
+    private static String config(String topic, String name) {
+        return ok(run("configs", "show", topic, name, "--json"))
+                .json()
+                .get(0)
+                .get("value")
+                .asText();
+    }
+}
