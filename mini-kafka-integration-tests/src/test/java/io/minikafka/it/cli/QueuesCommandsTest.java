@@ -1,15 +1,16 @@
 package io.minikafka.it.cli;
 
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
-import java.net.URI;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.Terminals;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -266,8 +267,10 @@ final class QueuesCommandsTest extends CliTestBase {
     }
 
     private static double acknowledgeCalls() throws IOException {
-        try (InputStream metrics = URI.create("http://" + address() + "/metrics").toURL().openStream()) {
-            return new String(metrics.readAllBytes(), StandardCharsets.UTF_8).lines()
+        try (InputStream metrics =
+                URI.create("http://" + address() + "/metrics").toURL().openStream()) {
+            return new String(metrics.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
                     .filter(line -> line.startsWith("minikafka_requests_total") && line.contains("\"acknowledge\""))
                     .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
                     .sum();
