@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.doubles.RawClient;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -172,6 +173,29 @@ final class ShareGroupAdminTest extends KafkaTestBase {
         assertThat(groups.at("/0/partitions/0/oldestMs").isNumber()).isTrue();
         assertThat(groups.at("/1/error/code").asInt()).isEqualTo(Errors.GROUP_ID_NOT_FOUND.code());
         assertThat(offsets(new ListShareGroupOffsetsSpec())).isEqualTo(Map.of(FIRST, List.of(2L, 1L)));
+    }
+
+    @Test
+    void theStartIsChosenOnceAndAnAddedPartitionBeginsAtItsFirstRecord() throws Exception {
+        await().until(() ->
+                receive().isEmpty() && offsets(new ListShareGroupOffsetsSpec()).size() == 2);
+        assertThat(offsets(new ListShareGroupOffsetsSpec())).containsEntry(FIRST, List.of(3L, 0L));
+        restartBroker(() -> {});
+        call("createPartitions", "{topics:[{name:'jobs',partitions:3}]}");
+        call(
+                "produce",
+                "{partitions:[{topic:'jobs',partition:0,records:[{value:'d'}]},{topic:'jobs',partition:2,records:[{value:'e'}]}]}");
+
+        List<String> values = new ArrayList<>();
+        await().until(() -> values.addAll(receive()) && values.size() >= 2);
+
+        assertThat(values).containsExactlyInAnyOrder("d", "e");
+    }
+
+    private List<String> receive() throws IOException {
+        return call("receive", "{group:'mailers',topics:['jobs'],maxRecords:10,maxWaitMs:50}")
+                .get("records")
+                .findValuesAsText("value");
     }
 
     @Test
