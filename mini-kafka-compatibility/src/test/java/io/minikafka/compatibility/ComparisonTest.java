@@ -65,6 +65,7 @@ final class ComparisonTest {
                 new ClusterQuestions(clients, admin, answers).ask();
                 new WireQuestions(clients, answers).ask();
                 new TransactionQuestions(clients, admin, answers).ask();
+                new ShareQuestions(clients, admin, answers).ask();
             }
         }
         return answers.byQuestion();

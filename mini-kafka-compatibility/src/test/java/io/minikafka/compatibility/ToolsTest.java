@@ -47,6 +47,19 @@ final class ToolsTest {
                 .doesNotContain("exit");
     }
 
+    @Test
+    void kafkaConfigsSetsUpAShareGroup() {
+        String[] group = {"--entity-type", "groups", "--entity-name", "mailers"};
+
+        assertThat(configs(with(group, "--alter", "--add-config", "share.redelivery.backoff.ms=[1000,5000]")))
+                .contains("Completed updating config for group mailers");
+        assertThat(configs(with(group, "--describe"))).contains("share.redelivery.backoff.ms=1000,5000");
+        assertThat(configs("--describe", "--entity-type", "groups")).contains("group mailers");
+        assertThat(configs(with(group, "--describe", "--all"))).contains("share.delivery.count.limit=5");
+        assertThat(configs(with(group, "--alter", "--delete-config", "share.redelivery.backoff.ms")))
+                .doesNotContain("exit");
+    }
+
     private static String[] with(String[] entity, String... options) {
         return Stream.of(options, entity).flatMap(Stream::of).toArray(String[]::new);
     }

@@ -18,6 +18,7 @@ import org.apache.kafka.common.requests.RequestHeader;
 final class KafkaSamples {
     /** Fields without which a request reaches what it names; lists of them stay empty, and texts are null. */
     private static final Set<String> LEFT_OUT = Set.of(
+            "acknowledgement_batches",
             "assignments",
             "cursor",
             "host_filter",
@@ -53,6 +54,9 @@ final class KafkaSamples {
     byte[] frame(RequestHeader header) {
         ApiKeys api = header.apiKey();
         Struct request = sample(api.messageType.requestSchemas()[header.apiVersion()]);
+        if (api == ApiKeys.SHARE_FETCH || api == ApiKeys.SHARE_ACKNOWLEDGE) {
+            request.set("member_id", name).set("share_session_epoch", api == ApiKeys.SHARE_FETCH ? 0 : 1);
+        }
         RequestHeaderData head = header.data();
         int length = header.size() + request.sizeOf();
         ByteBuffer frame = ByteBuffer.allocate(Integer.BYTES + length).putInt(length);

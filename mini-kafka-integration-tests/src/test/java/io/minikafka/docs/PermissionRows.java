@@ -11,7 +11,7 @@ import java.util.Set;
 
 /**
  * What each method, API and route needs. {@code NAME} stands for a topic, a group and a transactional id, {@code ID} for the id of
- * the topic, {@code NEW} for a topic that does not exist.
+ * the topic, {@code NEW} for a topic that does not exist, {@code RECEIPT} for a receipt of the topic's first record.
  */
 final class PermissionRows {
     private static final String PARTITION = "topic:'NAME',partition:0";
@@ -33,13 +33,18 @@ final class PermissionRows {
      * @param use when there are several ways; empty otherwise
      * @param needs permissions with commas between them; {@code or} stands between alternatives. With {@code of each} the answer
      *     leaves out what the client may not see
-     * @param request params, a path, or how the sample of a Kafka request differs
+     * @param request params, a path with its body, or how the sample of a Kafka request differs
      */
     record Row(Kind kind, String entry, String use, String needs, String request) {
         List<Set<Permission>> waysIn() {
             return Arrays.stream(needs.replace(" of each", "").split(" or ", -1))
                     .map(Permission::allOf)
                     .toList();
+        }
+
+        /** Whether its group is a share group. */
+        boolean isOfQueues() {
+            return toString().matches("(?i).*(share|queue|receive|acknowledge).*");
         }
 
         boolean isList() {
@@ -132,12 +137,37 @@ final class PermissionRows {
                     "of loggers",
                     "ALTER_CONFIGS cluster",
                     "{validateOnly:true,brokers:[{loggers:true,set:{root:'INFO'}}]}"),
+            json("describeConfigs", "of a group", "DESCRIBE_CONFIGS group", "{groups:['NAME']}"),
+            json(
+                    "alterConfigs",
+                    "of a group",
+                    "ALTER_CONFIGS group",
+                    "{groups:[{name:'NAME',set:{'share.ordering':'key'}}]}"),
+            json(
+                    "alterConfigs",
+                    "names a dead-letter topic",
+                    "ALTER_CONFIGS group, WRITE topic",
+                    "{groups:[{name:'NAME',set:{'errors.deadletterqueue.topic.name':'NAME'}}]}"),
             json("describeLogDirs", "", "DESCRIBE cluster", "{}"),
             json(
                     "alterOffsets",
                     "",
                     "READ group, READ topic",
                     "{groupId:'NAME',partitions:[{" + PARTITION + ",to:'earliest'}]}"),
+            json(
+                    "alterOffsets",
+                    "of a share group",
+                    "READ group, READ topic",
+                    "{groupId:'NAME',share:true,partitions:[{" + PARTITION + ",to:'latest'}]}"),
+            json("receive", "", "READ group, READ topic", "{group:'NAME',topics:['NAME'],maxWaitMs:0}"),
+            json("acknowledge", "", "READ group, READ topic", "{group:'NAME',accept:['RECEIPT']}"),
+            json(
+                    "shareGroupHeartbeat",
+                    "",
+                    "READ group, DESCRIBE topic",
+                    "{groupId:'NAME',memberId:'m',memberEpoch:0,subscribedTopics:['NAME']}"),
+            json("describeQueues", "", "DESCRIBE group", "{groups:['NAME']}"),
+            json("deleteShareGroupOffsets", "", "DELETE group, READ topic", "{groupId:'NAME',topics:['NAME']}"),
             json("describeBroker", "", "DESCRIBE cluster", "{}"),
             json("describeHistory", "", "DESCRIBE cluster", "{}"),
             json(
@@ -198,6 +228,8 @@ final class PermissionRows {
                     "",
                     "CLUSTER_ACTION cluster",
                     "{" + PARTITION + ",topicId:'ID',producerId:1,producerEpoch:0,sinceMs:0}"),
+            json("loadQueue", "", "CLUSTER_ACTION cluster", "{}"),
+            json("writeQueue", "", "CLUSTER_ACTION cluster", "{}"),
             kafka("Produce", "", "WRITE topic"),
             new Row(KAFKA, "Produce", "in a transaction", "WRITE topic, WRITE transactional id", "transactional"),
             kafka("Fetch", "", "READ topic"),
@@ -231,14 +263,17 @@ final class PermissionRows {
             kafka("DeleteAcls", "", "ALTER cluster"),
             new Row(KAFKA, "DescribeConfigs", "of a topic", "DESCRIBE_CONFIGS topic", "resource 2"),
             new Row(KAFKA, "DescribeConfigs", "of a broker", "DESCRIBE_CONFIGS cluster", "resource 4"),
+            new Row(KAFKA, "DescribeConfigs", "of a group", "DESCRIBE_CONFIGS group", "resource 32"),
             new Row(KAFKA, "AlterConfigs", "of a topic", "ALTER_CONFIGS topic", "resource 2"),
             new Row(KAFKA, "AlterConfigs", "of a broker", "ALTER_CONFIGS cluster", "resource 4"),
+            new Row(KAFKA, "AlterConfigs", "of a group", "ALTER_CONFIGS group", "resource 32"),
             kafka("DescribeLogDirs", "", "DESCRIBE cluster"),
             kafka("CreatePartitions", "", "ALTER topic"),
             kafka("DeleteGroups", "", "DELETE group"),
             kafka("ElectLeaders", "", "ALTER cluster"),
             new Row(KAFKA, "IncrementalAlterConfigs", "of a topic", "ALTER_CONFIGS topic", "resource 2"),
             new Row(KAFKA, "IncrementalAlterConfigs", "of a broker", "ALTER_CONFIGS cluster", "resource 4"),
+            new Row(KAFKA, "IncrementalAlterConfigs", "of a group", "ALTER_CONFIGS group", "resource 32"),
             kafka("AlterPartitionReassignments", "", "ALTER cluster"),
             kafka("ListPartitionReassignments", "", "DESCRIBE cluster"),
             kafka("OffsetDelete", "", "DELETE group, READ topic"),
@@ -256,7 +291,24 @@ final class PermissionRows {
             kafka("ConsumerGroupDescribe", "", "DESCRIBE group"),
             kafka("ListConfigResources", "", "DESCRIBE_CONFIGS cluster"),
             kafka("DescribeTopicPartitions", "", "DESCRIBE topic"),
+            kafka("ShareGroupHeartbeat", "", "READ group, DESCRIBE topic"),
+            kafka("ShareGroupDescribe", "", "DESCRIBE group"),
+            kafka("ShareFetch", "", "READ group, READ topic"),
+            kafka("ShareAcknowledge", "", "READ group, READ topic"),
+            kafka("DescribeShareGroupOffsets", "", "DESCRIBE group, DESCRIBE topic"),
+            kafka("AlterShareGroupOffsets", "", "READ group, READ topic"),
+            kafka("DeleteShareGroupOffsets", "", "DELETE group, READ topic"),
             http("POST /rpc", "the method in it", "", "/rpc"),
+            http(
+                    "POST /queues/{…}/receive",
+                    "",
+                    "READ group, READ topic",
+                    "/queues/NAME/receive {topics:['NAME'],maxWaitMs:0}"),
+            http(
+                    "POST /queues/{…}/acknowledge",
+                    "",
+                    "READ group, READ topic",
+                    "/queues/NAME/acknowledge {accept:['RECEIPT']}"),
             http("GET /health/live", "", "", "/health/live"),
             http("GET /health/ready", "", "", "/health/ready"),
             http("GET /health/in-sync", "", "", "/health/in-sync"),

@@ -30,11 +30,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -121,7 +123,7 @@ final class PermissionTableTest {
     @ParameterizedTest
     @MethodSource("rows")
     void eachRequestNeedsExactlyWhatItsRowSays(Row row) throws Exception {
-        prepare();
+        prepare(row);
         for (Set<Permission> way : row.waysIn()) {
             for (Permission missing : way) {
                 Set<Permission> others = new HashSet<>(way);
@@ -140,23 +142,35 @@ final class PermissionTableTest {
         }
     }
 
-    private void prepare() throws IOException {
+    private void prepare(Row row) throws IOException {
         PERMISSIONS.allowEverything();
         try (RawClient client = new RawClient(broker.address())) {
             for (String[] call : new String[][] {
-                {"createTopics", "{topics:[{name:'NAME'}]}"},
+                {"createTopics", "{topics:[{name:'NAME',configs:{'errors.deadletterqueue.group.enable':'true'}}]}"},
                 {"produce", "{partitions:[{topic:'NAME',records:[{value:'1'}]}]}"},
-                {"offsetCommit", "{groupId:'NAME',partitions:[{topic:'NAME',partition:0,offset:1}]}"},
+                row.isOfQueues()
+                        ? new String[] {
+                            "alterOffsets",
+                            "{groupId:'NAME',share:true,partitions:[{topic:'NAME',partition:0,to:'earliest'}]}"
+                        }
+                        : new String[] {
+                            "offsetCommit", "{groupId:'NAME',partitions:[{topic:'NAME',partition:0,offset:1}]}"
+                        },
                 {"initProducerId", "{transactionalId:'NAME'}"}
             }) {
                 assertThat(client.call(call[0], filled(call[1])).result().toString())
-                        .doesNotContain("error");
+                        .doesNotContain("\"error\"");
             }
         }
     }
 
     private String filled(String request) {
+        UUID topicId = broker.state().registry().topicUuid(name).orElse(new UUID(0, 0));
+        ByteBuffer receipt = ByteBuffer.allocate(36)
+                .putLong(topicId.getMostSignificantBits())
+                .putLong(topicId.getLeastSignificantBits());
         return request.replace("NAME", name)
+                .replace("RECEIPT", Base64.getUrlEncoder().encodeToString(receipt.array()))
                 .replace("NEW", "new-" + name)
                 .replace("'ID'", "'" + broker.state().registry().topicId(name).orElse("") + "'");
     }
@@ -201,7 +215,15 @@ final class PermissionTableTest {
 
     private boolean isHttpRefused(Row row) throws IOException {
         try (RawHttp http = new RawHttp(broker.address())) {
-            String path = filled(row.request());
+            String[] pathAndBody = filled(row.request()).split(" ", 2);
+            String path = pathAndBody[0];
+            if (pathAndBody.length == 2) { // each element of it is refused alone
+                http.send(http.posted(
+                        path,
+                        "application/json",
+                        RawClient.JSON.readTree(pathAndBody[1]).toString()));
+                return REFUSED.matcher(http.read().body()).find();
+            }
             http.send(
                     row.entry().startsWith("POST")
                             ? http.posted(path, "application/json", "{}")
@@ -229,6 +251,9 @@ final class PermissionTableTest {
             ApiVersion offered =
                     ((ApiVersionsResponse) call(socket, samples, ApiKeys.API_VERSIONS, 0)).apiVersion(api.id);
             int version = api == ApiKeys.DELETE_TOPICS ? 5 : offered.maxVersion(); // later ones have names or ids
+            if (api == ApiKeys.SHARE_ACKNOWLEDGE) {
+                call(socket, samples, ApiKeys.SHARE_FETCH, version); // opens the session
+            }
             AbstractResponse answer = call(socket, samples, api, version);
             return row.isList()
                     ? !answer.toString().contains("'" + name + "'")

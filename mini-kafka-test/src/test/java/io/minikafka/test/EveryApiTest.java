@@ -54,7 +54,13 @@ final class EveryApiTest {
             "OffsetDelete",
             "OffsetFetch",
             "OffsetForLeaderEpoch",
-            "Produce");
+            "Produce",
+            "AlterShareGroupOffsets",
+            "DeleteShareGroupOffsets",
+            "DescribeShareGroupOffsets",
+            "ShareAcknowledge",
+            "ShareFetch",
+            "ShareGroupHeartbeat");
 
     private static final Set<String> NAME_GROUPS = Set.of(
             "ConsumerGroupDescribe",
@@ -68,7 +74,14 @@ final class EveryApiTest {
             "OffsetCommit",
             "OffsetDelete",
             "OffsetFetch",
-            "SyncGroup");
+            "SyncGroup",
+            "AlterShareGroupOffsets",
+            "DeleteShareGroupOffsets",
+            "DescribeShareGroupOffsets",
+            "ShareAcknowledge",
+            "ShareFetch",
+            "ShareGroupDescribe",
+            "ShareGroupHeartbeat");
 
     private static Uuid topicId; // later versions have it in place of the name
 

@@ -54,6 +54,10 @@ final class ApacheKafka implements TestedBroker {
                 "transaction.state.log.replication.factor=1",
                 "transaction.state.log.min.isr=1",
                 "transaction.state.log.num.partitions=4",
+                "group.share.min.heartbeat.interval.ms=500",
+                "group.share.heartbeat.interval.ms=500",
+                "group.share.min.record.lock.duration.ms=1000",
+                "share.coordinator.state.topic.min.isr=1",
                 "share.coordinator.state.topic.replication.factor=1",
                 "share.coordinator.state.topic.num.partitions=1");
         this.properties = Files.write(folder.resolve("server.properties"), lines);

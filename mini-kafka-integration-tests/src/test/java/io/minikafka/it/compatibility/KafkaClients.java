@@ -48,13 +48,13 @@ public final class KafkaClients {
         return Admin.create(config(settings));
     }
 
-    private Map<String, Object> config(String... settings) {
+    Map<String, Object> config(String... settings) {
         Map<String, Object> config = new HashMap<>(Map.of("bootstrap.servers", address));
         config.putAll(settings(settings));
         return config;
     }
 
-    private static Map<String, String> settings(String... settings) {
+    static Map<String, String> settings(String... settings) {
         Map<String, String> map = new HashMap<>();
         for (String setting : settings) {
             int equals = setting.indexOf('=');

@@ -83,6 +83,11 @@ final class ChangeAuditTest extends KafkaTestBase {
             "heartbeat",
             "leaveGroup",
             "consumerGroupHeartbeat",
+            "shareGroupHeartbeat",
+            "shareFetch",
+            "shareAcknowledge",
+            "receive",
+            "acknowledge",
             "initProducerId",
             "addPartitionsToTxn",
             "addOffsetsToTxn",
@@ -97,6 +102,8 @@ final class ChangeAuditTest extends KafkaTestBase {
             ApiMethod.BROKER_HEARTBEAT,
             ApiMethod.ALTER_PARTITIONS,
             ApiMethod.CHANGE_METADATA,
+            ApiMethod.LOAD_QUEUE,
+            ApiMethod.WRITE_QUEUE,
             ApiMethod.WRITE_TXN_MARKERS);
 
     private static final List<ApiMethod> AUDITED = Arrays.stream(ApiMethod.values())
@@ -105,7 +112,6 @@ final class ChangeAuditTest extends KafkaTestBase {
 
     /** Audited methods for which Kafka's protocol has no API. */
     private static final Set<ApiMethod> ONLY_IN_JSON_RPC = Set.of(
-            ApiMethod.ALTER_OFFSETS,
             ApiMethod.CREATE_USER,
             ApiMethod.CHANGE_PASSWORD,
             ApiMethod.DELETE_USER,
@@ -147,6 +153,7 @@ final class ChangeAuditTest extends KafkaTestBase {
         call("authenticate", "{user:'admin',password:'" + PASSWORD + "'}");
         call("createTopics", "{topics:[{name:'orders',partitions:1},{name:'old'}]}");
         call("offsetCommit", "{groupId:'idle',partitions:[{" + PARTITION + ",offset:0}]}");
+        call("alterOffsets", "{groupId:'mailers',share:true,partitions:[{" + PARTITION + ",to:'earliest'}]}");
         call("createUser", "{name:'ann'}");
         tokenId = call("createToken", "{user:'ann'}").get("id").asText();
         JsonNode producer = call("initProducerId", "{transactionalId:'payments'}");
@@ -187,6 +194,7 @@ final class ChangeAuditTest extends KafkaTestBase {
                         OK,
                         "{topics:[{name:'orders',set:{'max.message.bytes':'2000'}}],brokers:[{set:{'log.roll.ms':'604800000'}}]}"),
                 json("alterOffsets", "idle", OK, "{groupId:'idle',partitions:[{" + PARTITION + ",to:'latest'}]}"),
+                json("deleteShareGroupOffsets", "mailers", OK, "{groupId:'mailers',topics:['orders']}"),
                 json("deleteGroups", "idle", OK, "{groups:['idle']}"),
                 json("abortTransaction", "payments", OK, "{transactionalId:'payments'}"),
                 json("electLeaders", "orders", "ELECTION_NOT_NEEDED", "{partitions:[{" + PARTITION + "}]}"),
@@ -214,6 +222,9 @@ final class ChangeAuditTest extends KafkaTestBase {
         var config = Map.<ConfigResource, Collection<AlterConfigOp>>of(
                 new ConfigResource(ConfigResource.Type.TOPIC, "orders"),
                 List.of(new AlterConfigOp(new ConfigEntry("max.message.bytes", "2000"), AlterConfigOp.OpType.SET)));
+        var groupConfig = Map.<ConfigResource, Collection<AlterConfigOp>>of(
+                new ConfigResource(ConfigResource.Type.GROUP, "mailers"),
+                List.of(new AlterConfigOp(new ConfigEntry("share.ordering", "key"), AlterConfigOp.OpType.SET)));
         var user = new UserScramCredentialUpsertion(
                 "bob", new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096), PASSWORD);
         var quota = new ClientQuotaAlteration(
@@ -245,6 +256,20 @@ final class ChangeAuditTest extends KafkaTestBase {
                         "IncrementalAlterConfigs",
                         new Line("alterConfigs", "2000", OK),
                         admin -> admin.incrementalAlterConfigs(config).all()),
+                kafka(
+                        "IncrementalAlterConfigs",
+                        new Line("alterConfigs", "mailers", OK),
+                        admin -> admin.incrementalAlterConfigs(groupConfig).all()),
+                kafka(
+                        "AlterShareGroupOffsets",
+                        new Line("alterOffsets", "mailers", OK),
+                        admin -> admin.alterShareGroupOffsets("mailers", Map.of(ORDERS, 0L))
+                                .all()),
+                kafka(
+                        "DeleteShareGroupOffsets",
+                        new Line("deleteShareGroupOffsets", "mailers", OK),
+                        admin -> admin.deleteShareGroupOffsets("mailers", Set.of("orders"))
+                                .all()),
                 new KafkaCase("AlterConfigs", new Line("alterConfigs", "3000", OK), admin -> replaceConfigs()),
                 kafka(
                         "OffsetDelete",
