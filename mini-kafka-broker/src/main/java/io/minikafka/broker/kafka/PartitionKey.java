@@ -1,5 +1,6 @@
 package io.minikafka.broker.kafka;
 
+import io.minikafka.broker.topic.Partition;
 import java.util.UUID;
 
 /**
@@ -10,5 +11,9 @@ record PartitionKey(UUID topicId, String topic, int partition) {
     /** For share sessions, which know ids only. */
     static PartitionKey of(UUID topicId, int partition) {
         return new PartitionKey(topicId, "", partition);
+    }
+
+    static PartitionKey of(Partition partition) {
+        return of(partition.topicUuid(), partition.id().partition());
     }
 }

@@ -11,7 +11,6 @@ import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +21,7 @@ import java.util.function.BiConsumer;
 final class ShareAcknowledgements {
     private static final AcknowledgeType[] TYPES = AcknowledgeType.values();
 
-    private final Map<PartitionKey, Optional<BrokerException>> refusals = new LinkedHashMap<>();
+    private final Map<PartitionKey, Optional<BrokerException>> decided = new LinkedHashMap<>(); // without the queues
     private final List<Acknowledgements> accepted = new ArrayList<>();
     private final long holder;
     private final boolean renews;
@@ -43,10 +42,13 @@ final class ShareAcknowledgements {
         batches.forEach((key, ofPartition) -> {
             try {
                 Partition partition = topics.partition(access, AclOperation.READ, key.topicId(), key.partition());
-                accepted.add(new Acknowledgements(partition, ranges(ofPartition)));
-                refusals.put(key, Optional.empty());
+                if (ofPartition.isEmpty()) {
+                    decided.put(key, Optional.empty());
+                } else {
+                    accepted.add(new Acknowledgements(partition, ranges(ofPartition)));
+                }
             } catch (BrokerException e) {
-                refusals.put(key, Optional.of(e));
+                decided.put(key, Optional.of(e));
             }
         });
         return this;
@@ -108,7 +110,9 @@ final class ShareAcknowledgements {
      * @param ofAccepted in the order of {@link #accepted}
      */
     void outcomes(List<Optional<BrokerException>> ofAccepted, BiConsumer<PartitionKey, Optional<BrokerException>> to) {
-        Iterator<Optional<BrokerException>> next = ofAccepted.iterator();
-        refusals.forEach((key, refusal) -> to.accept(key, refusal.isPresent() ? refusal : next.next()));
+        decided.forEach(to);
+        for (int i = 0; i < accepted.size(); i++) {
+            to.accept(PartitionKey.of(accepted.get(i).partition()), ofAccepted.get(i));
+        }
     }
 }

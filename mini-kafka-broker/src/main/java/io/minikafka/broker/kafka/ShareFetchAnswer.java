@@ -3,7 +3,6 @@ package io.minikafka.broker.kafka;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.queue.Delivery;
 import io.minikafka.broker.queue.core.Acquired;
-import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.CurrentLeader;
 import io.minikafka.wire.Records;
@@ -63,10 +62,10 @@ final class ShareFetchAnswer {
 
     /** Answers the request with all that was added, and with the records and failures of the delivery. */
     void reply(Delivery delivery) {
-        delivery.failures().forEach((partition, failure) -> failed(key(partition), failure));
+        delivery.failures().forEach((partition, failure) -> failed(PartitionKey.of(partition), failure));
         for (int index = 0; index < delivery.parts().size(); index++) {
             Delivery.Part part = delivery.parts().get(index);
-            PartitionData data = data(key(part.partition()));
+            PartitionData data = data(PartitionKey.of(part.partition()));
             data.records = new PartRecords(index, part.region().sizeInBytes());
             data.acquiredRecords =
                     part.ranges().stream().map(ShareFetchAnswer::acquired).toList();
@@ -103,10 +102,6 @@ final class ShareFetchAnswer {
                 .computeIfAbsent(key.partition(), index -> new PartitionData());
         data.partitionIndex = key.partition();
         return data;
-    }
-
-    private static PartitionKey key(Partition partition) {
-        return PartitionKey.of(partition.topicUuid(), partition.id().partition());
     }
 
     private static AcquiredRecords acquired(Acquired.Range range) {
