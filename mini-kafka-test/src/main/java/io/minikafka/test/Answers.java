@@ -3,6 +3,7 @@ package io.minikafka.test;
 import io.minikafka.common.error.BrokerException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 
 /** What the broker answers to the test itself. */
 final class Answers {
@@ -14,6 +15,15 @@ final class Answers {
             return answer.join();
         } catch (CompletionException e) {
             throw refused(BrokerException.of(e));
+        }
+    }
+
+    /** The same for a call that may also refuse at once. */
+    static <T> T await(Supplier<CompletableFuture<T>> call) {
+        try {
+            return await(call.get());
+        } catch (BrokerException e) {
+            throw refused(e);
         }
     }
 

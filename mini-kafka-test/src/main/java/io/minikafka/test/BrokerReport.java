@@ -1,9 +1,13 @@
 package io.minikafka.test;
 
 import io.minikafka.broker.security.Access;
+import io.minikafka.common.QueueCount;
 import io.minikafka.common.api.DescribeGroups;
+import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.api.ListGroups;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** What the broker knows, for the message of a test that has waited in vain. */
 final class BrokerReport {
@@ -58,12 +62,33 @@ final class BrokerReport {
         if (groups.isEmpty()) {
             return line("There are no consumer groups");
         }
-        List<String> ids =
-                groups.stream().map(group -> group.groupId).limit(MAX_GROUPS).toList();
-        Answers.await(broker.groups().describe(Access.BROKER, new DescribeGroups.Request(ids)))
-                .groups
-                .forEach(this::group);
+        for (ListGroups.Group group : groups.subList(0, Math.min(groups.size(), MAX_GROUPS))) {
+            if (group.type.equals("share")) {
+                queue(broker.queues().describe(group.groupId));
+            } else {
+                DescribeGroups.Request request = new DescribeGroups.Request(List.of(group.groupId));
+                Answers.await(broker.groups().describe(Access.BROKER, request))
+                        .groups
+                        .forEach(this::group);
+            }
+        }
         return this;
+    }
+
+    private void queue(DescribeQueues.Group queue) {
+        line("Queue " + queue.groupId + " is " + queue.state + ", workers: "
+                + queue.members.stream().map(this::member).toList());
+        for (DescribeQueues.Partition partition : queue.partitions) {
+            long start = partition.progress.startOffset;
+            line("  " + partition.partition + (start < 0 ? " not begun" : " finished before " + start) + " of "
+                    + partition.progress.endOffset
+                    + Arrays.stream(QueueCount.values())
+                            .filter(count -> partition.count(count) > 0)
+                            .map(count -> ", " + count.wireName() + " " + partition.count(count))
+                            .collect(Collectors.joining()));
+            partition.limits.forEach(limit -> line("    has reached " + limit));
+            partition.deadLetterError.ifPresent(error -> line("    cannot copy dead records: " + error));
+        }
     }
 
     private void group(DescribeGroups.Group group) {

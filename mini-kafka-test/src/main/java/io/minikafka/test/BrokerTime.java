@@ -1,6 +1,5 @@
 package io.minikafka.test;
 
-import io.minikafka.broker.clock.TestClock;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -9,22 +8,22 @@ import java.time.Instant;
  * what they send after it is new, and their sessions continue. Threads: any.
  */
 public final class BrokerTime {
-    private final TestClock clock;
+    private final RunningBroker broker;
 
-    BrokerTime(TestClock clock) {
-        this.clock = clock;
+    BrokerTime(RunningBroker broker) {
+        this.broker = broker;
     }
 
     /**
      * Moves the broker's clock ahead. When this returns, the broker has done everything that was due in this time, in
-     * the right order: retention, compaction, the timeouts of transactions, and the expiry of commits and of silent
-     * members.
+     * the right order: retention, compaction, the timeouts of transactions, the expiry of commits and of silent
+     * members, the backoffs and delays of queues, and the deletion of what they have finished. The locks of workers stay.
      */
     public void advance(Duration time) {
-        clock.advance(time);
+        broker.advance(time);
     }
 
     public Instant now() {
-        return clock.instant();
+        return broker.clock().instant();
     }
 }

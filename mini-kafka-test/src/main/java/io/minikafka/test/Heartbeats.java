@@ -1,10 +1,13 @@
 package io.minikafka.test;
 
 import io.minikafka.common.api.ConsumerGroupHeartbeat;
+import io.minikafka.common.api.ShareGroupHeartbeat;
 import io.minikafka.wire.message.ConsumerGroupHeartbeatRequest;
 import io.minikafka.wire.message.ConsumerGroupHeartbeatResponse;
 import io.minikafka.wire.message.HeartbeatRequest;
 import io.minikafka.wire.message.HeartbeatResponse;
+import io.minikafka.wire.message.ShareGroupHeartbeatRequest;
+import io.minikafka.wire.message.ShareGroupHeartbeatResponse;
 import java.util.Optional;
 
 /** Answers that tell a member of a group that nothing has changed. */
@@ -27,6 +30,17 @@ final class Heartbeats {
             answer.memberEpoch = heartbeat.memberEpoch;
             answer.heartbeatIntervalMs = INTERVAL_MS;
             return Optional.of(answer);
+        }
+        if (request instanceof ShareGroupHeartbeatRequest heartbeat && heartbeat.memberEpoch > 0) {
+            ShareGroupHeartbeatResponse answer = new ShareGroupHeartbeatResponse();
+            answer.memberId = heartbeat.memberId;
+            answer.memberEpoch = heartbeat.memberEpoch;
+            answer.heartbeatIntervalMs = INTERVAL_MS;
+            return Optional.of(answer);
+        }
+        if (request instanceof ShareGroupHeartbeat.Request heartbeat && heartbeat.memberEpoch > 0) {
+            return Optional.of(new ConsumerGroupHeartbeat.Result(
+                    heartbeat.memberId, heartbeat.memberEpoch, INTERVAL_MS, Optional.empty()));
         }
         if (request instanceof ConsumerGroupHeartbeat.Request heartbeat && heartbeat.memberEpoch > 0) {
             return Optional.of(new ConsumerGroupHeartbeat.Result(

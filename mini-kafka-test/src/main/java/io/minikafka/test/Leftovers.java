@@ -50,6 +50,10 @@ final class Leftovers {
                     .forEach(group -> removeMembers(group, closed, groups));
         }
         Answers.await(groups.delete(Access.BROKER, new DeleteGroups.Request(all))); // refuses those with members
+        state.queues().ifUsed().ifPresent(queues -> {
+            List<String> staying = Answers.await(groups.shareGroupIds());
+            all.stream().filter(id -> !staying.contains(id)).forEach(id -> Answers.await(queues.unload(id)));
+        });
     }
 
     /** A consumer with {@code read_committed} would not get the records of the next test before they end. */

@@ -4,9 +4,11 @@ import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.RequestHook;
 import io.minikafka.common.api.ConsumerGroupHeartbeat;
+import io.minikafka.common.api.ShareGroupHeartbeat;
 import io.minikafka.wire.message.ConsumerGroupHeartbeatRequest;
 import io.minikafka.wire.message.HeartbeatRequest;
 import io.minikafka.wire.message.JoinGroupRequest;
+import io.minikafka.wire.message.ShareGroupHeartbeatRequest;
 import io.minikafka.wire.message.SyncGroupRequest;
 import io.netty.channel.EventLoop;
 import java.util.Map;
@@ -51,6 +53,10 @@ final class MemberConnections implements RequestHook {
         } else if (request instanceof HeartbeatRequest heartbeat) {
             return heartbeat.memberId;
         } else if (request instanceof ConsumerGroupHeartbeatRequest heartbeat) {
+            return heartbeat.memberId;
+        } else if (request instanceof ShareGroupHeartbeatRequest heartbeat) {
+            return heartbeat.memberId;
+        } else if (request instanceof ShareGroupHeartbeat.Request heartbeat) {
             return heartbeat.memberId;
         }
         return request instanceof ConsumerGroupHeartbeat.Request heartbeat ? heartbeat.memberId : "";

@@ -122,9 +122,15 @@ public final class MiniKafka implements AutoCloseable {
         return new TestGroup(this, groupId);
     }
 
+    /** A share group. */
+    public TestQueue queue(String groupId) {
+        return new TestQueue(this, groupId);
+    }
+
     /**
      * Waits until consumers of the group read every partition of their topics. After that they miss no record, not even
-     * with {@code auto.offset.reset=latest}. Waiting for the assignment alone would not be enough.
+     * with {@code auto.offset.reset=latest}. Waiting for the assignment alone would not be enough. The same holds for the
+     * workers of a share group.
      *
      * @throws AssertionError after 10 s, with what the broker knows. {@code -Dminikafka.test.timeout=30s} makes it 30 s
      */
@@ -135,7 +141,7 @@ public final class MiniKafka implements AutoCloseable {
 
     /** The broker's clock, which a test can move ahead. */
     public BrokerTime clock() {
-        return new BrokerTime(broker.clock());
+        return new BrokerTime(broker);
     }
 
     /** The faults of the broker and its connections in this test. */

@@ -25,7 +25,7 @@ public @interface MiniKafkaTest {
     enum Reset {
         /**
          * Before each test method, and before its {@code @BeforeEach}. Records, commits of groups without members, and faults
-         * go; topics and members stay.
+         * go, and so do share groups without members; topics, members and the configs of groups stay.
          */
         EACH_TEST,
         /** Never: for test methods that run in parallel. */

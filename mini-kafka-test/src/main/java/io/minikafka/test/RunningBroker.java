@@ -6,6 +6,8 @@ import io.minikafka.broker.BrokerState;
 import io.minikafka.broker.clock.TestClock;
 import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.group.GroupCoordinator;
+import io.minikafka.broker.topic.ConfigViews;
+import io.minikafka.broker.topic.GroupChanges;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.topic.Topics;
 import io.minikafka.common.TopicPartition;
@@ -13,6 +15,7 @@ import io.minikafka.test.log.BrokerLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -158,6 +161,26 @@ final class RunningBroker implements AutoCloseable {
 
     GroupCoordinator groups() {
         return state().groups();
+    }
+
+    BrokerQueues queues() {
+        return new BrokerQueues(state(), clock);
+    }
+
+    ConfigViews configs() {
+        return state().configs();
+    }
+
+    GroupChanges groupChanges() {
+        return state().groupChanges();
+    }
+
+    /** Moves the clock, and returns when the broker has done what was due. */
+    void advance(Duration time) {
+        clock.advance(time);
+        if (!closed) {
+            Answers.await(state().deleteConsumed().get()); // its timer runs in real time
+        }
     }
 
     private BrokerState state() {

@@ -25,7 +25,7 @@ public final class TestGroup {
     /** See {@link MiniKafka#awaitAssigned}. */
     public void awaitAssigned() {
         Await.until(
-                () -> isReading(described()),
+                () -> isReading(described()) || kafka.queue(id).hasBegun(),
                 () -> explain(
                         "awaitAssigned(\"" + id + "\"): " + Await.limitText() + " later not every partition is read."));
     }

@@ -80,14 +80,21 @@ final class TestSettings {
                 "auto.offset.reset", "earliest",
                 "commit.interval.ms", "100",
                 "state.dir", streamsFolder));
+        properties.putAll(pairs(namesAndValues));
+        return properties;
+    }
+
+    /** Reads a name, its value, the next name … */
+    static Map<String, String> pairs(String[] namesAndValues) {
         if (namesAndValues.length % 2 != 0) {
             throw new IllegalArgumentException(
                     "there is no value for the last of these names, each of which needs one: "
                             + Arrays.toString(namesAndValues));
         }
+        Map<String, String> pairs = new HashMap<>();
         for (int i = 0; i < namesAndValues.length; i += 2) {
-            properties.setProperty(namesAndValues[i], namesAndValues[i + 1]);
+            pairs.put(namesAndValues[i], namesAndValues[i + 1]);
         }
-        return properties;
+        return pairs;
     }
 }
