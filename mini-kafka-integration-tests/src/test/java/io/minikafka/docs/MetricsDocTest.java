@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minikafka.broker.Broker;
 import io.minikafka.broker.TestCluster;
 import io.minikafka.consumer.MiniKafkaConsumer;
+import io.minikafka.doubles.RawHttp;
 import io.minikafka.it.clients.Clients;
 import io.minikafka.producer.MiniKafkaProducer;
 import io.minikafka.producer.ProducerRecord;
@@ -59,6 +60,20 @@ final class MetricsDocTest {
             consumer.subscribe(List.of("orders"));
             await().until(() -> !consumer.poll(Duration.ofMillis(50)).isEmpty());
             consumer.commitSync();
+        }
+        aQueueAtItsLimit();
+    }
+
+    private void aQueueAtItsLimit() throws Exception {
+        try (RawHttp http = new RawHttp(broker.address())) {
+            http.rpc(
+                    "alterConfigs",
+                    "{\"groups\":[{\"name\":\"mailers\",\"set\":{\"share.auto.offset.reset\":\"earliest\","
+                            + "\"share.partition.max.record.locks\":\"1\",\"share.record.lock.duration.ms\":\"3600000\"}}]}");
+            await().atMost(Duration.ofSeconds(40)).pollInSameThread().until(() -> {
+                http.rpc("receive", "{\"group\":\"mailers\",\"topics\":[\"orders\"],\"maxWaitMs\":100}");
+                return http.rpc("describeQueues", "{\"groups\":[\"mailers\"]}").findValue("setting") != null;
+            });
         }
     }
 

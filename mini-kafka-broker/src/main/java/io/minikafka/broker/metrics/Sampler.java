@@ -47,14 +47,6 @@ public final class Sampler {
 
     public Sampler(
             Supplier<CompletableFuture<List<GroupObservation>>> groups,
-            Supplier<List<Partition>> partitions,
-            TimerClock clock,
-            EventExecutor view) {
-        this(groups, () -> CompletableFuture.completedFuture(List.of()), partitions, clock, view);
-    }
-
-    public Sampler(
-            Supplier<CompletableFuture<List<GroupObservation>>> groups,
             Supplier<CompletableFuture<List<DescribeQueues.Group>>> queues,
             Supplier<List<Partition>> partitions,
             TimerClock clock,
