@@ -16,7 +16,7 @@ import { poll } from './poll.js';
  *   partitions: GroupPartition[], rebalances: any[]}} Group
  * @typedef {{
  *   timeMs: number, dir: string, totalBytes: number, usableBytes: number,
- *   partitions: LogDir[], topics: Map<string, TopicSum>, groups: Group[],
+ *   partitions: LogDir[], topics: Map<string, TopicSum>, groups: Group[], queues: import('./components/queues.js').Queue[],
  *   recordsPerS: number, bytesPerS: number, consumedPerS: number | null,
  *   cluster: import('./cluster.js').Cluster | null,
  * }} Sample rates are those since the sample before; the first has none, as 0
@@ -74,7 +74,7 @@ export function onSamples(signal, onSample, onError = () => {}) {
 }
 
 async function sample() {
-    const [logs, groups] = await Promise.all([describeLogs(call, {}), allGroups()]);
+    const [logs, { groups, queues }] = await Promise.all([describeLogs(call, {}), allGroups()]);
     const cluster = logs.dirs ? await loadCluster(logs.dirs) : null;
     const timeMs = Date.now();
     const before = samples.last;
@@ -101,6 +101,7 @@ async function sample() {
         cluster,
         topics,
         groups,
+        queues,
         recordsPerS: records,
         bytesPerS: size,
         consumedPerS: before && seconds > 0 ? consumed(before.groups, groups) / seconds : null,
@@ -137,11 +138,25 @@ async function loadHistory(untilMs) {
     }
 }
 
-/** @returns {Promise<Group[]>} */
+/** @returns {Promise<Pick<Sample, 'groups' | 'queues'>>} consumer groups, and share groups */
 async function allGroups() {
-    const { groups } = await call('listGroups', {});
-    const ids = groups.map((/** @type {Group} */ group) => group.groupId).slice(0, GROUPS_AT_ONCE);
-    return ids.length === 0 ? [] : (await call('describeGroups', { groups: ids })).groups;
+    /** @type {{groups: Group[]}} */
+    const listed = await call('listGroups', {});
+    const [groups, queues] = await Promise.all([
+        described('describeGroups', listed.groups.filter((group) => group.type !== 'share')),
+        described('describeQueues', listed.groups.filter((group) => group.type === 'share')),
+    ]);
+    return { groups, queues: queues.filter((queue) => !queue.error) }; // deleted meanwhile
+}
+
+/**
+ * @param {string} method
+ * @param {Group[]} groups
+ * @returns {Promise<any[]>}
+ */
+async function described(method, groups) {
+    const ids = groups.map((group) => group.groupId).slice(0, GROUPS_AT_ONCE);
+    return ids.length === 0 ? [] : (await call(method, { groups: ids })).groups;
 }
 
 /** @param {LogDir[]} partitions */

@@ -1,7 +1,11 @@
 // @ts-check
+import { callForOne } from '../api.js';
 import { h, setText } from '../dom.js';
 import { duration } from '../format.js';
 import { link } from '../router.js';
+import { refresh } from '../samples.js';
+import { confirmByName } from './form-dialog.js';
+import { notify } from './notices.js';
 
 /** What the pages about groups share. */
 
@@ -27,4 +31,26 @@ export function groupName(groupId) {
 /** @param {{groupId: string}} group */
 export function groupLink({ groupId }) {
     return h('a', { href: link(['groups', groupId]) }, groupName(groupId));
+}
+
+/**
+ * @param {string} groupId
+ * @param {'group' | 'queue'} kind
+ * @param {string} warning
+ */
+export function confirmGroupDeletion(groupId, kind, warning) {
+    const name = groupName(groupId);
+    confirmByName({
+        title: `Delete a ${kind}`,
+        warning,
+        name,
+        submit: `Delete the ${kind}`,
+        call: { method: 'deleteGroups', params: { groups: [groupId] } },
+        run: async ({ method, params }) => {
+            await callForOne(method, params, 'groups');
+            notify(`${kind === 'group' ? 'Group' : 'Queue'} ${name} is deleted.`);
+            refresh();
+            location.replace(`#/${kind}s`); // in place of the dialog, see dialog.js
+        },
+    });
 }

@@ -1,10 +1,15 @@
 // @ts-check
+import { callForOne } from '../api.js';
 import { h, setText } from '../dom.js';
+import { poll } from '../poll.js';
+import { field } from './fields.js';
+import { formDialog } from './form-dialog.js';
+import { notify } from './notices.js';
 import { panel } from './panel.js';
 import { table } from './table.js';
 
 /**
- * Settings with where their values come from and what they mean, of a topic or of the broker.
+ * Settings with where their values come from and what they mean, of a topic, a group or the broker.
  *
  * @typedef {{name: string, value: string, default: string, source: string, readOnly: boolean, doc: string, sensitive?: boolean}} Entry
  */
@@ -79,4 +84,57 @@ export function settingsPanel(title, calls, action) {
             show();
         },
     };
+}
+
+/**
+ * The settings of a topic or a group, each with a button that changes it.
+ *
+ * @param {'topics' | 'groups'} kind
+ * @param {string} name
+ * @param {AbortSignal} signal
+ * @param {(entries: Entry[]) => Entry[]} [onEntries] gets them after each load, and returns those to show
+ */
+export function editableSettings(kind, name, signal, onEntries = (entries) => entries) {
+    const describe = { method: 'describeConfigs', params: { [kind]: [name] } };
+    const settings = settingsPanel('Settings', () => describe, (entry) => !entry.readOnly && h('button', {
+        type: 'button', class: 'quiet', 'aria-label': `Change ${entry.name}`,
+        onclick: () => changeDialog(kind, name, settings.get(entry.name) ?? entry, reload),
+    }, 'Change'));
+    const reload = poll(async () => {
+        const { configs } = await callForOne(describe.method, describe.params, kind, signal);
+        settings.update(onEntries(configs));
+    }, { everyMs: 10_000, signal, onError: settings.fail });
+    return settings.root;
+}
+
+/**
+ * @param {'topics' | 'groups'} kind
+ * @param {string} name
+ * @param {Entry} entry
+ * @param {() => void} done
+ */
+function changeDialog(kind, name, entry, done) {
+    const value = h('input', { type: 'text', name: 'value', value: entry.value, autocomplete: 'off', spellcheck: 'false', autofocus: true });
+    const times = entry.name.endsWith('.ms') ? ' Durations such as 90s, 12h or 7d are possible.' : '';
+    const unset = h('input', { type: 'checkbox', name: 'unset', onchange: () => (value.disabled = unset.checked) });
+    formDialog({
+        title: `Change ${entry.name}`,
+        fields: [
+            h('p', {}, entry.doc),
+            field('Value', value, `The broker’s: ${entry.default || 'none'}.${times}`),
+            ['topic', 'group'].includes(entry.source) && h('label', { class: 'check' }, unset, 'Go by the broker again'),
+        ],
+        submit: 'Change',
+        calls: () => {
+            const change = unset.checked
+                ? { unset: [entry.name] }
+                : { set: { [entry.name]: value.value.split(',').map((/** @type {string} */ part) => settingValue(entry.name, part)).join() } };
+            return { method: 'alterConfigs', params: { [kind]: [{ name, ...change }] } };
+        },
+        run: async ({ method, params }) => {
+            await callForOne(method, params, kind);
+            notify(`${entry.name} of ${name} is changed.`);
+            done();
+        },
+    });
 }

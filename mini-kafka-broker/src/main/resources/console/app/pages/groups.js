@@ -2,8 +2,8 @@
 import { ageOf, groupLink, stateBadge } from '../components/groups.js';
 import { heading, panel } from '../components/panel.js';
 import { table } from '../components/table.js';
-import { fill, h } from '../dom.js';
-import { count } from '../format.js';
+import { fill, h, setText } from '../dom.js';
+import { count, counted } from '../format.js';
 import { lagOf, oldestOf, onSamples } from '../samples.js';
 import { groupPage } from './group/group.js';
 
@@ -44,11 +44,14 @@ function groupsPage({ root, signal, title }) {
     const all = panel('All groups', {
         calls: () => [{ method: 'listGroups', params: {} }, { method: 'describeGroups', params: { groups: ids } }],
     }, groups.root);
-    fill(root, heading('Groups'), all.root);
+    const queues = h('a', { class: 'button quiet', href: '#/queues', id: 'share-groups', hidden: true });
+    fill(root, heading('Groups', queues), all.root);
     onSamples(signal, (s) => {
         all.works();
         ids = s.groups.map((g) => g.groupId);
         groups.update(s.groups);
+        queues.hidden = s.queues.length === 0;
+        setText(queues, `${counted(s.queues.length, 'share group')} under Queues`);
     }, all.fail);
 }
 

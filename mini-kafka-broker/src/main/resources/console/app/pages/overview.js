@@ -5,6 +5,7 @@ import { chart } from '../components/chart.js';
 import { errorBox } from '../components/errors.js';
 import { ageOf, groupLink } from '../components/groups.js';
 import { figure, heading, panel } from '../components/panel.js';
+import { describeQueues, queuesTable, total } from '../components/queues.js';
 import { table } from '../components/table.js';
 import { isInternal } from '../components/topics.js';
 import { connection } from '../connection.js';
@@ -75,6 +76,10 @@ export function overviewPage({ root, signal, title }) {
         most: 8,
     });
 
+    const queues = queuesTable('Queues by their unfinished records', 8);
+    const queuesPanel = panel('Queues', { id: 'queues', calls: () => describeQueues(samples.last?.queues ?? []) }, queues.root);
+    queuesPanel.root.hidden = true;
+
     const brokers = brokersPanel();
     const lacking = lackingPanel();
 
@@ -88,7 +93,8 @@ export function overviewPage({ root, signal, title }) {
             recordsPanel.root,
             panel('Growth', { calls: () => CALLS[0] }, size.root).root,
             panel('Busiest topics', { calls: () => CALLS[0] }, busiest.root).root,
-            panel('Groups', { calls: () => describeGroups(samples.last) }, behind.root).root));
+            panel('Groups', { calls: () => describeGroups(samples.last) }, behind.root).root),
+        queuesPanel.root);
 
     onSamples(signal, (s) => {
         recordsPanel.works();
@@ -115,6 +121,8 @@ export function overviewPage({ root, signal, title }) {
         size.update(times, [samples.history.map((p) => p.bytesPerS)]);
         busiest.update(own.sort((a, b) => b.recordsPerS - a.recordsPerS || b.records - a.records));
         behind.update([...s.groups].sort((a, b) => lagOf(b) - lagOf(a)));
+        queuesPanel.root.hidden = s.queues.length === 0;
+        queues.update([...s.queues].sort((a, b) => total(b.partitions, 'lag') - total(a.partitions, 'lag')));
     }, recordsPanel.fail);
 
     const showAway = () => {

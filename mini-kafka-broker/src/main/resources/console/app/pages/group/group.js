@@ -1,16 +1,14 @@
 // @ts-check
 import { callForOne } from '../../api.js';
 import { chart } from '../../components/chart.js';
-import { confirmByName } from '../../components/form-dialog.js';
-import { ageOf, groupName, stateBadge } from '../../components/groups.js';
-import { notify } from '../../components/notices.js';
+import { ageOf, confirmGroupDeletion, groupName, stateBadge } from '../../components/groups.js';
 import { figure, heading, panel } from '../../components/panel.js';
 import { table } from '../../components/table.js';
 import { fill, h, setText } from '../../dom.js';
 import { count, counted, short } from '../../format.js';
 import { poll } from '../../poll.js';
 import { link } from '../../router.js';
-import { lagOf, oldestOf, refresh, samples, waitsForTransaction } from '../../samples.js';
+import { lagOf, oldestOf, onSamples, refresh, samples, waitsForTransaction } from '../../samples.js';
 import { board, memberNames } from './board.js';
 import { historyOf } from './history.js';
 import { resetDialog } from './reset.js';
@@ -82,6 +80,10 @@ export function groupPage({ root, path, signal, title }) {
         show(now);
     }, { everyMs: 1000, signal, onError: ownersPanel.fail });
 
+    onSamples(signal, (s) => {
+        if (s.queues.some((q) => q.groupId === groupId)) location.replace(link(['queues', groupId]));
+    });
+
     function reload() {
         again();
         refresh();
@@ -114,19 +116,7 @@ export function groupPage({ root, path, signal, title }) {
     }
 
     function deleteGroup() {
-        confirmByName({
-            title: 'Delete a group',
-            warning: 'What it has committed is gone for good. Its members have to have left.',
-            name,
-            submit: 'Delete the group',
-            call: { method: 'deleteGroups', params: { groups: [groupId] } },
-            run: async ({ method, params }) => {
-                await callForOne(method, params, 'groups');
-                notify(`Group ${name} is deleted.`);
-                refresh();
-                location.replace('#/groups'); // in place of the dialog, see dialog.js
-            },
-        });
+        confirmGroupDeletion(groupId, 'group', 'What it has committed is gone for good. Its members have to have left.');
     }
 }
 

@@ -1,6 +1,7 @@
 // @ts-check
 import { ageOf, groupLink, stateBadge } from '../../components/groups.js';
 import { panel } from '../../components/panel.js';
+import { describeQueues, queuesTable } from '../../components/queues.js';
 import { table } from '../../components/table.js';
 import { fill, h } from '../../dom.js';
 import { count } from '../../format.js';
@@ -8,6 +9,7 @@ import { lagOf, oldestOf, onSamples } from '../../samples.js';
 
 /**
  * The groups that read a topic: those whose members own partitions of it, and those that have committed offsets for it.
+ * Share groups have a table of their own.
  *
  * @param {import('./topic.js').Tab} tab
  */
@@ -31,15 +33,34 @@ export function groupsTab({ root, topic, signal }) {
         cards: true,
     });
     const all = panel('Groups', { calls: () => ({ method: 'describeGroups', params: { groups: ids } }) }, groups.root);
-    fill(root, all.root);
+    /** @type {import('../../components/queues.js').Queue[]} */
+    let shareGroups = [];
+    const queues = queuesTable(`Queues that read ${topic}`);
+    const queuesPanel = panel('Queues', { id: 'queues', calls: () => describeQueues(shareGroups) }, queues.root);
+    queuesPanel.root.hidden = true;
+    fill(root, h('div', { class: 'page' }, all.root, queuesPanel.root));
     onSamples(signal, (s) => {
         all.works();
-        const readers = s.groups
-            .map((g) => ({ ...g, partitions: g.partitions.filter((p) => p.topic === topic) }))
-            .filter((g) => g.partitions.length > 0);
+        const readers = readersOf(topic, s.groups);
         ids = readers.map((g) => g.groupId);
         groups.update(readers);
+        shareGroups = readersOf(topic, s.queues);
+        queues.update(shareGroups);
+        queuesPanel.root.hidden = shareGroups.length === 0;
+        all.root.hidden = readers.length === 0 && shareGroups.length > 0;
     }, all.fail);
+}
+
+/**
+ * @template {{partitions: {topic: string}[]}} G
+ * @param {string} topic
+ * @param {G[]} groups
+ * @returns {G[]} each with the partitions of this topic alone
+ */
+function readersOf(topic, groups) {
+    return groups
+        .map((g) => ({ ...g, partitions: g.partitions.filter((p) => p.topic === topic) }))
+        .filter((g) => g.partitions.length > 0);
 }
 
 /** @param {import('../../samples.js').Group} group */

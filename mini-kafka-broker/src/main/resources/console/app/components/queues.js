@@ -1,0 +1,103 @@
+// @ts-check
+import { h, setText } from '../dom.js';
+import { count } from '../format.js';
+import { link } from '../router.js';
+import { ageOf, groupName } from './groups.js';
+import { table } from './table.js';
+
+/**
+ * What the pages about queues share. A queue is a share group, as `describeQueues` returns it.
+ *
+ * @typedef {'lag' | 'ready' | 'held' | 'waitingBackoff' | 'waitingDelay' | 'waitingKey' | 'dead' | 'deadLettered' | 'dropped'
+ *   | 'expired' | 'unreadableDelays'} Count
+ * @typedef {Record<Count, number> & {topic: string, partition: number, startOffset: number, endOffset: number,
+ *   oldestMs: number | null, limits: {setting: string, offset: number | null}[], deadLetterError: string | null}} QueuePartition
+ * @typedef {{memberId: string, clientId: string, host: string, subscribedTopics: string[]}} Worker
+ * @typedef {{groupId: string, state: string, members: Worker[], partitions: QueuePartition[]}} Queue
+ */
+
+/** @type {Count[]} */
+export const WAITING = ['waitingBackoff', 'waitingDelay', 'waitingKey'];
+
+/**
+ * @param {QueuePartition[]} partitions
+ * @param {...Count} counts
+ */
+export function total(partitions, ...counts) {
+    return partitions.reduce((sum, p) => counts.reduce((more, name) => more + p[name], sum), 0);
+}
+
+/** @param {QueuePartition[]} partitions the age of their oldest unfinished record: 0 if there is none, null if it is unknown */
+export function oldestUnfinished(partitions) {
+    const ages = partitions.flatMap((p) => p.oldestMs ?? []);
+    return ages.length > 0 ? Math.max(1, ...ages) : total(partitions, 'lag') === 0 ? 0 : null;
+}
+
+/**
+ * Shows the worst that is true of a queue.
+ *
+ * @param {HTMLElement} badge
+ * @param {Queue} queue
+ */
+export function queueBadge(badge, { state, partitions }) {
+    const [text, kind] = partitions.some((p) => p.deadLetterError !== null) ? ['dead letters fail', 'bad']
+        : partitions.some((p) => p.limits.length > 0) ? ['at a limit', 'warn']
+        : [state, state === 'stable' ? 'good' : 'plain'];
+    setText(badge, text);
+    badge.dataset.kind = kind;
+}
+
+/**
+ * A column with the sum of counts.
+ *
+ * @template Row
+ * @param {string} title
+ * @param {(row: Row) => QueuePartition[]} partitionsOf
+ * @param {...Count} counts
+ * @returns {import('./table.js').Column<Row>}
+ */
+export function countColumn(title, partitionsOf, ...counts) {
+    const sum = (/** @type {Row} */ row) => total(partitionsOf(row), ...counts);
+    return { title, numeric: true, text: (row) => count(sum(row)), sort: sum };
+}
+
+/**
+ * @param {string} caption
+ * @param {number} [most] rows
+ */
+export function queuesTable(caption, most) {
+    const all = (/** @type {Queue} */ queue) => queue.partitions;
+    /** @type {import('./table.js').Column<Queue>[]} */
+    const columns = [
+        {
+            title: 'Queue', wide: true, sort: (q) => q.groupId,
+            create: (q) => h('a', { href: link(['queues', q.groupId]) }, groupName(q.groupId)),
+        },
+        {
+            title: 'State', create: () => h('span', { class: 'badge' }),
+            update: (cell, q) => queueBadge(/** @type {HTMLElement} */ (cell.firstElementChild), q),
+        },
+        { title: 'Workers', numeric: true, text: (q) => count(q.members.length), sort: (q) => q.members.length },
+        countColumn('Ready', all, 'ready'),
+        countColumn('Held', all, 'held'),
+        countColumn('Waiting', all, ...WAITING),
+        countColumn('Dead', all, 'dead', 'deadLettered', 'dropped'),
+        {
+            title: 'Oldest', numeric: true, text: (q) => ageOf(oldestUnfinished(q.partitions)),
+            sort: (q) => oldestUnfinished(q.partitions) ?? -1,
+        },
+    ];
+    return table({
+        caption,
+        columns,
+        key: (q) => q.groupId,
+        empty: 'No queues. One comes with its first worker, or with: mini-kafka queues create GROUP TOPIC',
+        cards: true,
+        most,
+    });
+}
+
+/** @param {{groupId: string}[]} queues */
+export function describeQueues(queues) {
+    return { method: 'describeQueues', params: { groups: queues.map((q) => q.groupId) } };
+}

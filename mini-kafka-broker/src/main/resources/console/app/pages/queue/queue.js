@@ -1,0 +1,133 @@
+// @ts-check
+import { BrokerError, callForOne } from '../../api.js';
+import { errorBox } from '../../components/errors.js';
+import { ageOf, confirmGroupDeletion, groupName } from '../../components/groups.js';
+import { figure, heading, panel } from '../../components/panel.js';
+import { WAITING, countColumn, describeQueues, oldestUnfinished, queueBadge, total } from '../../components/queues.js';
+import { editableSettings } from '../../components/settings.js';
+import { table } from '../../components/table.js';
+import { fill, h, setText } from '../../dom.js';
+import { count, counted } from '../../format.js';
+import { poll } from '../../poll.js';
+import { deadLetters } from './dead-letters.js';
+import { problemList, recordLink } from './problems.js';
+
+/**
+ * @typedef {import('../../components/queues.js').QueuePartition} QueuePartition
+ * @typedef {import('../../components/queues.js').Count} Count
+ */
+
+/** @type {[string, Count[], Partial<Record<Count, string>>][]} the name of a figure, what it adds up, and what its note says */
+const FIGURES = [
+    ['Ready', ['ready'], {}],
+    ['Held', ['held'], {}],
+    ['Waiting', WAITING, { waitingBackoff: 'after a failure', waitingDelay: 'delayed', waitingKey: 'behind their key' }],
+    ['Dead', ['dead', 'deadLettered', 'dropped'], { deadLettered: 'copied', dead: 'not copied yet', dropped: 'dropped' }],
+    ['Expired', ['expired'], { expired: 'deleted unfinished' }],
+];
+
+/**
+ * One queue: the state of its records, what holds it up, its workers, dead letters and settings.
+ *
+ * @param {import('../../router.js').Visit} visit
+ */
+export function queuePage({ root, path: [groupId], signal, title }) {
+    const name = groupName(groupId);
+    title(name);
+    const describe = describeQueues([{ groupId }]);
+    const badge = h('span', { class: 'badge', id: 'queue-state', hidden: true });
+    const remove = h('button', {
+        type: 'button', id: 'delete-queue', hidden: true,
+        onclick: () => confirmGroupDeletion(groupId, 'queue', 'It forgets which records are finished. Its workers have to have left.'),
+    }, 'Delete');
+    const failure = h('div', {});
+    const problems = problemList();
+    const figures = FIGURES.map(([text]) => figure(text, text.toLowerCase()));
+    const oldest = figure('Oldest unfinished', 'oldest');
+    const partitions = partitionsTable(name);
+    const workers = workersTable(name);
+    const letters = deadLetters(groupId, signal);
+    const settings = editableSettings('groups', groupId, signal, (entries) => {
+        letters.use(entries.find((e) => e.name === 'errors.deadletterqueue.topic.name')?.value ?? '');
+        return entries.filter((e) => /^(share|errors)\./.test(e.name));
+    });
+    const content = h('div', { class: 'page', hidden: true },
+        problems.root,
+        h('div', { class: 'figures' }, figures.map((f) => f.root), oldest.root),
+        panel('Partitions', { id: 'partitions', calls: () => describe }, partitions.root).root,
+        panel('Workers', { id: 'workers', calls: () => describe }, workers.root).root,
+        letters.root,
+        settings);
+    fill(root, h('p', { class: 'crumbs' }, h('a', { href: '#/queues' }, 'Queues')), heading([name, ' ', badge], remove), failure, content);
+
+    poll(async () => {
+        /** @type {import('../../components/queues.js').Queue} */
+        const queue = await callForOne(describe.method, describe.params, 'groups', signal);
+        fill(failure);
+        content.hidden = badge.hidden = remove.hidden = false;
+        queueBadge(badge, queue);
+        problems.update(queue.partitions);
+        FIGURES.forEach(([, counts, notes], i) => {
+            setText(figures[i].value, count(total(queue.partitions, ...counts)));
+            setText(figures[i].note, Object.entries(notes)
+                .map(([part, text]) => ({ n: total(queue.partitions, /** @type {Count} */ (part)), text }))
+                .flatMap(({ n, text }) => n > 0 ? `${count(n)} ${text}` : [])
+                .join(', '));
+        });
+        setText(oldest.value, ageOf(oldestUnfinished(queue.partitions)));
+        setText(oldest.note, counted(total(queue.partitions, 'lag'), 'unfinished record'));
+        partitions.update(queue.partitions);
+        workers.update(queue.members);
+    }, {
+        everyMs: 1000,
+        signal,
+        onError: (e) => {
+            fill(failure, errorBox(e));
+            if (e instanceof BrokerError && e.error === 'GROUP_ID_NOT_FOUND') content.hidden = badge.hidden = remove.hidden = true;
+        },
+    });
+}
+
+/** @param {string} name */
+function partitionsTable(name) {
+    const one = (/** @type {QueuePartition} */ p) => [p];
+    const key = (/** @type {QueuePartition} */ p) => `${p.topic}-${p.partition}`;
+    /** @type {import('../../components/table.js').Column<QueuePartition>[]} */
+    const columns = [
+        { title: 'Partition', sort: key, text: key },
+        {
+            title: 'Start', numeric: true,
+            update: (cell, p) => {
+                const text = p.startOffset < 0 ? '–' : count(p.startOffset);
+                if (cell.textContent !== text) fill(cell, p.startOffset < 0 ? text : recordLink(p.topic, p.partition, p.startOffset, text));
+            },
+        },
+        { title: 'End', numeric: true, text: (p) => count(p.endOffset) },
+        countColumn('Ready', one, 'ready'),
+        countColumn('Held', one, 'held'),
+        countColumn('Backoff', one, 'waitingBackoff'),
+        countColumn('Delayed', one, 'waitingDelay'),
+        countColumn('Behind key', one, 'waitingKey'),
+        countColumn('Dead', one, 'dead', 'deadLettered', 'dropped'),
+        { title: 'Oldest', numeric: true, text: (p) => ageOf(oldestUnfinished([p])), sort: (p) => p.oldestMs ?? -1 },
+    ];
+    return table({ caption: `Partitions of ${name}`, columns, key, empty: 'This queue has not begun in any topic.', cards: true });
+}
+
+/** @param {string} name */
+function workersTable(name) {
+    /** @type {import('../../components/table.js').Column<import('../../components/queues.js').Worker>[]} */
+    const columns = [
+        { title: 'Client', text: (w) => w.clientId, sort: (w) => w.clientId },
+        { title: 'Host', text: (w) => w.host },
+        { title: 'Topics', text: (w) => w.subscribedTopics.join(', ') },
+        { title: 'Member', text: (w) => w.memberId },
+    ];
+    return table({
+        caption: `Workers of ${name}`,
+        columns,
+        key: (w) => w.memberId,
+        empty: 'No worker has joined. Those that call receive, as curl does, are not listed.',
+        cards: true,
+    });
+}

@@ -1,0 +1,30 @@
+// @ts-check
+import { heading, panel } from '../components/panel.js';
+import { describeQueues, queuesTable } from '../components/queues.js';
+import { fill } from '../dom.js';
+import { onSamples, samples } from '../samples.js';
+import { queuePage } from './queue/queue.js';
+
+/**
+ * `#/queues` and what is below it.
+ *
+ * @type {import('../router.js').Page}
+ */
+export function queuesPages(visit) {
+    if (visit.path.length > 0) queuePage(visit);
+    else queuesPage(visit);
+}
+
+/** @param {import('../router.js').Visit} visit */
+function queuesPage({ root, signal, title }) {
+    title('Queues');
+    const queues = queuesTable('Share groups');
+    const all = panel('All queues', {
+        calls: () => [{ method: 'listGroups', params: {} }, describeQueues(samples.last?.queues ?? [])],
+    }, queues.root);
+    fill(root, heading('Queues'), all.root);
+    onSamples(signal, (s) => {
+        all.works();
+        queues.update(s.queues);
+    }, all.fail);
+}
