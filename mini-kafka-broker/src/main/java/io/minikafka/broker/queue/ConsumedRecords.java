@@ -4,11 +4,11 @@ import io.minikafka.broker.group.QueueStore;
 import io.minikafka.broker.health.PeriodicTasks;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.TopicImage;
-import io.minikafka.broker.queue.core.QueueLog;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.QueueTopics;
 import io.minikafka.broker.topic.TopicRegistry;
+import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.TopicIdPartition;
@@ -80,18 +80,16 @@ public final class ConsumedRecords {
 
     /** Asks one group after the other, and no further one if there is nothing left to delete. */
     private CompletableFuture<?> trim(Partition partition, List<String> groups) {
-        int epoch = partition.leaderEpoch();
+        LedLog log = new LedLog(partition, partition.leaderEpoch(), IsolationLevel.READ_UNCOMMITTED);
         TopicIdPartition id = new TopicIdPartition(partition.id(), partition.topicId());
         CompletableFuture<Long> finished = CompletableFuture.completedFuture(partition.offsets().lastStableOffset);
         for (String group : groups) {
             finished = finished.thenCompose(before -> before <= partition.logStartOffset()
                     ? CompletableFuture.completedFuture(before)
-                    : store.position(group, id)
-                            .thenApply(
-                                    position -> Math.min(before, position.finishedBefore(new LeaderLog(partition)))));
+                    : store.position(group, id).thenApply(position -> Math.min(before, position.finishedBefore(log))));
         }
         return finished.exceptionally(noAnswer -> -1L)
-                .thenAcceptAsync(before -> delete(partition, epoch, groups, before), cleaner);
+                .thenAcceptAsync(before -> delete(partition, log.leaderEpoch(), groups, before), cleaner);
     }
 
     /** Does nothing if the leader or the groups have changed since the question. */
@@ -118,27 +116,5 @@ public final class ConsumedRecords {
 
     private Optional<Partition> led(TopicPartition id) {
         return registry.find(Access.BROKER, AclOperation.DELETE, id.topic(), id.partition());
-    }
-
-    private record LeaderLog(Partition partition) implements QueueLog {
-        @Override
-        public long startOffset() {
-            return partition.logStartOffset();
-        }
-
-        @Override
-        public long endOffset() {
-            return partition.log().logEndOffset();
-        }
-
-        @Override
-        public int epochAt(long offset) {
-            return partition.log().epochs().at(offset);
-        }
-
-        @Override
-        public long endOfEpoch(int epoch) {
-            return partition.log().epochs().endOf(epoch).endOffset();
-        }
     }
 }

@@ -18,9 +18,4 @@ public final class QueueTopics {
                 : Settings.parse(List.of(TopicOnlyConfigs.CONSUMED_BY), Map.of(name, value))
                         .get(TopicOnlyConfigs.CONSUMED_BY);
     }
-
-    /** Whether it has {@code errors.deadletterqueue.group.enable=true}. */
-    public static boolean takesDeadLetters(TopicImage topic) {
-        return topic.takesDeadLetters();
-    }
 }
