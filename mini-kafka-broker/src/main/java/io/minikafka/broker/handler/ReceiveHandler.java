@@ -105,11 +105,13 @@ final class ReceiveHandler implements Handler<Receive.Request, Receive.Result> {
                     return;
                 }
                 exchange.waitedUntil(dispatcher.requests().nanos());
-                if (isJson && !delivery.parts().isEmpty()) {
+                if (!isJson) {
+                    finish(delivery, () -> replyWithBatches(delivery));
+                } else if (delivery.parts().isEmpty()) {
+                    finish(delivery, () -> replyWithNothing(delivery));
+                } else {
                     exchange.holdResponses();
                     dispatcher.offload().readRecords(client, () -> read(delivery));
-                } else {
-                    finish(delivery, () -> replyWithBatches(delivery));
                 }
             });
         }
@@ -138,6 +140,14 @@ final class ReceiveHandler implements Handler<Receive.Request, Receive.Result> {
             }
             delivery.failures().forEach((partition, failure) -> elements.add(failed(partition, failure)));
             exchange.reply(new Receive.Result(List.of(), elements, delivery.lockMs()), delivery.send());
+        }
+
+        /** A script that asks again and again has to notice what no further request can mend. */
+        private void replyWithNothing(Delivery delivery) {
+            delivery.failures().values().stream()
+                    .filter(failure -> !failure.retriable())
+                    .findFirst()
+                    .ifPresentOrElse(exchange::fail, () -> replyWithBatches(delivery));
         }
 
         /** On the worker's thread. It changes nothing, since it may be called again. */

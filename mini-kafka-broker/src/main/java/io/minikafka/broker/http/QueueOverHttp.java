@@ -67,6 +67,7 @@ final class QueueOverHttp extends RpcOverHttp {
             case TOPIC_AUTHORIZATION_FAILED, GROUP_AUTHORIZATION_FAILED -> HttpResponseStatus.FORBIDDEN;
             case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID -> HttpResponseStatus.NOT_FOUND;
             case INVALID_RECORD_STATE, GROUP_ID_NOT_FOUND, FENCED_STATE_EPOCH -> HttpResponseStatus.CONFLICT;
+            case GROUP_MAX_SIZE_REACHED -> HttpResponseStatus.SERVICE_UNAVAILABLE;
             case INTERNAL_ERROR, UNKNOWN_SERVER_ERROR -> HttpResponseStatus.INTERNAL_SERVER_ERROR;
             default -> code.retriable() ? HttpResponseStatus.SERVICE_UNAVAILABLE : HttpResponseStatus.BAD_REQUEST;
         };

@@ -119,8 +119,8 @@ sealed class RpcOverHttp implements JsonRpc.Incoming, JsonRpc.Outgoing, Ongoing 
 
     @Override
     public void replyToMalformed(Json.Writer envelope, ErrorCode code) {
-        call.answer(HttpAnswer.json(
-                code == ErrorCode.PARSE_ERROR ? HttpResponseStatus.BAD_REQUEST : HttpResponseStatus.OK, envelope));
+        call.answer(
+                HttpAnswer.json(code == ErrorCode.PARSE_ERROR ? HttpResponseStatus.BAD_REQUEST : status(), envelope));
     }
 
     @Override

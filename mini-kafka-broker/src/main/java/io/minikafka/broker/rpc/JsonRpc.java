@@ -139,7 +139,7 @@ public final class JsonRpc {
             return () -> dispatcher.dispatch(client, method, params, incoming.takeAttachment(), responder);
         } catch (MalformedRequestException e) {
             dispatcher.requests().unreadable().refused(e.code());
-            return () -> outgoing.replyToMalformed(RpcReply.error(e.id(), RpcError.of(e)), e.code());
+            return () -> outgoing.replyToMalformed(outgoing.ofError(e.id(), RpcError.of(e)), e.code());
         } catch (BrokerException e) {
             dispatcher.requests().unreadable().refused(e.code());
             return new RpcResponder(dispatcher, client, id, outgoing).failing(e);

@@ -69,14 +69,18 @@ public final class RpcRequest {
     /**
      * A request whose method and one param are in the path of an HTTP request. The body has the other params, and stays the caller's.
      *
-     * @throws BrokerException if the body is no JSON object, or has another value of that param
+     * @throws MalformedRequestException if the body is no JSON object, or has another value of that param
      */
     public static RpcRequest ofParams(String method, String param, String value, ByteBuf body) {
-        JsonObject params = Json.readRequest(JsonBody.utf8(body));
-        if (!params.string(param, value).equals(value)) {
-            throw params.wrong(param, "the one in the path, or none");
+        try {
+            JsonObject params = Json.readRequest(JsonBody.utf8(body));
+            if (!params.string(param, value).equals(value)) {
+                throw params.wrong(param, "the one in the path, or none");
+            }
+            return new RpcRequest(RpcId.NULL, method, JsonObject.EMPTY.with("params", params.with(param, value)));
+        } catch (BrokerException e) {
+            throw new MalformedRequestException(RpcId.NULL, e.code(), e.getMessage());
         }
-        return new RpcRequest(RpcId.NULL, method, JsonObject.EMPTY.with("params", params.with(param, value)));
     }
 
     /**

@@ -27,7 +27,7 @@ final class StreamHeap {
             throw BrokerException.ofElement(
                     ErrorCode.THROTTLING_QUOTA_EXCEEDED,
                     "all streams hold batches of " + before + " bytes, and the next one has " + bytes + "; allowed: "
-                            + budget.limit() + " bytes, a quarter of the heap; try again later");
+                            + budget.limit() + " bytes, an eighth of the heap; try again later");
         }
     }
 
