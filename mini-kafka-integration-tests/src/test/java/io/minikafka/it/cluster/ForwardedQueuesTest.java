@@ -25,14 +25,18 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Workers that know one broker of a cluster, and the admin client. A queue has the name of its topic. */
 @Timeout(120)
 @Tag("slow")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ForwardedQueuesTest {
     @TempDir
     private static Path folder;
@@ -68,7 +72,11 @@ final class ForwardedQueuesTest {
 
     /** Broker n leads partition n - 1. */
     private static void createQueue(String name) throws Exception {
-        rpc(1, "createTopics", "{topics:[{name:'" + name + "',replicas:[{brokers:[1]},{brokers:[2]},{brokers:[3]}]}]}");
+        rpc(
+                1,
+                "createTopics",
+                "{topics:[{name:'" + name
+                        + "',replicationFactor:1,replicas:[{brokers:[1]},{brokers:[2]},{brokers:[3]}]}]}");
         admin.alterGroupConfigs(
                         name,
                         ConfigChanges.NONE
@@ -175,10 +183,13 @@ final class ForwardedQueuesTest {
             produce("gone", partition);
         }
 
-        assertThat(List.of(receive(1, "gone"), receive(1, "gone"), receive(1, "gone"))).extracting(record -> record.get("value").asText()).containsExactlyInAnyOrder("p0", "p1", "p2");
+        assertThat(List.of(receive(1, "gone"), receive(1, "gone"), receive(1, "gone")))
+                .extracting(record -> record.get("value").asText())
+                .containsExactlyInAnyOrder("p0", "p1", "p2");
     }
 
     @Test
+    @Order(Order.DEFAULT + 1) // coordinators move for some time after it
     void aLeaderThatHasStoppedDoesNotConcernTheRecordsOfTheOthers() throws Exception {
         createQueue("half");
         produce("half", 2);
@@ -187,11 +198,14 @@ final class ForwardedQueuesTest {
 
         cluster.stop(3);
         try {
-            String both = "{'accept':['" + lost + "','" + receive(1, "half").get("receipt").asText() + "']}";
+            String both = "{'accept':['" + lost + "','"
+                    + receive(1, "half").get("receipt").asText() + "']}";
             await().untilAsserted(() -> {
                 RawHttp.Response response = post(1, "half/acknowledge", both);
                 assertThat(response.status()).as(response.body()).isEqualTo(503);
-                assertThat(response.json().get("receipts")).extracting(each -> each.has("error")).containsExactly(true, false);
+                assertThat(response.json().get("receipts"))
+                        .extracting(each -> each.has("error"))
+                        .containsExactly(true, false);
             });
         } finally {
             cluster.start(3);
@@ -205,7 +219,7 @@ final class ForwardedQueuesTest {
         createQueue("own");
         produce("own", 0);
         produce("own", 2);
-        rpc(1, "createTopics", "{topics:[{name:'far',replicas:[{brokers:[1]}]}]}");
+        rpc(1, "createTopics", "{topics:[{name:'far',replicationFactor:1,replicas:[{brokers:[1]}]}]}");
         String held = "group:'own',untilDisconnect:true,maxRecords:9,maxWaitMs:100,forward:true";
 
         try (RawClient client = new RawClient(cluster.broker(3).address())) {
