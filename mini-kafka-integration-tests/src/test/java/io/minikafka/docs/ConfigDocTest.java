@@ -10,6 +10,7 @@ import io.minikafka.common.client.ClientConfig;
 import io.minikafka.common.config.ConfigTable;
 import io.minikafka.common.config.Key;
 import io.minikafka.consumer.ConsumerConfig;
+import io.minikafka.consumer.ShareConsumerConfig;
 import io.minikafka.producer.ProducerConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +24,7 @@ final class ConfigDocTest {
             # Settings
 
             This file is made from the tables in the code (`BrokerConfig.KEYS`, `TopicConfig.KEYS`, `GroupConfigKeys.ALL`, `ClientConfig.KEYS`,
-            `ProducerConfig.KEYS`, `ConsumerConfig.KEYS`, `AdminConfig.KEYS`); a test fails where it differs. Do not edit it. To write it anew:
+            `ProducerConfig.KEYS`, `ConsumerConfig.KEYS`, `ShareConsumerConfig.KEYS`, `AdminConfig.KEYS`); a test fails where it differs. Do not edit it. To write it anew:
 
                 mvn -B -pl mini-kafka-integration-tests -am test -Dtest=ConfigDocTest \\
                     -Dsurefire.failIfNoSpecifiedTests=false -Dminikafka.writeDocs=true
@@ -61,6 +62,7 @@ final class ConfigDocTest {
                         ClientConfig.KEYS)
                 + chapter("Producer", "", without(ClientConfig.KEYS, ProducerConfig.KEYS))
                 + chapter("Consumer", "", without(ClientConfig.KEYS, ConsumerConfig.KEYS))
+                + chapter("Share consumer", "", without(ClientConfig.KEYS, ShareConsumerConfig.KEYS))
                 + chapter("Admin client", "", without(ClientConfig.KEYS, AdminConfig.KEYS));
 
         if (Boolean.getBoolean("minikafka.writeDocs")) {
