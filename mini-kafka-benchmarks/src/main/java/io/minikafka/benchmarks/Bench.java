@@ -4,11 +4,13 @@ import io.minikafka.benchmarks.report.Report;
 import io.minikafka.benchmarks.result.Results;
 import io.minikafka.benchmarks.scenario.Benchmark;
 import io.minikafka.benchmarks.scenario.Benchmarks;
+import io.minikafka.benchmarks.system.BrokerSystem;
 import io.minikafka.benchmarks.system.Home;
 import io.minikafka.benchmarks.system.Kafka;
 import io.minikafka.benchmarks.system.MiniKafka;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.utils.AppInfoParser;
@@ -100,6 +102,11 @@ public final class Bench implements Callable<Integer> {
         Runner runner = new Runner(ours, kafka, data, runs, seconds);
         for (Benchmark benchmark : all) {
             if (names.isEmpty() || names.contains(benchmark.name())) {
+                Optional<String> missing = benchmark.peer().flatMap(BrokerSystem::missing);
+                if (missing.isPresent()) {
+                    System.out.println(benchmark.name() + " is skipped: " + missing.get());
+                    continue;
+                }
                 Results.Entry entry = runner.run(benchmark);
                 if (!noReport) { // saved after each benchmark, so that a later failure loses no results
                     results.put(benchmark.name(), entry);

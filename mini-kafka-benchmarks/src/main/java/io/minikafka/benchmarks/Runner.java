@@ -47,7 +47,7 @@ final class Runner {
         List<Map<String, Double>> ourFigures = new ArrayList<>();
         List<Map<String, Double>> kafkaFigures = new ArrayList<>();
         try (Stand our = stand(benchmark, ours, place);
-                Stand theirs = stand(benchmark, kafka, place)) {
+                Stand theirs = stand(benchmark, benchmark.peer().orElse(kafka), place)) {
             benchmark.prepare(our);
             benchmark.prepare(theirs);
             for (int i = benchmark.warmsUp() ? 0 : 1; i <= runs; i++) {
@@ -64,7 +64,7 @@ final class Runner {
         List<Measurement> measurements = new ArrayList<>();
         for (Metric metric : benchmark.metrics()) {
             Measurement measurement = new Measurement(metric, values(ourFigures, metric), values(kafkaFigures, metric));
-            System.out.println("  " + told(measurement));
+            System.out.println("  " + told(measurement, benchmark.peer().orElse(kafka)));
             measurements.add(measurement);
         }
         return new Results.Entry(LocalDate.now(ZoneOffset.UTC).toString(), runs, seconds, machine, measurements);
@@ -87,7 +87,7 @@ final class Runner {
                 .toList();
     }
 
-    private static String told(Measurement measurement) {
+    private static String told(Measurement measurement, BrokerSystem peer) {
         Metric metric = measurement.metric();
         String ours = String.format(
                 "%s: %.4g %s", metric.name(), Spread.of(measurement.ours()).median(), metric.unit());
@@ -95,8 +95,9 @@ final class Runner {
             return ours;
         }
         return String.format(
-                "%s, Kafka %.4g, better by %.2f%s",
+                "%s, %s %.4g, better by %.2f%s",
                 ours,
+                peer.name(),
                 Spread.of(measurement.kafka()).median(),
                 measurement.factor(),
                 metric.goal().none() ? "" : measurement.reached() ? ", reached" : ", not reached");

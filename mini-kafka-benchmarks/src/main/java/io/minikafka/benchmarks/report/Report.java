@@ -74,6 +74,10 @@ public final class Report {
         line("");
         line("- Mini Kafka: " + ours + ".");
         line("- Apache Kafka: " + kafka + ".");
+        benchmarks.stream()
+                .flatMap(benchmark -> benchmark.peer().stream())
+                .distinct()
+                .forEach(peer -> line("- " + peer.name() + ": " + peer.described() + "."));
         for (String described : described()) {
             line("- " + described);
         }
@@ -121,7 +125,7 @@ public final class Report {
             }
             String name = benchmark.name();
             for (Measurement measurement : entry.measurements()) {
-                line("| " + name + " | " + row(measurement) + " |");
+                line("| " + name + " | " + row(measurement, benchmark) + " |");
                 name = "";
             }
         }
@@ -132,7 +136,7 @@ public final class Report {
         line("");
     }
 
-    private static String row(Measurement measurement) {
+    private static String row(Measurement measurement, Benchmark benchmark) {
         Metric metric = measurement.metric();
         Goal goal = metric.goal();
         String wanted = goal.factor() > 0
@@ -147,7 +151,8 @@ public final class Report {
                 " | ",
                 metric.name() + (metric.name().equals(metric.unit()) ? "" : ", " + unit(metric.unit())),
                 Numbers.of(Spread.of(measurement.ours())),
-                Numbers.of(Spread.of(measurement.kafka())),
+                benchmark.peer().map(peer -> peer.name() + ": ").orElse("")
+                        + Numbers.of(Spread.of(measurement.kafka())),
                 factor,
                 wanted,
                 reached);

@@ -1,8 +1,10 @@
 package io.minikafka.benchmarks.scenario;
 
 import io.minikafka.benchmarks.result.Metric;
+import io.minikafka.benchmarks.system.BrokerSystem;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** A benchmark that runs in the same way for both systems. */
 public interface Benchmark {
@@ -18,6 +20,11 @@ public interface Benchmark {
     /** Whether both brokers serve Apache Kafka's clients; otherwise each system's own clients are used. */
     default boolean usesKafkaClients() {
         return false;
+    }
+
+    /** The system to compare with, if that is not Apache Kafka. */
+    default Optional<BrokerSystem> peer() {
+        return Optional.empty();
     }
 
     /** Runs once for each system before the first run, for example to write the records that a consumer will read. */

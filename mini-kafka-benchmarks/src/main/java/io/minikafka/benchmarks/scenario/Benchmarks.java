@@ -29,6 +29,9 @@ public final class Benchmarks {
         all.add(new GrowthBenchmark());
         all.addAll(withKafkaClients());
         all.add(new ClusterBenchmark());
+        all.addAll(QueueBenchmark.all());
+        all.add(new QueueRulesBenchmark());
+        all.add(new QueueFailoverBenchmark());
         all.add(new TestKitBenchmark());
         all.add(new SecurityBenchmark());
         return all;

@@ -44,7 +44,7 @@ final class ClusterBenchmark implements Benchmark {
 
     @Override
     public void prepare(Stand stand) {
-        List<Server> brokers = new ArrayList<>(stand.system().startCluster(stand.folder()));
+        List<Server> brokers = new ArrayList<>(stand.system().startCluster(stand.folder(), Map.of()));
         brokers.forEach(stand::keep);
         brokers.forEach(Server::awaitListening);
         clusters.put(stand, brokers);

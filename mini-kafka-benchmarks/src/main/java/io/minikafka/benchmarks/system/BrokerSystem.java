@@ -3,10 +3,11 @@ package io.minikafka.benchmarks.system;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
-/** Starts the broker of one of the two systems. */
+/** Starts the broker of one of the systems. */
 public interface BrokerSystem {
-    /** A short id for files and command lines: {@code mini} or {@code kafka}. */
+    /** A short id for files and command lines: {@code mini}, {@code kafka} or {@code rabbit}. */
     String id();
 
     /** The name for people, with the version. */
@@ -14,6 +15,11 @@ public interface BrokerSystem {
 
     /** Whether this is Mini Kafka. */
     boolean ours();
+
+    /** Says how to install the system, if this machine does not have it. */
+    default Optional<String> missing() {
+        return Optional.empty();
+    }
 
     /** Prepares a folder once before its first start, for example formats it. This time is not measured. */
     void prepare(Path folder);
@@ -28,7 +34,7 @@ public interface BrokerSystem {
     Server start(Path folder, Map<String, String> settings, List<String> jvm);
 
     /** Starts three brokers that replicate each other. Does not wait until they are ready. */
-    List<Server> startCluster(Path folder);
+    List<Server> startCluster(Path folder, Map<String, String> settings);
 
     /** The settings and Java options of the measurements, for the report. */
     String described();

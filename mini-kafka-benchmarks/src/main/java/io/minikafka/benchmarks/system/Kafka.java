@@ -62,19 +62,28 @@ public final class Kafka implements BrokerSystem {
     }
 
     @Override
-    public List<Server> startCluster(Path folder) {
+    public List<Server> startCluster(Path folder, Map<String, String> settings) {
         List<Integer> ports = Ports.free(6);
         List<Node> nodes = IntStream.range(0, 3)
                 .mapToObj(i -> new Node(i + 1, folder.resolve("data-" + i), ports.get(i), ports.get(3 + i)))
                 .toList();
-        Map<String, String> settings = Map.of(
-                "controller.quorum.voters", nodes.stream().map(Node::voter).collect(Collectors.joining(",")),
-                "default.replication.factor", "3",
-                "offsets.topic.replication.factor", "3",
-                "min.insync.replicas", "2");
+        Map<String, String> all = new TreeMap<>(Map.of(
+                "controller.quorum.voters",
+                nodes.stream().map(Node::voter).collect(Collectors.joining(",")),
+                "default.replication.factor",
+                "3",
+                "offsets.topic.replication.factor",
+                "3",
+                "share.coordinator.state.topic.replication.factor",
+                "3",
+                "share.coordinator.state.topic.min.isr",
+                "2",
+                "min.insync.replicas",
+                "2"));
+        all.putAll(settings);
         return nodes.stream()
                 .map(node -> {
-                    Path properties = node.configure(settings);
+                    Path properties = node.configure(all);
                     format(properties);
                     return start(node, properties, List.of());
                 })
@@ -100,6 +109,7 @@ public final class Kafka implements BrokerSystem {
                     "transaction.state.log.replication.factor", "1",
                     "transaction.state.log.min.isr", "1",
                     "share.coordinator.state.topic.replication.factor", "1"));
+            all.put("share.coordinator.state.topic.min.isr", "1");
             all.putAll(settings);
             List<String> lines = all.entrySet().stream()
                     .map(entry -> entry.getKey() + "=" + entry.getValue())

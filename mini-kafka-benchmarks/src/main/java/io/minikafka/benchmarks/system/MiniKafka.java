@@ -2,6 +2,7 @@ package io.minikafka.benchmarks.system;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -33,16 +34,13 @@ public final class MiniKafka implements BrokerSystem {
     }
 
     @Override
-    public List<Server> startCluster(Path folder) {
+    public List<Server> startCluster(Path folder, Map<String, String> settings) {
         List<Integer> ports = Ports.free(3);
         String brokers = ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
+        Map<String, String> all = new HashMap<>(settings);
+        all.put("cluster.brokers", brokers);
         return IntStream.range(0, ports.size())
-                .mapToObj(i -> start(
-                        i + 1,
-                        ports.get(i),
-                        folder.resolve("data-" + i),
-                        Map.of("cluster.brokers", brokers),
-                        List.of()))
+                .mapToObj(i -> start(i + 1, ports.get(i), folder.resolve("data-" + i), all, List.of()))
                 .toList();
     }
 

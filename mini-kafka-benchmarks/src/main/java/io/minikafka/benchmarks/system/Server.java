@@ -42,6 +42,10 @@ public final class Server implements AutoCloseable {
         return "127.0.0.1:" + port;
     }
 
+    public long pid() {
+        return process.pid();
+    }
+
     /** The current values from the operating system. */
     public ProcessFigures figures() {
         return ProcessFigures.of(process.pid());

@@ -131,7 +131,7 @@ final class KafkaClients implements Clients {
         }
     }
 
-    private static void await(KafkaFuture<Void> future) {
+    static void await(KafkaFuture<Void> future) {
         try {
             future.get();
         } catch (ExecutionException e) {

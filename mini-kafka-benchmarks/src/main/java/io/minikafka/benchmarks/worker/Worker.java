@@ -35,29 +35,47 @@ public final class Worker {
             Map.entry("transactions", (clients, parameters) -> TransactionTask.run(parameters)),
             Map.entry("copy", (clients, parameters) -> CopyTask.run(parameters)));
 
+    private static final Map<String, QueueTask> QUEUE_TASKS = Map.of(
+            "createQueue", QueueTasks::create,
+            "deleteQueue", QueueTasks::delete,
+            "fillQueue", QueueTasks::fill,
+            "drain", DrainTask::run,
+            "queueRoundTrips", QueueTasks::roundTrips,
+            "firstJob", QueueTasks::firstJob,
+            "delays", QueueTasks::delays,
+            "queuePause", QueueTasks::pause);
+
+    /** A task for queues, which RabbitMQ has too. */
+    interface QueueTask {
+        /** Returns the measured values by name. */
+        Map<String, Double> run(QueueClients clients, Parameters parameters) throws Exception;
+    }
+
     /** A task of the worker. */
     interface Task {
         /** Returns the measured values by name. */
         Map<String, Double> run(Clients clients, Parameters parameters) throws Exception;
     }
 
-    /** The argument says whose clients the worker uses: mini or kafka. */
+    /** The argument says whose clients the worker uses: mini, kafka or rabbit. */
     public static void main(String[] args) throws IOException {
         PrintStream answers = System.out;
         System.setOut(System.err); // standard output is for answers only, so libraries must print elsewhere
-        Clients clients = Clients.of(args[0]);
         BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
             JsonNode task = JSON.readTree(line);
-            answers.println(JSON.writeValueAsString(answer(clients, task)));
+            answers.println(JSON.writeValueAsString(answer(args[0], task)));
         }
         System.exit(0); // ends all threads that a client has left
     }
 
-    private static Map<String, ?> answer(Clients clients, JsonNode task) {
+    private static Map<String, ?> answer(String system, JsonNode task) {
         String name = task.get("do").asText();
         try {
-            return TASKS.get(name).run(clients, new Parameters(task));
+            Parameters parameters = new Parameters(task);
+            return QUEUE_TASKS.containsKey(name)
+                    ? QUEUE_TASKS.get(name).run(QueueClients.of(system), parameters)
+                    : TASKS.get(name).run(Clients.of(system), parameters);
         } catch (Exception e) {
             e.printStackTrace(); // the benchmark's error message names this log
             return Map.of("error", name + ": " + e);

@@ -1,0 +1,108 @@
+package io.minikafka.benchmarks.scenario;
+
+import io.minikafka.benchmarks.result.Goal;
+import io.minikafka.benchmarks.result.Metric;
+import io.minikafka.benchmarks.system.BrokerSystem;
+import io.minikafka.benchmarks.system.RabbitMq;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Workers of a queue, beside Kafka's share groups or RabbitMQ's quorum queues. */
+final class QueueBenchmark implements Benchmark {
+    private static final String SINGLE = "32 workers, one record each";
+    private static final String FIRST = "first record of a new group";
+    private static final int MOST_RECORDS = 10_000_000;
+    private static final int MOST_SINGLE_RECORDS = 500_000;
+
+    private final String name;
+    private final boolean cluster;
+    private final Optional<BrokerSystem> rabbitMq;
+    private final Map<Stand, QueueStand> stands = new HashMap<>();
+
+    private QueueBenchmark(String name, boolean cluster, Optional<BrokerSystem> rabbitMq) {
+        this.name = name;
+        this.cluster = cluster;
+        this.rabbitMq = rabbitMq;
+    }
+
+    static List<Benchmark> all() {
+        Optional<BrokerSystem> rabbitMq = Optional.of(new RabbitMq());
+        return List.of(
+                new QueueBenchmark("queue", false, Optional.empty()),
+                new QueueBenchmark("queue-cluster", true, Optional.empty()),
+                new QueueBenchmark("queue-rabbit", false, rabbitMq),
+                new QueueBenchmark("queue-rabbit-cluster", true, rabbitMq));
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public String what() {
+        return (cluster ? "three brokers, 3 replicas" : "one broker")
+                + (rabbitMq.isPresent()
+                        ? ", flush.policy=commit, beside a quorum queue of RabbitMQ, each with its own Java client"
+                        : ", KafkaShareConsumer for both")
+                + ": 8 workers empty a queue of 100-byte records in 6 partitions, 500 a poll, with commitSync after each poll"
+                + (cluster
+                        ? ""
+                        : "; then 32 workers with one record a poll; then the time from send to receipt, one record at a time");
+    }
+
+    @Override
+    public Optional<BrokerSystem> peer() {
+        return rabbitMq;
+    }
+
+    @Override
+    public boolean usesKafkaClients() {
+        return rabbitMq.isEmpty();
+    }
+
+    @Override
+    public List<Metric> metrics() {
+        List<Metric> metrics = new ArrayList<>(List.of(
+                Metric.higher(name, Work.RATE, "records/s", goal(2, 10)),
+                Metric.lower(name, Work.BROKER_CPU, "s/M", goal(2, 0))));
+        if (!cluster) {
+            metrics.add(Metric.higher(name, SINGLE, "records/s", goal(2, 1.5)));
+            metrics.add(Metric.lower(name, "p50", "µs", goal(2, 1)));
+            metrics.add(Metric.lower(name, "p99", "µs", goal(2, 1)));
+            metrics.add(Metric.lower(name, FIRST, "ms", goal(20, 1)));
+        }
+        return metrics;
+    }
+
+    private Goal goal(double besideKafka, double besideRabbitMq) {
+        return Goal.factor(rabbitMq.isPresent() ? besideRabbitMq : besideKafka);
+    }
+
+    @Override
+    public void prepare(Stand stand) throws IOException {
+        boolean syncs = stand.ours() && rabbitMq.isPresent(); // as quorum queues do
+        stands.put(stand, new QueueStand(stand, cluster, syncs ? Map.of("flush.policy", "commit") : Map.of()));
+    }
+
+    @Override
+    public Map<String, Double> run(Stand stand) {
+        QueueStand queues = stands.get(stand);
+        Map<String, Double> figures = new HashMap<>(queues.drain(8, 500, MOST_RECORDS, 0, Map.of()));
+        if (!cluster) {
+            figures.put(
+                    SINGLE,
+                    queues.drain(32, 1, MOST_SINGLE_RECORDS, 0, Map.of()).get(Work.RATE));
+            String queue = queues.createQueue(1, Map.of());
+            queues.call("fillQueue", queue, Map.of("records", 1, "keys", 0));
+            figures.put(FIRST, queues.call("firstJob", queue, Map.of()).get("seconds") * 1e3);
+            figures.putAll(queues.call("queueRoundTrips", queue, Map.of()));
+            queues.call("deleteQueue", queue, Map.of());
+        }
+        return figures;
+    }
+}
