@@ -17,6 +17,7 @@
         <module>junit</module>
         <module>junit-5</module>
         <module>junit-6</module>
+        <module>effect-once</module>
     </modules>
 
     <properties>
