@@ -71,8 +71,7 @@ final class LauncherTest {
                         .map(line -> line.strip().substring(0, line.strip().indexOf(' '))))
                 .as("as many commands as the program has, and help")
                 .containsExactlyInAnyOrderElementsOf(Stream.concat(
-                                Commands.NAMES.stream().filter(name -> !name.equals("demo-consumer")),
-                                Stream.of("help"))
+                                Commands.NAMES.stream().filter(name -> !name.startsWith("demo-")), Stream.of("help"))
                         .toList());
         assertThat(ended.err).isEmpty();
     }

@@ -11,6 +11,7 @@ import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.serialization.StringDeserializer;
 import io.minikafka.common.serialization.StringSerializer;
+import io.minikafka.common.text.UserText;
 import io.minikafka.consumer.MiniKafkaConsumer;
 import io.minikafka.producer.MiniKafkaProducer;
 import io.minikafka.producer.ProducerRecord;
@@ -157,7 +158,7 @@ final class QueueDemo {
 
     /** Reads the new complete lines of {@link DemoWorkerCommand}. */
     private void follow(Path reports) throws IOException, InterruptedException {
-        String text = Files.readString(reports);
+        String text = UserText.read(reports);
         List<String> lines = text.substring(0, text.lastIndexOf('\n') + 1)
                 .lines()
                 .skip(seenReports)

@@ -3,12 +3,16 @@ package io.minikafka.cli.groups;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.queues.QueueQuery;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.api.DescribeGroups;
+import io.minikafka.common.api.DescribeQueues;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -19,6 +23,7 @@ import picocli.CommandLine.Option;
 @Command(name = "list", description = "Lists consumer groups and share groups with their members and lag.")
 public final class GroupsList implements Callable<Integer> {
     private final Streams streams;
+    private final Map<String, DescribeQueues.Group> queues = new HashMap<>();
 
     @Mixin
     private CommonOptions common;
@@ -39,6 +44,11 @@ public final class GroupsList implements Callable<Integer> {
                 return ExitCode.OK;
             }
             List<DescribeGroups.Group> groups = ids.isEmpty() ? List.of() : GroupQuery.describe(session, ids);
+            List<String> shared = groups.stream()
+                    .filter(GroupQuery::isQueue)
+                    .map(group -> group.groupId)
+                    .toList();
+            QueueQuery.find(session, shared).forEach(queue -> queues.put(queue.groupId, queue));
             if (common.json()) {
                 groups.forEach(this::printJson);
             } else if (groups.isEmpty()) {
@@ -50,11 +60,21 @@ public final class GroupsList implements Callable<Integer> {
         return ExitCode.OK;
     }
 
+    private OptionalLong lag(DescribeGroups.Group group) {
+        DescribeQueues.Group queue = queues.get(group.groupId);
+        return queue == null ? GroupQuery.lag(group) : OptionalLong.of(QueueQuery.lag(queue));
+    }
+
+    private OptionalLong lagMs(DescribeGroups.Group group) {
+        DescribeQueues.Group queue = queues.get(group.groupId);
+        return queue == null ? GroupQuery.lagMs(group) : QueueQuery.oldestMs(queue);
+    }
+
     private void printTable(List<DescribeGroups.Group> groups) {
         TextTable table = new TextTable("GROUP", "STATE", ">MEMBERS", ">LAG", ">LAG TIME");
         for (DescribeGroups.Group group : groups) {
-            OptionalLong lag = GroupQuery.lag(group);
-            OptionalLong lagMs = GroupQuery.lagMs(group);
+            OptionalLong lag = lag(group);
+            OptionalLong lagMs = lagMs(group);
             table.row(
                     GroupQuery.shown(group.groupId),
                     group.state + (GroupQuery.isQueue(group) ? " (queue)" : ""),
@@ -72,13 +92,13 @@ public final class GroupsList implements Callable<Integer> {
             out.writeStringField("state", group.state);
             out.writeStringField("type", group.type);
             out.writeNumberField("members", group.members.size());
-            OptionalLong lag = GroupQuery.lag(group);
+            OptionalLong lag = lag(group);
             if (lag.isPresent()) {
                 out.writeNumberField("lag", lag.getAsLong());
             } else {
                 out.writeNullField("lag");
             }
-            OptionalLong lagMs = GroupQuery.lagMs(group);
+            OptionalLong lagMs = lagMs(group);
             if (lagMs.isPresent()) {
                 out.writeNumberField("lagMs", lagMs.getAsLong());
             } else {

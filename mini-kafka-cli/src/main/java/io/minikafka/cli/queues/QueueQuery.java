@@ -14,6 +14,7 @@ import io.minikafka.common.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -33,7 +34,7 @@ public final class QueueQuery {
     }
 
     /** Describes those of these groups that are share groups. */
-    static List<DescribeQueues.Group> find(Session session, List<String> ids) {
+    public static List<DescribeQueues.Group> find(Session session, List<String> ids) {
         List<DescribeQueues.Group> groups = new ArrayList<>();
         for (int from = 0; from < ids.size(); from += ApiRequest.MAX_NAMES) {
             List<String> some = ids.subList(from, Math.min(ids.size(), from + ApiRequest.MAX_NAMES));
@@ -80,6 +81,18 @@ public final class QueueQuery {
         return group.partitions.stream()
                 .flatMapToLong(partition -> Arrays.stream(counts).mapToLong(partition::count))
                 .sum();
+    }
+
+    /** The number of unfinished records. */
+    public static long lag(DescribeQueues.Group group) {
+        return group.partitions.stream().mapToLong(one -> one.progress.lag).sum();
+    }
+
+    /** The age of the oldest unfinished record. */
+    public static OptionalLong oldestMs(DescribeQueues.Group group) {
+        return group.partitions.stream()
+                .flatMapToLong(one -> one.progress.oldestMs.stream())
+                .max();
     }
 
     /** Empty text if there is no such config. */

@@ -66,9 +66,7 @@ public final class QueuesDelete implements Callable<Integer> {
                 group.groupId,
                 String.join(",", QueueQuery.topics(group)),
                 group.members.size(),
-                Amount.count(group.partitions.stream()
-                        .mapToLong(one -> one.progress.lag)
-                        .sum())));
+                Amount.count(QueueQuery.lag(group))));
         table.printTo(streams.out());
     }
 

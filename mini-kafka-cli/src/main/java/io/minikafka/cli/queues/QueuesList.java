@@ -63,9 +63,7 @@ public final class QueuesList implements Callable<Integer> {
                     Amount.count(QueueQuery.count(group, QueueCount.HELD)),
                     Amount.count(QueueQuery.count(group, WAITING)),
                     Amount.count(QueueQuery.count(group, QueueCount.DEAD_LETTERED)),
-                    QueuesDescribe.age(group.partitions.stream()
-                            .flatMapToLong(partition -> partition.progress.oldestMs.stream())
-                            .max()));
+                    QueuesDescribe.age(QueueQuery.oldestMs(group)));
         }
         table.printTo(streams.out());
     }

@@ -227,7 +227,7 @@ final class QueuesCommandsTest extends CliTestBase {
         assertThat(count("movers", "lag")).isEqualTo(1);
         ok(run("groups", "reset-offsets", "movers", "--to", "earliest", "--yes"));
         assertThat(count("movers", "lag")).isEqualTo(3);
-        assertThat(ok(run("groups", "list")).out()).containsPattern("movers +empty \\(queue\\)");
+        assertThat(ok(run("groups", "list")).out()).containsPattern("movers +empty \\(queue\\) +0 +3 ");
 
         assertFails(run("queues", "delete", "movers"), 2, "queues delete: nobody can be asked");
         ok(run("queues", "delete", "movers", "--yes"));
