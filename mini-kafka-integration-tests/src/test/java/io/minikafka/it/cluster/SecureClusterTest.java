@@ -198,6 +198,46 @@ final class SecureClusterTest {
     }
 
     @Test
+    void theLeadersOfAQueueCheckWhatTheWorkerMayDo() throws Exception {
+        String bob = "bob:"
+                + rpc(1, admin, "createUser", "{name:'bob'}")
+                        .at("/result/password")
+                        .asText();
+        requireNoError(
+                rpc(1, admin, "createTopics", "{topics:[{name:'jobs',replicationFactor:1,replicas:[{brokers:[2]}]}]}"));
+        requireNoError(
+                rpc(2, admin, "alterConfigs", "{groups:[{name:'his',set:{'share.auto.offset.reset':'earliest'}}]}"));
+        requireNoError(rpc(1, admin, "produce", "{partitions:[{topic:'jobs',records:[{value:'job'}]}]}"));
+        String read = "{principal:'User:bob',operation:'read',type:";
+        requireNoError(rpc(
+                2, admin, "createAcls", "{acls:[" + read + "'topic',name:'jobs'}," + read + "'group',name:'his'}]}"));
+        String jobs = "{\"topics\":[\"jobs\"],\"maxWaitMs\":30000}";
+
+        JsonNode received = await().atMost(LIMIT) // until both brokers have the ACLs
+                .until(
+                        () -> RawClient.JSON.readTree(
+                                http(1, bob, "/queues/his/receive", jobs).body()),
+                        body -> body.has("records"));
+        String accept = "{\"accept\":[" + received.at("/records/0/receipt") + "]}";
+
+        assertThat(received.at("/records/0/value").asText())
+                .as(received.toString())
+                .isEqualTo("job");
+        assertThat(http(1, bob, "/queues/other/receive", jobs).statusCode()).isEqualTo(403);
+        assertThat(http(1, bob, "/queues/his/receive", "{\"topics\":[\"secret\"]}")
+                        .statusCode())
+                .isEqualTo(403);
+        assertThat(http(1, ann, "/queues/his/acknowledge", accept).statusCode()).isEqualTo(403);
+        assertThat(http(1, "bob:wrong", "/queues/his/acknowledge", accept).statusCode())
+                .isEqualTo(401);
+        assertThat(rpc(1, bob, "writeQueue", "{groupId:'his',partitions:[]}")
+                        .at("/error/code")
+                        .asInt())
+                .isEqualTo(31);
+        assertThat(http(1, bob, "/queues/his/acknowledge", accept).statusCode()).isEqualTo(200);
+    }
+
+    @Test
     void clientsGoOnWhenALeaderIsKilled() throws Exception {
         requireNoError(rpc(2, admin, "createTopics", "{topics:[{name:'orders',partitions:1,replicationFactor:3}]}"));
         await().atMost(LIMIT).until(() -> partition("orders").get("isr").size() == IDS.size());
