@@ -27,6 +27,9 @@ import java.util.stream.Collectors;
 final class MemberConnections implements RequestHook {
     private static final int LOOP_TURN_MS = 1;
 
+    /** One turn may read the last requests of a connection, and only a later one its end. */
+    private static final int LOOP_TURNS = 3;
+
     private final RequestHook next;
     private final Map<String, Client> byMember = new ConcurrentHashMap<>(); // by member id
 
@@ -82,7 +85,16 @@ final class MemberConnections implements RequestHook {
                 .filter(Client::isOpen)
                 .map(client -> client.channel().eventLoop())
                 .collect(Collectors.toSet());
-        loops.forEach(loop ->
-                loop.schedule(() -> {}, LOOP_TURN_MS, TimeUnit.MILLISECONDS).awaitUninterruptibly());
+        for (int turn = 0; turn < LOOP_TURNS; turn++) {
+            loops.forEach(MemberConnections::awaitTurn);
+        }
+    }
+
+    /** The loop sets the timer itself. One from another thread may be due already when the loop gets it, and run before any read. */
+    private static void awaitTurn(EventLoop loop) {
+        loop.submit(() -> loop.schedule(() -> {}, LOOP_TURN_MS, TimeUnit.MILLISECONDS))
+                .syncUninterruptibly()
+                .getNow()
+                .awaitUninterruptibly();
     }
 }
