@@ -42,7 +42,8 @@ export function oldestUnfinished(partitions) {
 export function queueBadge(badge, { state, partitions }) {
     const [text, kind] = partitions.some((p) => p.deadLetterError !== null) ? ['dead letters fail', 'bad']
         : partitions.some((p) => p.limits.length > 0) ? ['at a limit', 'warn']
-        : [state, state === 'stable' ? 'good' : 'plain'];
+        : state === 'stable' ? [state, 'good']
+        : ['no members', 'plain']; // Kafka's "empty" would seem to be about its records
     setText(badge, text);
     badge.dataset.kind = kind;
 }

@@ -72,7 +72,7 @@ export function queuePage({ root, path: [groupId], signal, title }) {
             setText(figures[i].note, Object.entries(notes)
                 .map(([part, text]) => ({ n: total(queue.partitions, /** @type {Count} */ (part)), text }))
                 .flatMap(({ n, text }) => n > 0 ? `${count(n)} ${text}` : [])
-                .join(', '));
+                .join('\n'));
         });
         setText(oldest.value, ageOf(oldestUnfinished(queue.partitions)));
         setText(oldest.note, counted(total(queue.partitions, 'lag'), 'unfinished record'));

@@ -47,9 +47,9 @@ final class QueueDoctorTest extends CliTestBase {
                         + ",{'key':'hall','value':'menu'}".repeat(9) + "]}]}");
         answerNext("reject");
         answerNext("release");
-        rpc("receive", RECEIVE);
 
         await().atMost(PATIENCE).untilAsserted(() -> {
+            rpc("receive", RECEIVE); // the queue reads on while a worker asks
             Ran doctor = run("doctor", "--timeout", "60");
 
             assertThat(doctor.out())

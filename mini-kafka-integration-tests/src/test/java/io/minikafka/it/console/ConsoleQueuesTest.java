@@ -110,7 +110,7 @@ final class ConsoleQueuesTest extends ConsoleTestBase {
                 "1",
                 "1",
                 "1");
-        browser.awaitText(".figures", "1 after a failure, 1 delayed, 1 behind their key");
+        browser.awaitText(".figures", "1 after a failure\n1 delayed\n1 behind their key");
         browser.awaitText(".figures", "6 unfinished records");
         assertThat(browser.textOf("#oldest")).containsPattern("\\d");
         browser.awaitText("#workers", "mailer-1");
