@@ -188,7 +188,7 @@ final class ShareQuestions {
             answers.see("accept behind an unfinished record", () -> ann.acknowledge(9, batch(2, 2, ACCEPT)));
             answers.see("accept again behind an unfinished record", () -> ann.acknowledge(10, batch(2, 2, ACCEPT)));
             answers.see("ShareFetch of a released record", () -> ann.acquire(11));
-            answers.see("ShareAcknowledge that closes", () -> ann.acknowledge(-1));
+            answers.see("ShareAcknowledge that closes", () -> ann.acknowledge(-1, batch(1, 1, RELEASE)));
             answers.see("ShareFetch after a close", () -> ann.acquire(0));
         }
     }

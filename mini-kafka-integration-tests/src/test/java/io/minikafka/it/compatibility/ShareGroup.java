@@ -66,14 +66,11 @@ public final class ShareGroup {
         return worker;
     }
 
-    /** The records of the first poll that has any. */
+    /** One poll with records. With several short ones, the consumer could fetch twice. */
     public static List<ConsumerRecord<String, String>> poll(KafkaShareConsumer<String, String> worker) {
         List<ConsumerRecord<String, String>> records = new ArrayList<>();
-        long deadline = System.nanoTime() + LIMIT.toNanos();
-        while (records.isEmpty()) {
-            assertThat(System.nanoTime() - deadline).as("records come in time").isNegative();
-            worker.poll(Duration.ofMillis(100)).forEach(records::add);
-        }
+        worker.poll(LIMIT).forEach(records::add);
+        assertThat(records).as("records within %s", LIMIT).isNotEmpty();
         return records;
     }
 

@@ -29,7 +29,10 @@ public interface TestedBroker extends AutoCloseable {
 
     static TestedBroker mini(Path folder) throws IOException {
         RestartedBroker process = new RestartedBroker(
-                folder, "offsets.topic.num.partitions=4", "group.consumer.heartbeat.interval.ms=500");
+                folder,
+                "offsets.topic.num.partitions=4",
+                "group.consumer.heartbeat.interval.ms=500",
+                "group.share.heartbeat.interval.ms=500");
         return new TestedBroker() {
             @Override
             public void start() {

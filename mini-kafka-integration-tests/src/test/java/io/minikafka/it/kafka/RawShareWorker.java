@@ -45,7 +45,8 @@ public final class RawShareWorker implements AutoCloseable {
                 .setGroupId(group)
                 .setMemberId(member)
                 .setShareSessionEpoch(epoch)
-                .setMaxRecords(100);
+                .setMaxRecords(100)
+                .setBatchSize(100);
         request.topics().add(topic);
         return request;
     }
