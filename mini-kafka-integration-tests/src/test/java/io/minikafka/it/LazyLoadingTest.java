@@ -45,6 +45,16 @@ final class LazyLoadingTest {
             "io.netty.handler.ssl.Ssl",
             "org.jose4j.");
 
+    private static final List<String> QUEUES = List.of(
+            "io.minikafka.broker.queue.",
+            "io.minikafka.broker.group.Share",
+            "io.minikafka.broker.group.Queue",
+            "io.minikafka.broker.group.GroupQueue",
+            "io.minikafka.broker.handler.Queue",
+            "io.minikafka.broker.handler.Share",
+            "io.minikafka.broker.kafka.Share",
+            "io.minikafka.broker.topic.Share");
+
     @TempDir
     private Path folder;
 
@@ -95,7 +105,7 @@ final class LazyLoadingTest {
             addClasses(Path.of(entry), classes);
         }
 
-        assertThat(Stream.of(HTTP, CODECS, CLUSTER, SECURITY).flatMap(List::stream))
+        assertThat(Stream.of(HTTP, CODECS, CLUSTER, SECURITY, QUEUES).flatMap(List::stream))
                 .allSatisfy(name -> assertThat(classes.stream().anyMatch(found -> found.startsWith(name)))
                         .as(name)
                         .isTrue());
@@ -135,6 +145,20 @@ final class LazyLoadingTest {
         assertThat(BrokerTestBase.fetchJson(client, "orders", 0, 0)).isNotNull();
 
         assertThat(loaded()).doesNotContain(SECURITY);
+    }
+
+    @Test
+    void queuesAreLoadedWithTheFirstWorker() throws IOException {
+        produce(Compression.NONE);
+        BrokerTestBase.fetchJson(client, "orders", 0, 0);
+        BrokerTestBase.awaitGroups(client);
+        assertThat(loaded().lines().filter(line -> QUEUES.stream().anyMatch(line::contains)))
+                .isEmpty();
+
+        client.call("receive", "{group:'mailers',topics:['orders'],maxWaitMs:0}")
+                .result();
+
+        assertThat(loaded()).contains("io.minikafka.broker.queue.");
     }
 
     @Test

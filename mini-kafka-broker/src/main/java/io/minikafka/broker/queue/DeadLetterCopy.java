@@ -18,11 +18,14 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Copies some dead records, in steps. Each copy is a batch of its own, so that a record that is refused holds up no other.
@@ -38,7 +41,7 @@ final class DeadLetterCopy {
     private final ShareSettings settings;
     private final LedLog log;
     private final Queue<Dead> rest = new ArrayDeque<>();
-    private final List<CompletableFuture<Outcome>> begun = new ArrayList<>(); // in this step
+    private final Map<Long, CompletableFuture<Outcome>> begun = new LinkedHashMap<>(); // in this step, by offset
     private int bytes; // of this step
 
     /** Without a failure, the record is finished: it is copied, or the log no longer has it. */
@@ -62,19 +65,21 @@ final class DeadLetterCopy {
         return rest.isEmpty();
     }
 
+    /** For a step that has failed as a whole. */
     List<Outcome> failRest(BrokerException failure) {
-        List<Outcome> failed = rest.stream()
-                .map(dead -> new Outcome(dead.offset, false, Optional.of(failure)))
+        List<Outcome> failed = Stream.concat(
+                        begun.keySet().stream(), rest.stream().map(Dead::offset))
+                .map(offset -> new Outcome(offset, false, Optional.of(failure)))
                 .toList();
         rest.clear();
         return failed;
     }
 
     CompletableFuture<List<Outcome>> step() {
-        TopicImage topic = topic();
-        long startNanos = System.nanoTime();
         begun.clear();
         bytes = 0;
+        TopicImage topic = topic();
+        long startNanos = System.nanoTime();
         do {
             try {
                 copyFromNextBatch(topic);
@@ -82,7 +87,7 @@ final class DeadLetterCopy {
                 end(rest.remove(), Optional.of(BrokerException.of(e)));
             }
         } while (hasRoom() && System.nanoTime() - startNanos < STEP_NANOS);
-        List<CompletableFuture<Outcome>> all = List.copyOf(begun);
+        List<CompletableFuture<Outcome>> all = List.copyOf(begun.values());
         return CompletableFuture.allOf(all.toArray(new CompletableFuture<?>[0]))
                 .thenApply(done -> all.stream().map(CompletableFuture::join).toList());
     }
@@ -133,11 +138,13 @@ final class DeadLetterCopy {
             while (hasRoom() && record.next() && record.offset() <= rest.element().offset) {
                 if (record.offset() == rest.element().offset) {
                     Dead dead = rest.element();
-                    begun.add(append(dead, batch, record, topic)
-                            .handle((done, thrown) -> new Outcome(
-                                    dead.offset,
-                                    true,
-                                    Optional.ofNullable(thrown).map(BrokerException::of))));
+                    begun.put(
+                            dead.offset,
+                            append(dead, batch, record, topic)
+                                    .handle((done, thrown) -> new Outcome(
+                                            dead.offset,
+                                            true,
+                                            Optional.ofNullable(thrown).map(BrokerException::of))));
                     rest.remove();
                 }
             }
@@ -145,7 +152,7 @@ final class DeadLetterCopy {
     }
 
     private void end(Dead dead, Optional<BrokerException> failure) {
-        begun.add(CompletableFuture.completedFuture(new Outcome(dead.offset, false, failure)));
+        begun.put(dead.offset, CompletableFuture.completedFuture(new Outcome(dead.offset, false, failure)));
     }
 
     private CompletableFuture<Void> append(Dead dead, RecordBatch source, RecordCursor record, TopicImage topic) {

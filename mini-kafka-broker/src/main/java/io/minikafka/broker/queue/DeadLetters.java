@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
  */
 final class DeadLetters {
     private static final int RECORDS_AT_A_TIME = 200;
+    private static final int MAX_FAILURES_IN_A_TICK = 10;
 
     private final LedGroup group;
     private final LedQueue queue;
@@ -33,7 +34,8 @@ final class DeadLetters {
 
     /** After some failures it pauses until the next tick: a missing topic must not keep the worker's thread busy. */
     void continueWith(QueuePartition state) {
-        List<DeadRun> dead = isBusy || failures >= 10 ? List.of() : state.takeDead(RECORDS_AT_A_TIME);
+        List<DeadRun> dead =
+                isBusy || failures >= MAX_FAILURES_IN_A_TICK ? List.of() : state.takeDead(RECORDS_AT_A_TIME);
         if (!dead.isEmpty()) {
             isBusy = true;
             copy(new DeadLetterCopy(group.context, group.id, group.settings(), queue.log, dead));
@@ -43,10 +45,11 @@ final class DeadLetters {
     private void copy(DeadLetterCopy copy) {
         group.all.copiers.acquire(ClientKey.of(group.id), "", permit -> {
             long startNanos = System.nanoTime();
-            CompletableFuture.completedFuture(copy)
-                    .thenComposeAsync(DeadLetterCopy::step, group.context.worker())
-                    .exceptionally(thrown -> copy.failRest(BrokerException.of(thrown)))
-                    .thenAcceptAsync(outcomes -> ended(copy, outcomes, permit, startNanos), group.thread);
+            group.thread.after(
+                    () -> CompletableFuture.completedFuture(copy)
+                            .thenComposeAsync(DeadLetterCopy::step, group.context.worker()),
+                    outcomes -> ended(copy, outcomes, permit, startNanos),
+                    failure -> ended(copy, copy.failRest(failure), permit, startNanos));
         });
     }
 

@@ -1,6 +1,5 @@
 package io.minikafka.broker.queue;
 
-import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.queue.core.QueueSettings;
 import io.minikafka.common.QueueHeaders;
 import io.minikafka.common.record.Header;
@@ -22,11 +21,12 @@ final class DelayHeaders {
     private DelayHeaders() {}
 
     /**
-     * Returns a time of {@code clock}, {@link #NOW} or {@link #UNREADABLE}. Of several headers the last one counts.
+     * Returns a time of the broker's clock, {@link #NOW} or {@link #UNREADABLE}. Of several headers the last one counts.
      *
-     * @param timestampMs of the record, on {@code clock}
+     * @param timestampMs of the record, on the broker's clock
+     * @param aheadMs how far a test had moved that clock ahead of the producer's when the record was sent
      */
-    static long dueMs(List<Header> headers, long timestampMs, BrokerClock clock) {
+    static long dueMs(List<Header> headers, long timestampMs, long aheadMs) {
         for (int i = headers.size() - 1; i >= 0; i--) {
             Header header = headers.get(i);
             boolean isDelay = header.key().equals(QueueHeaders.DELAY);
@@ -36,9 +36,7 @@ final class DelayHeaders {
                 }
                 String text = new String(header.value(), StandardCharsets.UTF_8).strip();
                 try {
-                    return isDelay
-                            ? after(timestampMs, Long.parseLong(text))
-                            : clock.toBrokerTime(within(timeOf(text)));
+                    return isDelay ? after(timestampMs, Long.parseLong(text)) : within(timeOf(text)) + aheadMs;
                 } catch (NumberFormatException | DateTimeException | ArithmeticException e) {
                     return UNREADABLE;
                 }

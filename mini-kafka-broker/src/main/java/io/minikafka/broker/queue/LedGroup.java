@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.concurrent.TimeUnit;
 
 /** One share group on this broker: its loaded partitions, and the requests that wait for its coordinator. On the thread of the queues. */
 final class LedGroup {
@@ -95,12 +94,10 @@ final class LedGroup {
     }
 
     void requireLed(Access access, Partition partition) {
-        context.registry()
-                .partition(
-                        access,
-                        AclOperation.READ,
-                        partition.topicUuid(),
-                        partition.id().partition());
+        int number = partition.id().partition();
+        if (context.registry().partition(access, AclOperation.READ, partition.topicUuid(), number) != partition) {
+            throw BrokerException.ofElement(ErrorCode.NOT_LEADER_OR_FOLLOWER, partition.id() + " has moved meanwhile");
+        }
         partition.requireInService();
     }
 
@@ -124,24 +121,21 @@ final class LedGroup {
     /** A load would create the group, and a new group finds all old records finished: a misspelt name would succeed. */
     private void acknowledgeIfBegun(Access access, Acknowledgements element, Confirmation confirmation, int index) {
         Partition partition = element.partition();
-        context.store()
-                .position(id, new TopicIdPartition(partition.id(), partition.topicId()))
-                .whenCompleteAsync(
-                        (position, failure) -> {
-                            if (confirmation.isDone()) {
-                                return;
-                            }
-                            if (failure != null) {
-                                thread.later(
-                                        () -> acknowledgeIfBegun(access, element, confirmation, index),
-                                        QueueWriter.RETRY_MS);
-                            } else if (position.hasBegun()) {
-                                acknowledge(access, element, confirmation, index);
-                            } else {
-                                confirmation.set(index, Optional.of(noLocks(partition)));
-                            }
-                        },
-                        thread);
+        thread.after(
+                () -> context.store().position(id, new TopicIdPartition(partition.id(), partition.topicId())),
+                position -> {
+                    if (!position.hasBegun()) {
+                        confirmation.set(index, Optional.of(noLocks(partition)));
+                    } else if (!confirmation.isDone()) {
+                        acknowledge(access, element, confirmation, index);
+                    }
+                },
+                failure -> {
+                    if (!confirmation.isDone()) {
+                        thread.later(
+                                () -> acknowledgeIfBegun(access, element, confirmation, index), QueueWriter.RETRY_MS);
+                    }
+                });
     }
 
     private void acknowledge(Access access, Acknowledgements element, Confirmation confirmation, int index) {
@@ -186,7 +180,7 @@ final class LedGroup {
             }
         }
         if (!confirmations.isEmpty()) {
-            timeout.setNoLaterThan(TimeUnit.MILLISECONDS.toNanos(confirmations.peek().deadlineMs), this::timeOut);
+            timeout.setNoLaterThan(thread.nanosAt(confirmations.peek().deadlineMs), this::timeOut);
         }
     }
 

@@ -1,11 +1,8 @@
 package io.minikafka.broker.queue;
 
-import io.minikafka.broker.coordinator.DeadlineTimer;
 import io.minikafka.broker.group.QueueStore;
-import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.queue.core.Acknowledgement;
 import io.minikafka.broker.queue.core.Acquired;
-import io.minikafka.broker.queue.core.Batch;
 import io.minikafka.broker.queue.core.Claim;
 import io.minikafka.broker.queue.core.QueuePartition;
 import io.minikafka.broker.queue.core.QueueSettings;
@@ -16,12 +13,10 @@ import io.minikafka.broker.topic.ShareSettings;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.api.TopicIdPartition;
 import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -42,9 +37,6 @@ final class LedQueue {
     /** This object and its helpers. */
     private static final int OWN_BYTES = 1_000;
 
-    /** So many regions of markers and aborted batches one fetch passes; then other requests have their turn. */
-    private static final int MAX_READS = 4;
-
     final Partition partition;
     final TopicIdPartition id;
     final LedLog log;
@@ -56,8 +48,7 @@ final class LedQueue {
     private final List<Awaited> awaited = new ArrayList<>();
     private final ReadAhead readAhead;
     private final DeadLetters deadLetters;
-    private final DeadlineTimer lockTimer;
-    private final DeadlineTimer dueTimer;
+    private final QueueTimers timers;
     private final AtomicBoolean isChanged = new AtomicBoolean();
     private final Runnable onAppend = this::appended;
     private volatile boolean isListening; // set by the owner, and cleared by who appends
@@ -65,7 +56,6 @@ final class LedQueue {
     private boolean isDropped;
     private long checkedStamp; // of the last load or write that has succeeded
     private long checkedMs;
-    private long timedDueMs = Long.MAX_VALUE;
     private long bytes;
 
     /**
@@ -85,8 +75,7 @@ final class LedQueue {
                 group.settings().readCommitted() ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED);
         this.readAhead = new ReadAhead(group, this);
         this.deadLetters = new DeadLetters(group, this);
-        this.lockTimer = new DeadlineTimer(group.thread.clientTimers);
-        this.dueTimer = new DeadlineTimer(group.thread.brokerTimers);
+        this.timers = new QueueTimers(group.thread, this::react);
     }
 
     void load(String host) {
@@ -131,7 +120,9 @@ final class LedQueue {
     /** Applies an event, unless the queue is not loaded. */
     void update(Consumer<QueuePartition> event) {
         if (state != null) {
+            state.outOfMemory(isOutOfMemory());
             event.accept(state);
+            count(OWN_BYTES + state.heapBytes());
             changed();
         }
     }
@@ -148,45 +139,16 @@ final class LedQueue {
     Acquired acquire(Claim claim, int maxBytes, Delivery delivery, QueueTime now) {
         readAhead.requireWorking();
         if (state == null) {
-            return LogClaim.NOTHING;
+            return Acquiring.NOTHING;
         }
         advance(now);
-        long end = log.readableOffset();
-        long tried = -1;
-        for (int reads = 0; reads < MAX_READS; reads++) {
-            OptionalLong from = state.firstAvailable(end);
-            if (from.isEmpty() || from.getAsLong() == tried) {
-                break;
-            }
-            tried = from.getAsLong();
+        Acquiring acquiring = new Acquiring(state, log, claim, maxBytes);
+        Acquired acquired = acquiring.run(now, part -> delivery.add(this, part));
+        if (acquiring.hasChanged()) {
+            count(OWN_BYTES + state.heapBytes());
             changed();
-            // Without a limit the log need not search for an end; but it names the aborted transactions up to there.
-            int readBytes = log.isolation() == IsolationLevel.READ_COMMITTED ? maxBytes : Integer.MAX_VALUE;
-            try (LogRegion region = log.read(tried, end, readBytes)) {
-                if (region.isEmpty()) {
-                    state.acquire(
-                            claim,
-                            tried,
-                            List.of(new Batch(tried, end - 1, false)).iterator(),
-                            now);
-                    continue;
-                }
-                LogClaim batches = new LogClaim(region, maxBytes, claim.emptyHanded());
-                Acquired acquired = state.acquire(claim, tried, batches, now);
-                if (acquired.records() > 0) {
-                    delivery.add(
-                            this, new Delivery.Part(partition, batches.regionOf(acquired.ranges()), acquired.ranges()));
-                    count(OWN_BYTES + state.heapBytes());
-                    return acquired;
-                }
-            } catch (BrokerException e) {
-                if (e.code() != ErrorCode.OFFSET_OUT_OF_RANGE || tried >= log.startOffset()) {
-                    throw e;
-                }
-                state.advance(now); // the start of the log has just moved
-            }
         }
-        return LogClaim.NOTHING;
+        return acquired;
     }
 
     void acknowledge(List<Acknowledgement> ranges, Confirmation request, int index) {
@@ -275,7 +237,7 @@ final class LedQueue {
                 }
                 return false;
             });
-            react();
+            changed(); // later: a fetch may take from all partitions of this write
         }
     }
 
@@ -322,37 +284,27 @@ final class LedQueue {
             group.writer.write(this);
         }
         group.writer.report(this, now.steadyMs());
-        setTimers(now);
+        timers.set(state, now);
         serveWaiting();
         if (!fetches.isEmpty() && isPrepared()) {
-            fetches.stream().filter(QueueFetch::isLate).toList().forEach(QueueFetch::lookAgain);
+            fetches.forEach(QueueFetch::lookSoonIfLate);
         }
     }
 
     private void advance(QueueTime now) {
         state.advance(now);
         count(OWN_BYTES + state.heapBytes());
-        state.outOfMemory(group.all.isFull(group) || group.writer.isFull());
+        state.outOfMemory(isOutOfMemory());
+    }
+
+    private boolean isOutOfMemory() {
+        return group.all.isFull(group) || group.writer.isFull();
     }
 
     private void count(long nowBytes) {
         if (nowBytes != bytes) {
             group.all.count(group, nowBytes - bytes);
             bytes = nowBytes;
-        }
-    }
-
-    private void setTimers(QueueTime now) {
-        if (state.nextLockEndMs() != Long.MAX_VALUE) {
-            lockTimer.setNoLaterThan(TimeUnit.MILLISECONDS.toNanos(state.nextLockEndMs()), this::react);
-        }
-        if (state.nextDueMs() < timedDueMs) {
-            timedDueMs = state.nextDueMs();
-            long nanos = group.thread.brokerTimers.nanos() + TimeUnit.MILLISECONDS.toNanos(timedDueMs - now.wallMs());
-            dueTimer.setNoLaterThan(nanos, () -> {
-                timedDueMs = Long.MAX_VALUE;
-                react();
-            });
         }
     }
 
@@ -382,10 +334,7 @@ final class LedQueue {
             return;
         }
         long unusedMs = nowMs - askedMs;
-        boolean isWanted = state == null
-                ? unusedMs <= Confirmation.TIMEOUT_MS
-                : !state.isIdle() || unusedMs < (group.all.isScarce(group) ? LedGroups.TICK_MS : unloadAfterMs());
-        if (!isWanted) {
+        if (!isWanted(unusedMs)) {
             unload();
         } else if (state != null) {
             readAhead.resume();
@@ -397,9 +346,15 @@ final class LedQueue {
         }
     }
 
-    /** Dead records are tried again for ever. */
-    private long unloadAfterMs() {
-        return state.counts(0).dead() > 0 ? Long.MAX_VALUE : UNLOAD_AFTER_MS;
+    /** Dead records are tried again for ever, unless their memory is needed. */
+    private boolean isWanted(long unusedMs) {
+        if (state == null) {
+            return unusedMs <= Confirmation.TIMEOUT_MS;
+        }
+        return !state.isIdle()
+                || (group.all.isScarce(group)
+                        ? unusedMs < LedGroups.TICK_MS
+                        : unusedMs < UNLOAD_AFTER_MS || state.counts(0).dead() > 0);
     }
 
     /** Drops the queue if this broker does not lead its partition any more, or in another epoch. */
@@ -440,8 +395,7 @@ final class LedQueue {
         state = null;
         group.remove(this);
         count(0);
-        lockTimer.cancel();
-        dueTimer.cancel();
+        timers.cancel();
         partition.removeWaiter(onAppend);
         awaited.forEach(one -> one.request.set(one.index, Optional.of(failure)));
         awaited.clear();

@@ -37,6 +37,7 @@ final class QueueFetch {
     private long stamp; // it takes records only from queues whose owner was checked since then
     private Future<?> timer; // null unless it waits
     private boolean isLate;
+    private boolean looksSoon;
 
     QueueFetch(Client client, Worker worker, Wanted wanted) {
         this.client = client;
@@ -88,8 +89,15 @@ final class QueueFetch {
         return group.thread.later(this::end, Confirmation.TIMEOUT_MS);
     }
 
-    boolean isLate() {
-        return isLate;
+    /** One of its partitions is prepared now. It looks once for all that become so together. */
+    void lookSoonIfLate() {
+        if (isLate && !looksSoon) {
+            looksSoon = true;
+            group.thread.execute(() -> {
+                looksSoon = false;
+                lookAgain();
+            });
+        }
     }
 
     boolean mayTakeFrom(LedQueue queue) {
@@ -154,6 +162,7 @@ final class QueueFetch {
             acquire(delivery);
         }
         boolean isOver = isGone
+                || wanted.maxRecords() <= 0
                 || !delivery.parts().isEmpty()
                 || !delivery.failures().isEmpty()
                 || (isLate && queues.stream().allMatch(queue -> mayTakeFrom(queue) && queue.isPrepared()));
@@ -173,7 +182,7 @@ final class QueueFetch {
             LedQueue queue = queues.get(index);
             try {
                 Claim claim = new Claim(worker.holder(), records, wanted.wholeBatches(), parts.isEmpty());
-                Acquired acquired = mayTakeFrom(queue) ? queue.acquire(claim, bytes, delivery, now) : LogClaim.NOTHING;
+                Acquired acquired = mayTakeFrom(queue) ? queue.acquire(claim, bytes, delivery, now) : Acquiring.NOTHING;
                 if (acquired.records() > 0) {
                     group.turn = parts.size() == 1 ? index + 1 : group.turn;
                     worker.partitions.add(queue.partition);

@@ -26,25 +26,16 @@ final class QueueLoader {
             return;
         }
         long stamp = group.writer.nextStamp();
-        try {
-            latest = latest < 0 ? queue.partition.latestOffset(queue.log.isolation()) : latest;
-            long timestamp = startTimestamp();
-            group.context
-                    .store()
-                    .load(group.id, queue.id, queue.log.leaderEpoch(), host)
-                    .thenCompose(stored -> withStart(stored, timestamp))
-                    .whenCompleteAsync(
-                            (found, failure) -> {
-                                if (failure == null) {
-                                    queue.loaded(found.stored, found.startIfNew, stamp);
-                                } else {
-                                    failed(BrokerException.of(failure));
-                                }
-                            },
-                            group.thread);
-        } catch (BrokerException e) {
-            group.thread.execute(() -> failed(e));
-        }
+        group.thread.after(this::find, found -> queue.loaded(found.stored, found.startIfNew, stamp), this::failed);
+    }
+
+    private CompletableFuture<Found> find() {
+        latest = latest < 0 ? queue.partition.latestOffset(queue.log.isolation()) : latest;
+        long timestamp = startTimestamp();
+        return group.context
+                .store()
+                .load(group.id, queue.id, queue.log.leaderEpoch(), host)
+                .thenCompose(stored -> withStart(stored, timestamp));
     }
 
     /** A group for which the topic keeps its records begins at the first one. */

@@ -5,14 +5,18 @@ import io.minikafka.broker.coordinator.CoordinatorClock;
 import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.broker.overload.FairExecutor;
 import io.minikafka.broker.queue.core.QueueTime;
+import io.minikafka.common.error.BrokerException;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +39,7 @@ final class QueueThread implements Executor {
 
     private final EventExecutor owner;
     private final BrokerClock clock;
+    private final long startNanos;
     private final FairExecutor<ClientKey> requests;
     private final AtomicInteger requestCount = new AtomicInteger();
     private final Queue<Runnable> events = new ConcurrentLinkedQueue<>(); // a few for each loaded partition at most
@@ -44,6 +49,7 @@ final class QueueThread implements Executor {
         this.owner = owner;
         this.clock = clock;
         this.clientTimers = new CoordinatorClock(clock, clock, owner);
+        this.startNanos = clientTimers.nanos();
         this.brokerTimers = clientTimers.ofBroker();
         this.requests = new FairExecutor<>(owner, System::nanoTime, 1);
     }
@@ -53,7 +59,12 @@ final class QueueThread implements Executor {
     }
 
     long steadyMs() {
-        return Math.floorDiv(clientTimers.nanos(), 1_000_000);
+        return TimeUnit.NANOSECONDS.toMillis(clientTimers.nanos() - startNanos);
+    }
+
+    /** The time of {@link #clientTimers} for one of {@link #steadyMs}. */
+    long nanosAt(long steadyMs) {
+        return startNanos + TimeUnit.MILLISECONDS.toNanos(steadyMs);
     }
 
     /** Runs {@code task} after the earlier ones of its address. Returns false if too many wait, or if the broker stops. */
@@ -77,6 +88,16 @@ final class QueueThread implements Executor {
         if (eventCount.getAndIncrement() == 0) {
             runEventsLater();
         }
+    }
+
+    /** Makes an event of the outcome of some work, which may also throw instead of beginning. */
+    <T> void after(Supplier<CompletableFuture<T>> work, Consumer<T> done, Consumer<BrokerException> failed) {
+        CompletableFuture.completedFuture(work)
+                .thenCompose(Supplier::get)
+                .whenComplete((result, failure) -> execute(
+                        failure == null
+                                ? () -> done.accept(result)
+                                : () -> failed.accept(BrokerException.of(failure))));
     }
 
     private void runEventsLater() {

@@ -8,7 +8,6 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Group commit: one write of a group is under way, and all that happens meanwhile shares the next. A write that fails is repeated.
@@ -100,17 +99,10 @@ final class QueueWriter {
         isBusy = !writes.isEmpty();
         if (isBusy) {
             long stamp = nextStamp();
-            CompletableFuture.completedFuture(writes)
-                    .thenCompose(batch -> group.context.store().write(group.id, batch))
-                    .whenCompleteAsync(
-                            (written, failure) -> {
-                                if (failure == null) {
-                                    ended(queues, written, stamp);
-                                } else {
-                                    failed(queues, BrokerException.of(failure));
-                                }
-                            },
-                            group.thread);
+            group.thread.after(
+                    () -> group.context.store().write(group.id, writes),
+                    written -> ended(queues, written, stamp),
+                    failure -> failed(queues, failure));
         }
     }
 

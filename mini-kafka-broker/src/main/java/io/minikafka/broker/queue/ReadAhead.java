@@ -9,7 +9,6 @@ import io.minikafka.broker.queue.core.QueuePartition;
 import io.minikafka.broker.queue.core.ReadRecord;
 import io.minikafka.broker.topic.ShareSettings;
 import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordBatches;
 import io.minikafka.common.record.RecordCursor;
@@ -63,25 +62,25 @@ final class ReadAhead {
     }
 
     private void run(Turn turn, FairSemaphore.Permit permit) {
-        CompletableFuture.completedFuture(turn)
-                .thenAcceptAsync(Turn::read, group.context.worker())
-                .whenCompleteAsync((done, thrown) -> ended(turn, permit, thrown), group.thread);
+        group.thread.after(
+                () -> CompletableFuture.runAsync(turn::read, group.context.worker()),
+                done -> {
+                    end(turn, permit);
+                    countedUpTo = Math.max(countedUpTo, turn.next);
+                    queue.reports.unreadableDelays += turn.unreadable;
+                    queue.update(state -> state.readAhead(turn.from, turn.next, turn.records, group.thread.now()));
+                },
+                thrown -> {
+                    end(turn, permit);
+                    failure = turn.from < queue.log.startOffset() ? null : thrown; // deleted meanwhile
+                    queue.changed();
+                    queue.wakeAll();
+                });
     }
 
-    private void ended(Turn turn, FairSemaphore.Permit permit, Throwable thrown) {
+    private void end(Turn turn, FairSemaphore.Permit permit) {
         isBusy = false;
         permit.release(turn.nanos);
-        if (thrown == null) {
-            countedUpTo = Math.max(countedUpTo, turn.next);
-            queue.reports.unreadableDelays += turn.unreadable;
-            queue.update(state -> state.readAhead(turn.from, turn.next, turn.records, group.thread.now()));
-        } else if (BrokerException.of(thrown).code() == ErrorCode.OFFSET_OUT_OF_RANGE
-                && turn.from < queue.log.startOffset()) {
-            queue.changed();
-        } else {
-            failure = BrokerException.of(thrown);
-            queue.wakeAll();
-        }
     }
 
     private final class Turn {
@@ -161,7 +160,8 @@ final class ReadAhead {
                     : batch.timestampType() == TimestampType.CREATE_TIME
                             ? clock.toBrokerTime(record.timestamp())
                             : record.timestamp();
-            long dueMs = DelayHeaders.dueMs(record.headers(), timestampMs, clock);
+            long aheadMs = clock.toBrokerTime(record.timestamp()) - record.timestamp();
+            long dueMs = DelayHeaders.dueMs(record.headers(), timestampMs, aheadMs);
             unreadable += dueMs == DelayHeaders.UNREADABLE && record.offset() >= countsFrom ? 1 : 0;
             return Math.max(DelayHeaders.NOW, dueMs);
         }
