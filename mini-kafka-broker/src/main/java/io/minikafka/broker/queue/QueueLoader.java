@@ -26,7 +26,16 @@ final class QueueLoader {
             return;
         }
         long stamp = group.writer.nextStamp();
-        group.thread.after(this::find, found -> queue.loaded(found.stored, found.startIfNew, stamp), this::failed);
+        group.thread.after(this::find, found -> loaded(found, stamp), this::failed);
+    }
+
+    private void loaded(Found found, long stamp) {
+        try {
+            queue.loaded(found.stored, found.startIfNew, stamp);
+        } catch (RuntimeException | Error e) { // or it would be loading for as long as workers ask
+            queue.fail(BrokerException.of(e));
+            throw e;
+        }
     }
 
     private CompletableFuture<Found> find() {

@@ -171,9 +171,8 @@ final class QueueFailuresTest {
         deaf.close();
 
         queue.awaitDescribed("held:0");
-        assertThat(queue.call("receive", queue.asking("maxRecords:2,format:'batches',untilDisconnect:true"))
-                        .findValuesAsText("deliveryCount"))
-                .containsExactly("2", "1");
+        assertThat(queue.receive(1)).extracting(Job::deliveryCount).containsExactly(2);
+        assertThat(queue.receive(1)).hasToString("[unsent#1]");
     }
 
     @Test
