@@ -88,6 +88,36 @@ final class ConsoleClusterTest {
         browser.assertNoComplaints();
     }
 
+    @Test
+    void anyBrokersConsoleShowsAQueueWithTheCountsOfAllLeaders() {
+        createTopic("chores", 3);
+        rpc.call(
+                "alterConfigs",
+                "{'groups':[{'name':'helpers','set':{'share.auto.offset.reset':'earliest',"
+                        + "'share.record.lock.duration.ms':'3600000'}}]}");
+        for (int broker = 1; broker <= 3; broker++) { // each has to know the configs before it serves a worker
+            Rpc one = new Rpc(cluster.broker(broker).address());
+            browser.await()
+                    .until(d -> one.call("describeConfigs", "{'groups':['helpers']}")
+                            .findValuesAsText("source")
+                            .contains("group"));
+        }
+        for (int partition = 0; partition < 3; partition++) { // one of each leader
+            rpc.produce("chores", partition, "[{'value':'a'}]");
+            browser.await()
+                    .until(d -> rpc.call("receive", "{'group':'helpers','topics':['chores'],'maxWaitMs':1000}")
+                            .findValue("receipt"));
+        }
+
+        for (int broker = 1; broker <= 3; broker++) {
+            open(broker, "queues");
+            browser.clickText("main", "helpers");
+            browser.awaitText("#held", "3");
+            browser.awaitText("tr[data-key='share.auto.offset.reset']", "earliest");
+        }
+        browser.assertNoComplaints();
+    }
+
     /** The last one, because it stops a broker. */
     @Test
     @Order(Integer.MAX_VALUE)
