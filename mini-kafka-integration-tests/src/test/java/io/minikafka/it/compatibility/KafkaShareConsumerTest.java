@@ -13,6 +13,7 @@ import static org.apache.kafka.clients.consumer.AcknowledgeType.RELEASE;
 import static org.apache.kafka.clients.consumer.AcknowledgeType.RENEW;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -100,7 +101,14 @@ final class KafkaShareConsumerTest {
             assertThat(work(worker, 1, record -> RENEW)).containsExactly("1#1");
             worker.acknowledge(poll(worker).get(0), RENEW); // the next poll sends it
 
-            assertThat(accept(worker, 1)).containsExactly("1#1");
+            List<ConsumerRecord<String, String>> renewed = new ArrayList<>();
+            while (renewed.isEmpty()) { // only the start of a poll sees the confirmation
+                worker.poll(Duration.ofMillis(20)).forEach(renewed::add);
+            }
+            worker.acknowledge(renewed.get(0));
+            commit(worker);
+
+            assertThat(shown(renewed)).containsExactly("1#1");
             assertThat(worker.acquisitionLockTimeoutMs()).contains(60_000);
         }
     }
