@@ -141,6 +141,7 @@ final class LedQueue {
         if (state == null) {
             return Acquiring.NOTHING;
         }
+        partition.role().requireWritable(false); // without a lease, workers may have finished these at a new leader
         advance(now);
         Acquiring acquiring = new Acquiring(state, log, claim, maxBytes);
         Acquired acquired = acquiring.run(now, part -> delivery.add(this, part));
