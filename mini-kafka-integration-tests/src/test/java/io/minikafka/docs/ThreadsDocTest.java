@@ -66,6 +66,7 @@ final class ThreadsDocTest {
                 broker.metrics().scrape().join();
                 writeWhatMayTakeLong(broker);
                 readWhatTakesLong(broker);
+                askAsAWorker(broker);
 
                 assertThat(running()).isEqualTo(named);
             }
@@ -88,6 +89,12 @@ final class ThreadsDocTest {
                     .result();
             client.call("fetch", "{format:'json',partitions:[{topic:'long',partition:0,offset:0}]}")
                     .result();
+        }
+    }
+
+    private static void askAsAWorker(Broker broker) throws IOException {
+        try (RawClient client = new RawClient(broker.address())) {
+            client.call("receive", "{group:'workers',topics:['t'],maxWaitMs:0}").result();
         }
     }
 
