@@ -10,6 +10,7 @@ import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Topics;
 import io.minikafka.common.QueueCount;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -90,6 +91,51 @@ final class TestQueueTest {
         assertThat(count(QueueCount.WAITING_DELAY)).isZero();
         assertThat(answer(worker, ACCEPT)).isEqualTo("later 1");
         queue.awaitEmpty();
+    }
+
+    @Test
+    void aTimeInAHeaderIsThatOfTheProducerWhateverJumpsCameBefore() {
+        queue.configure("share.delay.enable", "true");
+        kafka.clock().advance(Duration.ofDays(1));
+        kafka.send(
+                "jobs",
+                null,
+                "later",
+                Map.of("x-deliver-at", Instant.now().plus(HOUR).toString()));
+        kafka.send("jobs", null, "now");
+        KafkaShareConsumer<String, String> worker = worker();
+
+        assertThat(answer(worker, ACCEPT)).isEqualTo("now 1");
+        kafka.clock().advance(HOUR);
+        assertThat(answer(worker, ACCEPT)).isEqualTo("later 1");
+    }
+
+    @Test
+    void aBackoffOutlastsAKillAndEndsWithAJump() {
+        queue.configure("share.redelivery.backoff.ms", "3600000");
+        kafka.send("jobs", null, "a");
+        KafkaShareConsumer<String, String> first = worker();
+        answer(first, RELEASE);
+        first.close();
+
+        kafka.kill();
+
+        assertThat(count(QueueCount.WAITING_BACKOFF)).isOne();
+        kafka.clock().advance(HOUR);
+        assertThat(answer(worker(), ACCEPT)).isEqualTo("a 2");
+    }
+
+    @Test
+    void aSilentWorkerLeavesItsGroupWithAJump() {
+        kafka.send("jobs", null, "a");
+        answer(worker(), ACCEPT);
+        kafka.clock().advance(HOUR);
+        assertThat(kafka.broker().queues().describe("mailers").members).hasSize(1);
+
+        kafka.client("worker-0").silence();
+        kafka.clock().advance(HOUR);
+
+        assertThat(kafka.broker().queues().describe("mailers").members).isEmpty();
     }
 
     @Test
