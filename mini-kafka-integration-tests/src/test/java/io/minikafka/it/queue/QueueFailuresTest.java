@@ -156,7 +156,7 @@ final class QueueFailuresTest {
     @Test
     void recordsThatWereNeverWrittenToTheSocketGoBackWithoutAFailure() throws IOException {
         start(BrokerClock.system());
-        queue.create("partitions:1", "'max.message.bytes':'30000000'", "");
+        queue.create("partitions:1", "'max.message.bytes':'30000000','retention.ms':'-1'", "");
         RawClient deaf = queue.connect();
         deaf.socket.setReceiveBufferSize(4096);
         String asking = queue.asking("maxWaitMs:60000,untilDisconnect:true");
