@@ -6,6 +6,9 @@
 #   soak.sh --transactions [MINUTES [SEED]]   clients that copy records in transactions, and are killed too
 #   soak.sh --cluster [--brokers N] [MINUTES [SEED [FAULT...]]]
 #       three brokers, or N. Their network and a disk fail too if this runs as root and finds ip and nft
+#   soak.sh --queues [MINUTES [SEED [SETUP...]]]
+#       workers of a queue, which are killed too. The setups share the time: ONE_BROKER, THREE_BROKERS, POWER_CUTS and
+#       POWER_CUTS_WITHOUT_SYNC. 480 minutes before a release
 #   soak.sh --languages [KILLS [SEED]]
 #       clients in Java, Python and JavaScript; 10 kills unless given. Needs python3-confluent-kafka, and kafkajs with
 #       kafkajs-snappy on NODE_PATH
@@ -21,6 +24,10 @@ program=io.minikafka.it.soak.Soak
 case ${1:-} in
     --cluster)
         program=io.minikafka.it.soak.ClusterSoak
+        shift
+        ;;
+    --queues)
+        program=io.minikafka.it.soak.QueueSoak
         shift
         ;;
     --languages)
