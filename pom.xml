@@ -15,12 +15,14 @@
         <module>mini-kafka-test-doubles</module>
         <module>mini-kafka-wire-generator</module>
         <module>mini-kafka-wire</module>
+        <module>mini-kafka-formats</module>
         <module>mini-kafka-broker</module>
         <module>mini-kafka-quorum</module>
         <module>mini-kafka-test</module>
         <module>mini-kafka-producer</module>
         <module>mini-kafka-consumer</module>
         <module>mini-kafka-admin</module>
+        <module>mini-kafka-serializers</module>
         <module>mini-kafka-bom</module>
         <module>mini-kafka-cli</module>
         <module>mini-kafka-distribution</module>
@@ -159,6 +161,11 @@
         <ratis.version>3.3.0</ratis.version>
         <!-- As Ratis wants it. -->
         <ratis.thirdparty.version>1.1.0</ratis.thirdparty.version>
+        <!-- The formats of schemas. The validator's line 2 is the one for Jackson 2. -->
+        <avro.version>1.12.2</avro.version>
+        <protobuf.version>4.36.2</protobuf.version>
+        <gson.version>2.15.0</gson.version>
+        <json-schema-validator.version>2.0.8</json-schema-validator.version>
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
         <!-- The libraries that Kafka itself uses; each is loaded when its codec is first used. -->
         <zstd.version>1.5.7-28</zstd.version>
@@ -238,6 +245,69 @@
                 <groupId>io.minikafka</groupId>
                 <artifactId>mini-kafka-cli</artifactId>
                 <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.minikafka</groupId>
+                <artifactId>mini-kafka-formats</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.minikafka</groupId>
+                <artifactId>mini-kafka-serializers</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.apache.avro</groupId>
+                <artifactId>avro</artifactId>
+                <version>${avro.version}</version>
+                <exclusions>
+                    <exclusion>
+                        <groupId>org.apache.commons</groupId>
+                        <artifactId>commons-compress</artifactId>
+                    </exclusion>
+                </exclusions>
+            </dependency>
+            <dependency>
+                <groupId>com.google.protobuf</groupId>
+                <artifactId>protobuf-java</artifactId>
+                <version>${protobuf.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.google.protobuf</groupId>
+                <artifactId>protobuf-java-util</artifactId>
+                <version>${protobuf.version}</version>
+                <exclusions>
+                    <exclusion>
+                        <groupId>com.google.code.findbugs</groupId>
+                        <artifactId>jsr305</artifactId>
+                    </exclusion>
+                    <exclusion>
+                        <groupId>com.google.errorprone</groupId>
+                        <artifactId>error_prone_annotations</artifactId>
+                    </exclusion>
+                </exclusions>
+            </dependency>
+            <dependency>
+                <groupId>com.google.code.gson</groupId>
+                <artifactId>gson</artifactId>
+                <version>${gson.version}</version>
+                <exclusions>
+                    <exclusion>
+                        <groupId>com.google.errorprone</groupId>
+                        <artifactId>error_prone_annotations</artifactId>
+                    </exclusion>
+                </exclusions>
+            </dependency>
+            <dependency>
+                <groupId>com.networknt</groupId>
+                <artifactId>json-schema-validator</artifactId>
+                <version>${json-schema-validator.version}</version>
+                <exclusions>
+                    <exclusion>
+                        <groupId>com.fasterxml.jackson.dataformat</groupId>
+                        <artifactId>jackson-dataformat-yaml</artifactId>
+                    </exclusion>
+                </exclusions>
             </dependency>
             <dependency>
                 <groupId>io.netty</groupId>

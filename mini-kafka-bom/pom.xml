@@ -35,6 +35,11 @@
             </dependency>
             <dependency>
                 <groupId>io.minikafka</groupId>
+                <artifactId>mini-kafka-serializers</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.minikafka</groupId>
                 <artifactId>mini-kafka-test</artifactId>
                 <version>${project.version}</version>
             </dependency>

@@ -24,6 +24,10 @@
             <outputDirectory>lib</outputDirectory>
         </file>
         <file>
+            <source>../mini-kafka-formats/target/mini-kafka-formats.jar</source>
+            <outputDirectory>lib</outputDirectory>
+        </file>
+        <file>
             <source>../mini-kafka-cli/target/mini-kafka-cli.jar</source>
             <outputDirectory>lib</outputDirectory>
         </file>

@@ -25,6 +25,10 @@
         </dependency>
         <dependency>
             <groupId>io.minikafka</groupId>
+            <artifactId>mini-kafka-formats</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.minikafka</groupId>
             <artifactId>mini-kafka-cli</artifactId>
         </dependency>
     </dependencies>

@@ -39,6 +39,16 @@
             <scope>test</scope>
         </dependency>
         <dependency>
+            <groupId>io.minikafka</groupId>
+            <artifactId>mini-kafka-formats</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.minikafka</groupId>
+            <artifactId>mini-kafka-serializers</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
             <!-- Its archive, which a test unpacks, has to be there before. -->
             <groupId>io.minikafka</groupId>
             <artifactId>mini-kafka-distribution</artifactId>
