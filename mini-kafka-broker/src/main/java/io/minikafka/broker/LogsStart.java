@@ -153,7 +153,7 @@ final class LogsStart {
         context.teardown.onClose("compaction", compaction::stop);
         compaction.start();
         context.dispatcher.with(
-                new LogHandlers(retention, new LogDirs(registry, folder.files(), folder.path(), owner)));
+                new LogHandlers(retention, new LogDirs(registry, folder.files(), folder.path(), owner), registry));
         context.metrics.with(new CleanerMetrics(compaction));
     }
 }

@@ -9,6 +9,7 @@ import io.minikafka.broker.request.Offload;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.LogDirs;
 import io.minikafka.broker.topic.RetentionManager;
+import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.DeleteRecords;
 import io.minikafka.common.api.DescribeLogDirs;
@@ -21,8 +22,10 @@ import java.util.function.Function;
 public final class LogHandlers implements HandlerSet {
     private final RetentionManager retention;
     private final LogDirs logDirs;
+    private final TopicRegistry topics;
 
-    public LogHandlers(RetentionManager retention, LogDirs logDirs) {
+    public LogHandlers(RetentionManager retention, LogDirs logDirs, TopicRegistry topics) {
+        this.topics = topics;
         this.retention = retention;
         this.logDirs = logDirs;
     }
@@ -50,7 +53,8 @@ public final class LogHandlers implements HandlerSet {
 
     private CompletableFuture<Long> deleteRecordsOf(Access access, DeleteRecords.Partition element) {
         try {
-            TopicNames.checkNotInternal(element.partition.topic(), "delete records of");
+            String topic = element.partition.topic();
+            TopicNames.checkNotInternal(topic, topics.topicId(topic).orElse(""), "delete records of");
             return retention.deleteRecords(access, element.partition, element.offset);
         } catch (BrokerException e) {
             return CompletableFuture.failedFuture(e);

@@ -48,7 +48,7 @@ public sealed interface MetadataCommand {
 
         @Override
         public int format() {
-            return MetadataFormat.ofConfigs(topic.configs());
+            return topic.keepsSchemas() ? MetadataFormat.SCHEMAS : MetadataFormat.ofConfigs(topic.configs());
         }
 
         @Override

@@ -83,6 +83,9 @@ public final class MetadataFeatures {
                         "local.retention.ms",
                         "local.retention.bytes" -> features.add(FolderFeature.KAFKA_TOPIC_CONFIGS);
                 case TopicImage.CONSUMED_BY, TopicImage.TAKES_DEAD_LETTERS -> features.add(FolderFeature.QUEUE_TOPICS);
+                case "confluent.key.schema.validation",
+                        "confluent.value.schema.validation",
+                        "schema.validation.content" -> features.add(FolderFeature.SCHEMAS);
                 default -> {
                     if (isBelowFormerMinimum(config.getKey(), config.getValue())) {
                         features.add(FolderFeature.KAFKA_TOPIC_CONFIGS);
@@ -108,6 +111,9 @@ public final class MetadataFeatures {
     private static void add(TopicImage topic, Set<FolderFeature> features) {
         if (topic.name().equals(TopicNames.TRANSACTION_STATE)) {
             features.add(FolderFeature.TRANSACTIONS);
+        }
+        if (topic.keepsSchemas()) {
+            features.add(FolderFeature.SCHEMAS);
         }
         features.addAll(of(topic.configs()));
     }

@@ -31,13 +31,19 @@ public final class MetadataFormat {
     /** Groups have {@link GroupConfigs}, topics have configs for queues, and coordinators store share groups. */
     public static final int QUEUES = 6;
 
-    public static final int NEWEST = QUEUES;
+    /** The topic of the schema registry is internal, and topics have configs for validation. */
+    public static final int SCHEMAS = 7;
+
+    public static final int NEWEST = SCHEMAS;
 
     private MetadataFormat() {}
 
     /** What a broker must have to serve a topic with these configs. */
     static int ofConfigs(Map<String, String> configs) {
         Set<FolderFeature> features = MetadataFeatures.of(configs);
+        if (features.contains(FolderFeature.SCHEMAS)) {
+            return SCHEMAS;
+        }
         if (features.contains(FolderFeature.QUEUE_TOPICS)) {
             return QUEUES;
         }

@@ -92,7 +92,12 @@ public record TopicImage(
     }
 
     public boolean isInternal() {
-        return TopicNames.isInternal(name);
+        return TopicNames.isInternal(name, topicId);
+    }
+
+    /** Whether it is the topic of the schema registry. */
+    public boolean keepsSchemas() {
+        return name.equals(TopicNames.SCHEMAS) && isInternal();
     }
 
     public List<TopicPartition> partitions() {

@@ -14,12 +14,23 @@ public final class TopicNames {
 
     public static final String TRANSACTION_STATE = "__transaction_state";
 
-    private static final Set<String> INTERNAL = Set.of(CONSUMER_OFFSETS, TRANSACTION_STATE);
+    public static final String SCHEMAS = "__schemas";
+
+    /** The id of the registry's topic. A topic of that name with another id is a user's, from a version without a registry. */
+    public static final String SCHEMAS_ID = "c2NoZW1hLXJlZ2lzdHJ5AQ";
+
+    private static final Set<String> INTERNAL = Set.of(CONSUMER_OFFSETS, TRANSACTION_STATE, SCHEMAS);
 
     private TopicNames() {}
 
+    /** Whether the name is kept for an internal topic. */
     public static boolean isInternal(String name) {
         return INTERNAL.contains(name);
+    }
+
+    /** Whether the topic with this name and id is the broker's own. */
+    public static boolean isInternal(String name, String topicId) {
+        return isInternal(name) && (!name.equals(SCHEMAS) || topicId.equals(SCHEMAS_ID));
     }
 
     /** Whether {@code after} has an internal topic that was not there {@code before}. The broker needs it, however many others there are. */
@@ -37,6 +48,13 @@ public final class TopicNames {
     public static void checkNotInternal(String name, String action) {
         if (isInternal(name)) {
             throw invalid("topic " + name + " is internal: no client may " + action + " it");
+        }
+    }
+
+    /** The same for a topic that exists. */
+    public static void checkNotInternal(String name, String topicId, String action) {
+        if (isInternal(name, topicId)) {
+            checkNotInternal(name, action);
         }
     }
 

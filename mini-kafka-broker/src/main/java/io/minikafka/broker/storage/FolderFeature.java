@@ -20,7 +20,8 @@ public enum FolderFeature {
     NODE_ROLES(3, "a node that is only a broker, or only a controller"),
     GROUP_CONFIGS(3, "configs of a group"),
     QUEUE_TOPICS(3, "a topic config for queues"),
-    SHARE_GROUPS(3, "a share group");
+    SHARE_GROUPS(3, "a share group"),
+    SCHEMAS(3, "schemas, or a topic config for their validation");
 
     private final int format;
     private final String description;
