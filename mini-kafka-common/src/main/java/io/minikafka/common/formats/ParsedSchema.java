@@ -1,0 +1,118 @@
+package io.minikafka.common.formats;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * A valid schema with all that it refers to. A <i>payload</i> is what follows the schema's id in a record: for Protobuf the
+ * message indexes and the message. Methods read a payload from its position to its limit, and move neither.
+ *
+ * <p>Threads: any number may use a schema at once.
+ */
+public abstract class ParsedSchema {
+    /** The most JSON that one record, and one request, is decoded to. */
+    public static final int MAX_JSON_BYTES = 16 << 20;
+
+    private static final int MAX_REASONS = 20;
+
+    private final SchemaType type;
+    private final Map<String, ParsedSchema> references;
+
+    protected ParsedSchema(SchemaType type, Map<String, ParsedSchema> references) {
+        this.type = type;
+        this.references = Collections.unmodifiableMap(new LinkedHashMap<>(references));
+    }
+
+    public final SchemaType type() {
+        return type;
+    }
+
+    /** The schemas that this one names itself, by name. */
+    public final Map<String, ParsedSchema> references() {
+        return references;
+    }
+
+    /** The text to store and show: JSON without blanks, a .proto file as it came, a descriptor printed as text. */
+    public abstract String text();
+
+    /** The answer to {@code format=serialized}: for Protobuf the descriptor in base64, else the text. */
+    public String serialized() {
+        return text();
+    }
+
+    /**
+     * The SHA-256 of the normal form in hexadecimal. It is stored, so it never changes. Two schemas are the same if their
+     * types, references and fingerprints are.
+     *
+     * @param normalize the parameter of the REST API: the place of Protobuf's map entries does not count
+     */
+    public final String fingerprint(boolean normalize) {
+        try {
+            StringBuilder hex = new StringBuilder();
+            for (byte next : MessageDigest.getInstance("SHA-256").digest(normalForm(normalize))) {
+                hex.append(Character.forDigit((next >> 4) & 15, 16)).append(Character.forDigit(next & 15, 16));
+            }
+            return hex.toString();
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /**
+     * Returns the first reasons why this schema cannot read all that {@code writer} writes, each with a path and a remedy; none
+     * if it can. Another type is a reason, and so is a comparison that takes too many steps.
+     */
+    public final List<String> whyNotReads(ParsedSchema writer) {
+        if (writer.type != type) {
+            return List.of("the reader's type is " + type + " and the writer's " + writer.type
+                    + "; use another subject for another type");
+        }
+        try {
+            return compare(writer, new Steps()).stream()
+                    .distinct()
+                    .limit(MAX_REASONS)
+                    .map(FormatException::shorten)
+                    .collect(Collectors.toList());
+        } catch (FormatException e) {
+            return List.of("the schemas cannot be compared: " + e.getMessage());
+        }
+    }
+
+    /**
+     * Returns the payload as plain JSON on one line.
+     *
+     * @throws FormatException unless it decodes to its last byte, within the bounds
+     */
+    public abstract String decode(ByteBuffer payload);
+
+    /**
+     * Returns the payload for one JSON value.
+     *
+     * @param message the name of a Protobuf message, or empty for the first; other types ignore it
+     * @throws FormatException if the value does not fit
+     */
+    public abstract byte[] encode(String json, String message);
+
+    /** Throws a {@link FormatException} unless the payload decodes, and satisfies the schema if that is a JSON Schema. */
+    public void validate(ByteBuffer payload) {
+        decode(payload);
+    }
+
+    /** The size of the text in UTF-8, without references. */
+    public final int textBytes() {
+        return text().getBytes(StandardCharsets.UTF_8).length;
+    }
+
+    /** See {@link #fingerprint}. */
+    protected abstract byte[] normalForm(boolean normalize);
+
+    /** See {@link #whyNotReads}. The writer has the class of this schema. */
+    protected abstract List<String> compare(ParsedSchema writer, Steps steps);
+}

@@ -1,0 +1,67 @@
+package io.minikafka.common.formats;
+
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import java.net.MalformedURLException;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.ServiceLoader;
+
+/** Opens a jar beside the program's own. Large libraries are in such jars, so that they slow down no start that needs none. */
+public final class SiblingJar {
+    private static final int FIRST_JAVA_THAT_WARNS_OF_UNSAFE = 24;
+
+    /** Hides {@code sun.misc.Unsafe} where Java warns of its use. Protocol Buffers work without it, but have no switch for that. */
+    private static final class Loader extends URLClassLoader {
+        static {
+            registerAsParallelCapable();
+        }
+
+        Loader(URL jar, ClassLoader parent) {
+            super(new URL[] {jar}, parent);
+        }
+
+        @Override
+        protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+            if (name.equals("sun.misc.Unsafe") && Runtime.version().feature() >= FIRST_JAVA_THAT_WARNS_OF_UNSAFE) {
+                throw new ClassNotFoundException(name);
+            }
+            return super.loadClass(name, resolve);
+        }
+    }
+
+    private SiblingJar() {}
+
+    /**
+     * Returns at least one provider of a service. Looks on the class path first, where a program has them that contains a broker.
+     *
+     * @param user what needs the jar, for the error that says that it is missing
+     */
+    public static <T> List<T> services(Class<T> service, String jarName, String user) {
+        List<T> found = new ArrayList<>();
+        ClassLoader own = service.getClassLoader();
+        ServiceLoader.load(service, own).forEach(found::add);
+        if (!found.isEmpty()) {
+            return found;
+        }
+        try {
+            URL program = service.getProtectionDomain().getCodeSource().getLocation();
+            Path jar = Path.of(program.toURI()).resolveSibling(jarName);
+            if (Files.exists(jar)) {
+                ServiceLoader.load(service, new Loader(jar.toUri().toURL(), own))
+                        .forEach(found::add);
+            }
+            if (found.isEmpty()) {
+                throw new BrokerException(ErrorCode.KAFKA_STORAGE_ERROR, user + " needs " + jar + ", which is missing");
+            }
+            return found;
+        } catch (URISyntaxException | MalformedURLException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package io.minikafka.common.formats;
+
+/** Counts the work of one comparison or one record, and ends it at the limit. Not thread-safe. */
+public final class Steps {
+    public static final int MAX = 1_000_000;
+    /** How many objects and arrays of a record may be inside each other. */
+    public static final int MAX_DATA_DEPTH = 100;
+
+    private long taken;
+
+    /** Throws a {@link FormatException} after {@link #MAX} steps. */
+    public void take() {
+        take(1);
+    }
+
+    /** Throws a {@link FormatException} after {@link #MAX} steps. */
+    public void take(int count) {
+        taken += count;
+        check();
+    }
+
+    /** Throws again, for a caller whose library may have caught the exception. */
+    public void check() {
+        if (taken > MAX) {
+            throw new FormatException("this takes more than " + MAX
+                    + " steps (values, references followed, and characters that patterns read)");
+        }
+    }
+
+    /** The outermost object or array has the depth 1. */
+    public static void checkDepth(int depth) {
+        if (depth > MAX_DATA_DEPTH) {
+            throw new FormatException("the data is nested more than " + MAX_DATA_DEPTH + " deep");
+        }
+    }
+}
