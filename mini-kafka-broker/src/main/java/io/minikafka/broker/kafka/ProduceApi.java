@@ -230,7 +230,7 @@ final class ProduceApi {
                 partition = call.version() >= TOPIC_IDS
                         ? topics.partition(access, AclOperation.WRITE, topic.topicId, data.index)
                         : topics.partition(access, AclOperation.WRITE, topic.name, data.index);
-                TopicNames.checkNotInternal(partition.id().topic(), "write");
+                TopicNames.checkNotInternal(partition.id().topic(), partition.topicId(), "write");
                 ByteBuffer batches = data.records == null ? ByteBuffer.allocate(0) : data.records.nioBuffer();
                 AppendResult appended =
                         writes.append(written.size(), partition, batches, work).appended();

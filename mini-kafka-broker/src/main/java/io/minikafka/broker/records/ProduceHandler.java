@@ -189,7 +189,8 @@ final class ProduceHandler implements Handler<Produce.Request, Produce.Result> {
                     throw notCreated.get(element.topic);
                 }
                 TopicName.check(element.topic);
-                TopicNames.checkNotInternal(element.topic, "write");
+                String topicId = registry.topicId(element.topic).orElse(TopicNames.SCHEMAS_ID);
+                TopicNames.checkNotInternal(element.topic, topicId, "write");
                 if (element.records.isPresent()) {
                     appendAll(jsonBatches.build(access, element, request.transaction), element.topicId, work);
                 } else {

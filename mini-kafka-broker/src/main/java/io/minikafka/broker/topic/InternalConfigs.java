@@ -1,6 +1,7 @@
 package io.minikafka.broker.topic;
 
 import io.minikafka.broker.metadata.TopicImage;
+import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.HashMap;
@@ -41,6 +42,9 @@ public record InternalConfigs(Map<String, Map<String, String>> configs) {
             String bytes = topic.getValue().toString();
             configs.put(topic.getKey(), Map.of("cleanup.policy", "compact", "segment.bytes", bytes));
         }
+        configs.put(
+                TopicNames.SCHEMAS,
+                Map.of("cleanup.policy", "compact", "segment.bytes", "67108864", "flush.policy", "commit"));
         return new InternalConfigs(configs);
     }
 
@@ -64,7 +68,14 @@ public record InternalConfigs(Map<String, Map<String, String>> configs) {
     }
 
     boolean isAlterable(TopicImage topic, String setting) {
-        return !topic.isInternal() || ALTERABLE.contains(setting);
+        return !topic.isInternal() || alterable(topic).contains(setting);
+    }
+
+    /** Schemas must never be lost, so their topic only takes the throttles that Kafka's tool sets for a reassignment. */
+    private static Set<String> alterable(TopicImage topic) {
+        return topic.keepsSchemas()
+                ? Set.of(ThrottledReplicas.LEADERS.name(), ThrottledReplicas.FOLLOWERS.name())
+                : ALTERABLE;
     }
 
     /** @throws BrokerException INVALID_CONFIG if one of the settings may not be altered */
@@ -74,7 +85,7 @@ public record InternalConfigs(Map<String, Map<String, String>> configs) {
                 throw new BrokerException(
                         ErrorCode.INVALID_CONFIG,
                         "topic " + topic.name() + ": " + setting + " is set by the broker; allowed: "
-                                + String.join(", ", new TreeSet<>(ALTERABLE)));
+                                + String.join(", ", new TreeSet<>(alterable(topic))));
             }
         }
     }

@@ -58,7 +58,9 @@ public final class TopicChanges {
             Access access, String name, int partitions, List<List<Integer>> replicas, Mode mode) {
         try {
             access.require(AclOperation.ALTER, ResourceType.TOPIC, name);
-            TopicNames.checkNotInternal(name, "add partitions to");
+            String topicId =
+                    metadata.image().topic(name).map(TopicImage::topicId).orElse(TopicNames.SCHEMAS_ID);
+            TopicNames.checkNotInternal(name, topicId, "add partitions to");
             if (partitions > Topics.MAX_PARTITIONS) {
                 throw new BrokerException(
                         ErrorCode.INVALID_PARTITIONS,

@@ -99,7 +99,9 @@ public final class Topics {
     /** Takes a while: only for the metadata thread, because one request may create thousands of topics. */
     private MetadataCommand creation(Spec spec) {
         TopicName.check(spec.name());
-        TopicNames.checkNotInternal(spec.name(), "create");
+        String existingId =
+                metadata.image().topic(spec.name()).map(TopicImage::topicId).orElse(TopicNames.SCHEMAS_ID);
+        TopicNames.checkNotInternal(spec.name(), existingId, "create");
         TopicNames.checkCase(spec.name(), metadata.image(), registry::ignoresCase);
         TopicNames.checkNoDevice(spec.name());
         settings.nameRule().check(spec.name());
@@ -215,9 +217,9 @@ public final class Topics {
     public CompletableFuture<Void> delete(Access access, String name) {
         try {
             access.require(AclOperation.DELETE, ResourceType.TOPIC, name);
-            TopicNames.checkNotInternal(name, "delete");
             String topicId =
                     metadata.image().topic(name).map(TopicImage::topicId).orElse("");
+            TopicNames.checkNotInternal(name, topicId, "delete");
             return metadata.submit(new MetadataCommand.DeleteTopic(name, topicId))
                     .thenApply(image -> null);
         } catch (BrokerException e) {
