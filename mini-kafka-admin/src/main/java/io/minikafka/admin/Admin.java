@@ -268,6 +268,11 @@ public interface Admin extends AutoCloseable {
     CompletableFuture<Void> alterClientQuotas(
             Optional<String> user, Optional<String> clientId, Map<String, Double> set, Collection<String> remove);
 
+    /** The schema registry of the cluster. Its calls end with this client. */
+    default SchemaAdmin schemas() {
+        throw new UnsupportedOperationException(getClass().getName() + " has no schema registry");
+    }
+
     /**
      * Calls any method of docs/protocol.md, once and without retries. Attachments are neither sent nor returned: {@code
      * produce} takes records as JSON, and {@code fetch} returns them with {@code "format":"json"}.

@@ -358,6 +358,11 @@ public final class MiniKafkaAdmin implements Admin {
     }
 
     @Override
+    public SchemaAdmin schemas() {
+        return new SchemaCalls(calls);
+    }
+
+    @Override
     public CompletableFuture<String> rpc(String method, String params) {
         return calls.callOnce(method, new RawCall(method, params));
     }

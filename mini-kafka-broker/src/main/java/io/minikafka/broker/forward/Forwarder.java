@@ -142,7 +142,17 @@ public final class Forwarder implements Forwarding {
                     DESCRIBE_QUOTAS,
                     ALTER_QUOTAS,
                     LOAD_QUEUE,
-                    WRITE_QUEUE -> Optional.empty();
+                    WRITE_QUEUE,
+                    REGISTER_SCHEMA,
+                    FIND_SCHEMA,
+                    CHECK_SCHEMA,
+                    GET_SCHEMA,
+                    LIST_SCHEMAS,
+                    DELETE_SCHEMAS,
+                    DESCRIBE_SUBJECTS,
+                    ALTER_SUBJECTS,
+                    DECODE_RECORDS,
+                    ENCODE_RECORDS -> Optional.empty();
         };
     }
 

@@ -73,7 +73,17 @@ public enum ApiMethod {
     DESCRIBE_QUEUES("describeQueues"),
     DELETE_SHARE_GROUP_OFFSETS("deleteShareGroupOffsets"),
     LOAD_QUEUE("loadQueue"),
-    WRITE_QUEUE("writeQueue");
+    WRITE_QUEUE("writeQueue"),
+    REGISTER_SCHEMA("registerSchema"),
+    FIND_SCHEMA("findSchema"),
+    CHECK_SCHEMA("checkSchema"),
+    GET_SCHEMA("getSchema"),
+    LIST_SCHEMAS("listSchemas"),
+    DELETE_SCHEMAS("deleteSchemas"),
+    DESCRIBE_SUBJECTS("describeSubjects"),
+    ALTER_SUBJECTS("alterSubjects"),
+    DECODE_RECORDS("decodeRecords"),
+    ENCODE_RECORDS("encodeRecords");
 
     private static final Map<String, ApiMethod> BY_NAME = new HashMap<>(); // complete when the class is loaded
 

@@ -138,6 +138,26 @@ final class RequestReader {
             case LOAD_QUEUE:
             case WRITE_QUEUE:
                 return new QueueState.Request(method, new QueueState.Fields(params));
+            case REGISTER_SCHEMA:
+                return RegisterSchema.Request.read(params);
+            case FIND_SCHEMA:
+                return FindSchema.Request.read(params);
+            case CHECK_SCHEMA:
+                return CheckSchema.Request.read(params);
+            case GET_SCHEMA:
+                return GetSchema.Request.read(params);
+            case LIST_SCHEMAS:
+                return ListSchemas.Request.read(params);
+            case DELETE_SCHEMAS:
+                return DeleteSchemas.Request.read(params);
+            case DESCRIBE_SUBJECTS:
+                return DescribeSubjects.Request.read(params);
+            case ALTER_SUBJECTS:
+                return AlterSubjects.Request.read(params);
+            case DECODE_RECORDS:
+                return DecodeRecords.Request.read(params);
+            case ENCODE_RECORDS:
+                return EncodeRecords.Request.read(params);
         }
         throw new IllegalStateException("no reader for " + method);
     }

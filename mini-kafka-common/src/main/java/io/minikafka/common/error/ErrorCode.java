@@ -5,7 +5,8 @@ import java.util.Map;
 
 /**
  * Every failure that a peer may be told about: JSON-RPC 2.0's own (-32768 to -32000) and Apache Kafka's, with Kafka's
- * numbers, names and retriability (https://kafka.apache.org/protocol, "Error Codes"). The number is wire format.
+ * numbers, names and retriability (https://kafka.apache.org/protocol, "Error Codes"). From 40,000 on they are
+ * those of the schema registry, whose first three digits are an HTTP status. The number is wire format.
  */
 public enum ErrorCode {
     PARSE_ERROR(-32700, Retry.NEVER),
@@ -116,7 +117,21 @@ public enum ErrorCode {
     INVALID_SHARE_SESSION_EPOCH(123, Retry.AFTER_BACKOFF),
     FENCED_STATE_EPOCH(124, Retry.NEVER),
     INVALID_REGULAR_EXPRESSION(128, Retry.NEVER),
-    SHARE_SESSION_LIMIT_REACHED(133, Retry.AFTER_BACKOFF);
+    SHARE_SESSION_LIMIT_REACHED(133, Retry.AFTER_BACKOFF),
+
+    SUBJECT_NOT_FOUND(40401, Retry.NEVER),
+    VERSION_NOT_FOUND(40402, Retry.NEVER),
+    SCHEMA_NOT_FOUND(40403, Retry.NEVER),
+    SUBJECT_SOFT_DELETED(40404, Retry.NEVER),
+    SUBJECT_NOT_SOFT_DELETED(40405, Retry.NEVER),
+    VERSION_SOFT_DELETED(40406, Retry.NEVER),
+    VERSION_NOT_SOFT_DELETED(40407, Retry.NEVER),
+    INCOMPATIBLE_SCHEMA(40901, Retry.NEVER),
+    INVALID_SCHEMA(42201, Retry.NEVER),
+    SCHEMA_OPERATION_NOT_PERMITTED(42205, Retry.NEVER),
+    SCHEMA_REFERENCED(42206, Retry.NEVER),
+    INVALID_SUBJECT(42208, Retry.NEVER),
+    SCHEMA_TOO_LARGE(42209, Retry.NEVER);
 
     /** What a client should do next; decided here once, not in each caller. */
     public enum Retry {

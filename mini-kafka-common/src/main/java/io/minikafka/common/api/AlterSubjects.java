@@ -1,0 +1,37 @@
+package io.minikafka.common.api;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.minikafka.common.rpc.JsonObject;
+import io.minikafka.common.schema.SchemaOption;
+import io.minikafka.common.schema.SubjectSettings;
+import java.io.IOException;
+
+/** {@code alterSubjects}: changes the settings of a subject, or without one the global settings. Options: FORCE, RESET_COMPATIBILITY, RESET_MODE. The result is what was set before. */
+public final class AlterSubjects {
+    private AlterSubjects() {}
+
+    public static final class Request extends SchemaRequest<SubjectSettings> {
+        /** What is empty here stays as it is. */
+        public final SubjectSettings settings;
+
+        public Request(String subject, SubjectSettings settings, SchemaOption... options) {
+            super(ApiMethod.ALTER_SUBJECTS, subject, options);
+            this.settings = settings;
+        }
+
+        static Request read(JsonObject in) {
+            return new Request(subjectOrNone(in), SubjectSettings.read(in), options(in));
+        }
+
+        @Override
+        public SubjectSettings readResult(JsonObject result) {
+            return SubjectSettings.read(result);
+        }
+
+        @Override
+        public void writeFields(JsonGenerator out) throws IOException {
+            super.writeFields(out);
+            settings.writeFields(out);
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package io.minikafka.common.api;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.minikafka.common.rpc.JsonObject;
+import io.minikafka.common.schema.Schema;
+import io.minikafka.common.schema.SchemaOption;
+import io.minikafka.common.schema.SchemaVersion;
+import java.io.IOException;
+
+/** {@code findSchema}: the version of a subject that has a schema. Options: NORMALIZE, DELETED, SERIALIZED. */
+public final class FindSchema {
+    private FindSchema() {}
+
+    public static final class Request extends SchemaRequest<SchemaVersion> {
+        public final Schema schema;
+
+        public Request(String subject, Schema schema, SchemaOption... options) {
+            super(ApiMethod.FIND_SCHEMA, subject, options);
+            this.schema = schema;
+        }
+
+        static Request read(JsonObject in) {
+            return new Request(in.string("subject"), Schema.read(in), options(in));
+        }
+
+        @Override
+        public SchemaVersion readResult(JsonObject result) {
+            return SchemaVersion.read(result);
+        }
+
+        @Override
+        public void writeFields(JsonGenerator out) throws IOException {
+            super.writeFields(out);
+            schema.writeFields(out);
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package io.minikafka.common.schema;
+
+/** A flag of a call to the schema registry. A call ignores those that do not concern it. */
+public enum SchemaOption {
+    /** The place of Protobuf's map entries does not count when schemas are compared. */
+    NORMALIZE("normalize"),
+    /** Soft-deleted versions are found too. */
+    DELETED("deleted"),
+    /** Only soft-deleted versions are listed. */
+    DELETED_ONLY("deletedOnly"),
+    /** One version of each subject is listed: the latest live one, or the latest deleted one if none is live. */
+    LATEST_ONLY("latestOnly"),
+    /** The listed versions have their schemas. */
+    WITH_SCHEMAS("withSchemas"),
+    /** The result has all versions to which the schema refers, directly or not. */
+    WITH_REFERENCES("withReferences"),
+    /** The text of a Protobuf schema is its {@code FileDescriptorProto} in base64. */
+    SERIALIZED("serialized"),
+    /** Deletes for good what is soft-deleted. */
+    PERMANENT("permanent"),
+    /** Sets the mode IMPORT although there are live versions. */
+    FORCE("force"),
+    /** Removes the level of compatibility, so that the global one or the default counts. */
+    RESET_COMPATIBILITY("resetCompatibility"),
+    /** Removes the mode, so that the global one or the default counts. */
+    RESET_MODE("resetMode");
+
+    private final String wireName;
+
+    SchemaOption(String wireName) {
+        this.wireName = wireName;
+    }
+
+    /** The name of its boolean field in the params of a method. */
+    public String wireName() {
+        return wireName;
+    }
+}

@@ -1,0 +1,71 @@
+package io.minikafka.common.schema;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.minikafka.common.api.ApiMessage;
+import io.minikafka.common.rpc.JsonObject;
+import java.io.IOException;
+
+/** One version of a subject. */
+public final class SchemaVersion implements ApiMessage {
+    /** In a request: the latest version. */
+    public static final int LATEST = -1;
+
+    /** In a request: no single version, but the whole subject. */
+    public static final int ALL = 0;
+
+    public final String subject;
+    public final int version;
+    /** Of the schema, in all subjects. */
+    public final int id;
+
+    public final String guid;
+    /** Whether it is soft-deleted. */
+    public final boolean deleted;
+    /** The text is empty, and there are no references, in the result of a registration and in a list without schemas. */
+    public final Schema schema;
+
+    public SchemaVersion(String subject, int version, int id, String guid, boolean deleted, Schema schema) {
+        this.subject = subject;
+        this.version = version;
+        this.id = id;
+        this.guid = guid;
+        this.deleted = deleted;
+        this.schema = schema;
+    }
+
+    public static SchemaVersion read(JsonObject in) {
+        return new SchemaVersion(
+                in.string("subject"),
+                in.int32("version"),
+                in.int32("id"),
+                in.string("guid"),
+                in.bool("deleted", false),
+                Schema.read(in.has("schema") ? in : in.with("schema", "")));
+    }
+
+    /** The same with only the type of its schema. */
+    public SchemaVersion withoutText() {
+        return new SchemaVersion(subject, version, id, guid, deleted, new Schema(schema.type, ""));
+    }
+
+    @Override
+    public void writeFields(JsonGenerator out) throws IOException {
+        out.writeStringField("subject", subject);
+        out.writeNumberField("version", version);
+        out.writeNumberField("id", id);
+        out.writeStringField("guid", guid);
+        if (deleted) {
+            out.writeBooleanField("deleted", true);
+        }
+        if (schema.text.isEmpty()) {
+            out.writeStringField("schemaType", schema.type.name());
+        } else {
+            schema.writeFields(out);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return subject + ":" + version + " (id " + id + ")";
+    }
+}

@@ -1,0 +1,72 @@
+package io.minikafka.common.schema;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.minikafka.common.api.ApiMessage;
+import io.minikafka.common.rpc.Json;
+import io.minikafka.common.rpc.JsonObject;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.Optional;
+
+/** The settings of one subject, or the global ones. What is empty is not set. */
+public final class SubjectSettings implements ApiMessage {
+    public static final SubjectSettings NONE = new SubjectSettings(Optional.empty(), Optional.empty());
+
+    /** What counts where nothing is set. */
+    public static final SubjectSettings DEFAULTS =
+            new SubjectSettings(Optional.of(Compatibility.BACKWARD), Optional.of(SchemaMode.READWRITE));
+
+    public final Optional<Compatibility> compatibility;
+    public final Optional<SchemaMode> mode;
+
+    public SubjectSettings(Optional<Compatibility> compatibility, Optional<SchemaMode> mode) {
+        this.compatibility = compatibility;
+        this.mode = mode;
+    }
+
+    public static SubjectSettings of(Compatibility compatibility) {
+        return new SubjectSettings(Optional.of(compatibility), Optional.empty());
+    }
+
+    public static SubjectSettings of(SchemaMode mode) {
+        return new SubjectSettings(Optional.empty(), Optional.of(mode));
+    }
+
+    public static SubjectSettings read(JsonObject in) {
+        return new SubjectSettings(
+                Optional.of("compatibility").filter(in::has).map(name -> in.oneOf(name, Compatibility.class)),
+                Optional.of("mode").filter(in::has).map(name -> in.oneOf(name, SchemaMode.class)));
+    }
+
+    /** These settings, and those of {@code fallback} where these are not set. */
+    public SubjectSettings or(SubjectSettings fallback) {
+        return new SubjectSettings(compatibility.or(() -> fallback.compatibility), mode.or(() -> fallback.mode));
+    }
+
+    @Override
+    public void writeFields(JsonGenerator out) throws IOException {
+        if (compatibility.isPresent()) {
+            out.writeStringField("compatibility", compatibility.get().name());
+        }
+        if (mode.isPresent()) {
+            out.writeStringField("mode", mode.get().name());
+        }
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof SubjectSettings
+                && compatibility.equals(((SubjectSettings) other).compatibility)
+                && mode.equals(((SubjectSettings) other).mode);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(compatibility, mode);
+    }
+
+    @Override
+    public String toString() {
+        return Json.text(this);
+    }
+}
