@@ -7,6 +7,7 @@ import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Parser;
 import io.minikafka.common.config.References;
 import io.minikafka.common.config.Settings;
+import io.minikafka.common.serialization.SchemaSettings;
 import io.minikafka.common.text.UserText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -197,7 +198,7 @@ public final class ConsumerConfig {
 
     /**
      * Parses and checks the settings. An unknown name is logged with the most similar setting, unless it belongs to a
-     * deserializer ({@code key.deserializer.*}, {@code value.deserializer.*}).
+     * deserializer ({@code key.deserializer.*}, {@code value.deserializer.*}, {@link SchemaSettings}).
      *
      * @throws io.minikafka.common.config.ConfigException naming every wrong or missing setting
      */
@@ -211,7 +212,9 @@ public final class ConsumerConfig {
         References.resolve(texts);
         Settings.unknown(keys, texts).forEach((name, problem) -> {
             texts.remove(name);
-            if (!name.startsWith(KEY_DESERIALIZER.name() + ".") && !name.startsWith(VALUE_DESERIALIZER.name() + ".")) {
+            if (!SchemaSettings.has(name)
+                    && !name.startsWith(KEY_DESERIALIZER.name() + ".")
+                    && !name.startsWith(VALUE_DESERIALIZER.name() + ".")) {
                 LOG.warn("consumer: {}", problem);
             }
         });

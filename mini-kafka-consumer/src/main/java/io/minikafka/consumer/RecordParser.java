@@ -8,18 +8,23 @@ import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Plugin;
 import io.minikafka.common.config.References;
+import io.minikafka.common.record.Header;
+import io.minikafka.common.record.Headers;
 import io.minikafka.common.record.RecordCursor;
 import io.minikafka.common.record.TimestampType;
 import io.minikafka.common.serialization.ByteArrayDeserializer;
 import io.minikafka.common.serialization.Deserializer;
 import io.minikafka.consumer.RecordDeserializationException.DeserializationExceptionOrigin;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Deserializes the current record of a cursor. On the polling thread. */
 final class RecordParser<K, V> implements AutoCloseable {
     private static final RecordParser<byte[], byte[]> AS_RECEIVED =
             new RecordParser<>(new ByteArrayDeserializer(), new ByteArrayDeserializer());
+
+    private static final Headers NO_HEADERS = new Headers().setReadOnly();
 
     private final Deserializer<K> keys;
     private final Deserializer<V> values;
@@ -56,27 +61,22 @@ final class RecordParser<K, V> implements AutoCloseable {
     ConsumerRecord<K, V> parse(TopicPartition partition, RecordCursor cursor, TimestampType timestampType) {
         byte[] key = cursor.key();
         byte[] value = cursor.value();
-        return new ConsumerRecord<>(
-                partition,
-                cursor.offset(),
-                cursor.timestamp(),
-                timestampType,
-                key == null ? ConsumerRecord.NULL_SIZE : key.length,
-                value == null ? ConsumerRecord.NULL_SIZE : value.length,
-                cursor.headers(),
-                key == null ? null : deserialize(KEY, keys, key, partition, cursor, timestampType),
-                value == null ? null : deserialize(VALUE, values, value, partition, cursor, timestampType));
-    }
-
-    private static <T> T deserialize(
-            DeserializationExceptionOrigin part,
-            Deserializer<T> deserializer,
-            byte[] bytes,
-            TopicPartition partition,
-            RecordCursor cursor,
-            TimestampType timestampType) {
+        List<Header> all = cursor.headers();
+        Headers headers = all.isEmpty() ? NO_HEADERS : new Headers(all).setReadOnly();
+        DeserializationExceptionOrigin part = KEY;
         try {
-            return deserializer.deserialize(partition.topic(), bytes);
+            K parsedKey = key == null ? null : keys.deserialize(partition.topic(), headers, key);
+            part = VALUE;
+            return new ConsumerRecord<>(
+                    partition,
+                    cursor.offset(),
+                    cursor.timestamp(),
+                    timestampType,
+                    key == null ? ConsumerRecord.NULL_SIZE : key.length,
+                    value == null ? ConsumerRecord.NULL_SIZE : value.length,
+                    all,
+                    parsedKey,
+                    value == null ? null : values.deserialize(partition.topic(), headers, value));
         } catch (RuntimeException e) {
             throw new RecordDeserializationException(part, AS_RECEIVED.parse(partition, cursor, timestampType), e);
         }

@@ -7,6 +7,7 @@ import io.minikafka.common.config.Parser;
 import io.minikafka.common.config.References;
 import io.minikafka.common.config.Settings;
 import io.minikafka.common.record.Compression;
+import io.minikafka.common.serialization.SchemaSettings;
 import io.minikafka.common.text.UserText;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -254,7 +255,9 @@ public final class ProducerConfig {
         originals.forEach((name, value) ->
                 texts.put(name, value instanceof Class ? ((Class<?>) value).getName() : value.toString()));
         Settings.unknown(KEYS, texts).forEach((name, problem) -> {
-            onUnknownName.accept(problem);
+            if (!SchemaSettings.has(name)) {
+                onUnknownName.accept(problem);
+            }
             texts.remove(name);
         });
         return new ProducerConfig(Settings.parse(KEYS, texts), originals);

@@ -29,7 +29,7 @@ public final class Variables {
 
     /** The launcher, the commands and the log read these. */
     private static final Set<String> READ_ELSEWHERE =
-            Set.of("MINI_KAFKA_BOOTSTRAP", "MINI_KAFKA_OPTS", "MINI_KAFKA_LOG_LEVEL");
+            Set.of("MINI_KAFKA_BOOTSTRAP", "MINI_KAFKA_CONTEXT", "MINI_KAFKA_OPTS", "MINI_KAFKA_LOG_LEVEL");
 
     private static final String SECRETS = "/etc/kafka/secrets/";
 

@@ -96,7 +96,7 @@ public final class BatchValidator {
         long maxTimestamp = Long.MIN_VALUE;
         int number = 0;
         // The cursor checks that offset deltas increase and stay within 0 to count - 1, so they are consecutive.
-        try (RecordCursor records = RecordCursor.walking(batch, budget)) {
+        try (RecordCursor records = rules.cursor(batch, budget)) {
             while (records.next()) {
                 maxTimestamp = Math.max(maxTimestamp, records.timestamp());
                 if (!rules.allow(records)) {

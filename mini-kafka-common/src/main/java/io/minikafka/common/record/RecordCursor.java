@@ -136,6 +136,40 @@ public final class RecordCursor implements AutoCloseable {
         return valueLength > 0 && what.test(input.view(valueAt, valueLength));
     }
 
+    /**
+     * Lends the key, from the position to the limit; null if the record has none. Nothing is copied or allocated: all views are one
+     * buffer, which is valid until the next call of this cursor.
+     */
+    public ByteBuffer keyView() {
+        return keyLength < 0 ? null : input.lend(keyAt, keyLength);
+    }
+
+    /** The same for the value. */
+    public ByteBuffer valueView() {
+        return valueLength < 0 ? null : input.lend(valueAt, valueLength);
+    }
+
+    /** The same for the value of the last header with this name, in UTF-8. */
+    public ByteBuffer headerView(byte[] name) {
+        int end = input.position();
+        int foundAt = 0;
+        int foundLength = -1;
+        input.seek(headersAt);
+        for (int i = 0; i < headerCount; i++) {
+            int nameLength = input.readVarint();
+            boolean found = nameLength == name.length && input.continuesWith(name);
+            input.skip(nameLength);
+            int bytes = input.readVarint();
+            if (found) {
+                foundAt = input.position();
+                foundLength = bytes;
+            }
+            input.skip(Math.max(0, bytes));
+        }
+        input.seek(end);
+        return foundLength < 0 ? null : input.lend(foundAt, foundLength);
+    }
+
     /** Frees the memory of the record if it was large. Only the next one can be read then. */
     public void release() {
         input.release();

@@ -20,6 +20,7 @@ final class RecordInput implements AutoCloseable {
     private final Inflating inflating; // null if the records are not compressed
 
     private ByteBuffer window;
+    private ByteBuffer lent; // a duplicate of the window; null until it is needed
     private int position;
     private int windowEnd;
     private long recordEnd = BETWEEN_RECORDS; // an index of the window; it may be after the window's end
@@ -142,6 +143,24 @@ final class RecordInput implements AutoCloseable {
         return view;
     }
 
+    /** As {@link #view}, but each call returns the same object as long as the window is the same. */
+    ByteBuffer lend(int from, int length) {
+        if (lent == null) {
+            lent = window.duplicate();
+        }
+        return lent.limit(from + length).position(from);
+    }
+
+    /** Whether the next bytes, which are in the window, are these. */
+    boolean continuesWith(byte[] bytes) {
+        for (int i = 0; i < bytes.length; i++) {
+            if (window.get(position + i) != bytes[i]) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Replaces a large window, between two records. */
     void release() {
         int left = windowEnd - position;
@@ -149,6 +168,7 @@ final class RecordInput implements AutoCloseable {
             byte[] small = new byte[Math.max(left, WINDOW_BYTES)];
             System.arraycopy(window.array(), position, small, 0, left);
             window = ByteBuffer.wrap(small);
+            lent = null;
             position = 0;
             windowEnd = left;
             bound = left;
@@ -244,6 +264,7 @@ final class RecordInput implements AutoCloseable {
             if (windowEnd == window.capacity()) {
                 int grown = (int) Math.min(length, windowEnd * 2L);
                 window = ByteBuffer.wrap(Arrays.copyOf(window.array(), grown));
+                lent = null;
             }
             if (inflate() <= 0) {
                 throw corrupt("claims " + length + " bytes, " + windowEnd + " are left in the batch");

@@ -18,6 +18,14 @@ public final class RecordRules {
     private final long oldestTimestamp;
     private final long newestTimestamp;
     private final boolean keyed;
+    private final Check check; // null for none
+
+    /** A rule that reads key, value or headers. */
+    @FunctionalInterface
+    public interface Check {
+        /** What is wrong with the current record, as the rest of "the record …"; null if nothing is. */
+        String problem(RecordCursor record);
+    }
 
     /**
      * Creates the rules of one log.
@@ -29,14 +37,33 @@ public final class RecordRules {
      * @param keyed whether each record needs a key
      */
     public RecordRules(String log, long oldestTimestamp, long newestTimestamp, boolean keyed) {
+        this(log, oldestTimestamp, newestTimestamp, keyed, null);
+    }
+
+    private RecordRules(String log, long oldestTimestamp, long newestTimestamp, boolean keyed, Check check) {
         this.log = log;
         this.oldestTimestamp = oldestTimestamp;
         this.newestTimestamp = newestTimestamp;
         this.keyed = keyed;
+        this.check = check;
+    }
+
+    /** These rules, and one more. */
+    public RecordRules and(Check added) {
+        return new RecordRules(log, oldestTimestamp, newestTimestamp, keyed, added);
+    }
+
+    /** Without a {@link Check}, the cursor holds no whole record of a compressed batch. */
+    RecordCursor cursor(RecordBatch batch, InflateBudget budget) {
+        return check == null ? RecordCursor.walking(batch, budget) : RecordCursor.reading(batch, budget);
     }
 
     boolean allow(RecordCursor record) {
-        return allowTimestamp(record.timestamp()) && allowKey(record);
+        return allowTimestamp(record.timestamp()) && allowKey(record) && problem(record) == null;
+    }
+
+    private String problem(RecordCursor record) {
+        return check == null ? null : check.problem(record);
     }
 
     private boolean allowTimestamp(long timestamp) {
@@ -58,7 +85,11 @@ public final class RecordRules {
         String timestamps = "; allowed: " + allowedTimestamps()
                 + " (message.timestamp.before.max.ms, message.timestamp.after.max.ms)";
         String message = "record " + first + " of a batch for " + log
-                + (allowKey(records) ? " has timestamp " + shown(records.timestamp()) + timestamps : NO_KEY);
+                + (!allowKey(records)
+                        ? NO_KEY
+                        : allowTimestamp(records.timestamp())
+                                ? " " + problem(records)
+                                : " has timestamp " + shown(records.timestamp()) + timestamps);
         // All records share these two, so that a batch of bad records costs little more than a good one.
         String noKey = "the record for " + log + NO_KEY;
         String wrongTimestamp = "the record for " + log + " has a timestamp out of range" + timestamps;
@@ -71,6 +102,11 @@ public final class RecordRules {
             } else if (!allowTimestamp(records.timestamp())) {
                 errors.add(new RecordError(index, wrongTimestamp));
                 code = ErrorCode.INVALID_TIMESTAMP;
+            } else {
+                String problem = problem(records);
+                if (problem != null) {
+                    errors.add(new RecordError(index, "the record for " + log + " " + problem));
+                }
             }
             index++;
         } while (errors.size() < RecordErrorsException.MAX_ERRORS && records.next());

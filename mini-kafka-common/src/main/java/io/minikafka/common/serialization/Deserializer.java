@@ -1,5 +1,6 @@
 package io.minikafka.common.serialization;
 
+import io.minikafka.common.record.Headers;
 import java.util.Map;
 
 /** Turns bytes into keys or values. A class named in the settings needs a public constructor without arguments. */
@@ -17,6 +18,11 @@ public interface Deserializer<T> extends AutoCloseable {
      * @throws SerializationException for invalid bytes, naming the topic and the problem
      */
     T deserialize(String topic, byte[] data);
+
+    /** The same for a deserializer that reads the headers of the record, which it cannot change. Consumers call this one. */
+    default T deserialize(String topic, Headers headers, byte[] data) {
+        return deserialize(topic, data);
+    }
 
     @Override
     default void close() {}

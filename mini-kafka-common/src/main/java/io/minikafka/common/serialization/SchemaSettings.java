@@ -1,0 +1,45 @@
+package io.minikafka.common.serialization;
+
+import io.minikafka.common.config.Key;
+import io.minikafka.common.config.Parser;
+import java.util.List;
+
+/** The settings of the serializers and deserializers in {@code mini-kafka-serializers}. Producers and consumers pass them on. */
+public final class SchemaSettings {
+    public static final Key<Boolean> AUTO_REGISTER_SCHEMAS = new Key<>(
+            "auto.register.schemas",
+            "true",
+            Parser.bool(),
+            "Whether a serializer registers the schema of its data under TOPIC-key or TOPIC-value. With false the subject must have it");
+    public static final Key<Boolean> USE_LATEST_VERSION = new Key<>(
+            "use.latest.version",
+            "false",
+            Parser.bool(),
+            "Whether a serializer writes with the version of the subject that is the latest at its first record. It registers nothing then");
+    public static final Key<Boolean> SPECIFIC_AVRO_READER = new Key<>(
+            "specific.avro.reader",
+            "false",
+            Parser.bool(),
+            "Whether AvroDeserializer returns objects of the generated class with the name of the schema, and not generic records");
+    public static final Key<String> JSON_SCHEMA = new Key<>(
+            "json.schema",
+            "",
+            Parser.text(),
+            "The text of the schema for JsonSchemaSerializer, such as ${file:order.json}. Without it, the latest version of the subject");
+    public static final Key<String> SCHEMA_REGISTRY_URL = new Key<>(
+            "schema.registry.url",
+            "",
+            Parser.text(),
+            "Without effect: these classes ask the brokers of bootstrap.servers, with the client's TLS and login");
+
+    /** In the order of {@code docs/config.md}. */
+    public static final List<Key<?>> KEYS =
+            List.of(AUTO_REGISTER_SCHEMAS, USE_LATEST_VERSION, SPECIFIC_AVRO_READER, JSON_SCHEMA, SCHEMA_REGISTRY_URL);
+
+    private SchemaSettings() {}
+
+    /** Whether one of {@link #KEYS} has this name. */
+    public static boolean has(String name) {
+        return KEYS.stream().anyMatch(key -> key.name().equals(name));
+    }
+}
