@@ -102,7 +102,10 @@ final class SchemaCalls implements SchemaAdmin {
 
     @Override
     public CompletableFuture<List<Integer>> deleteSchemas(String subject, int version, SchemaOption... options) {
-        return calls.call("deleting schemas of " + subject, new DeleteSchemas.Request(subject, version, options))
+        String what = "deleting schemas of " + subject;
+        DeleteSchemas.Request request = new DeleteSchemas.Request(subject, version, options);
+        // A repeated request for the latest version could delete the one before it, too.
+        return (version == SchemaVersion.LATEST ? calls.callOnce(what, request) : calls.call(what, request))
                 .thenApply(result -> result.versions);
     }
 

@@ -15,16 +15,18 @@ import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.tls.ClientTls;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
 /**
- * Lets simple clients ask any broker of the cluster. JSON records are forwarded for all of them. Whoever calls over HTTP, or
+ * Lets simple clients ask any broker of the cluster. JSON records and schemas are forwarded for all of them. Whoever calls over HTTP, or
  * says {@code "forward":true}, can ask for anything: the answer is that of the whole cluster, or that of the broker that the
  * request names. A request that was forwarded is not forwarded again, so that brokers which disagree about a leader do not
  * send it in circles.
@@ -44,6 +46,9 @@ public final class Forwarder implements Forwarding {
 
     private static final Split.Form<String> TRANSACTIONS =
             new Split.Form<>("transactionalIds", "transactions", id -> JsonObject.EMPTY.with("transactionalId", id));
+
+    private static final Set<ApiMethod> FOR_REGISTRY =
+            EnumSet.range(ApiMethod.REGISTER_SCHEMA, ApiMethod.ALTER_SUBJECTS);
 
     private final PartitionLeaders leaders;
     private final Brokers brokers;
@@ -75,7 +80,7 @@ public final class Forwarder implements Forwarding {
             return to(named, method, params);
         }
         boolean hasRecords = method == ApiMethod.PRODUCE || method == ApiMethod.FETCH || isForQueue;
-        return hasRecords || origin.isHttp() || JsonRequest.mayBeForwarded(params)
+        return hasRecords || FOR_REGISTRY.contains(method) || origin.isHttp() || JsonRequest.mayBeForwarded(params)
                 ? routeByMethod(method, params)
                 : Optional.empty();
     }
@@ -105,6 +110,14 @@ public final class Forwarder implements Forwarding {
             case DESCRIBE_LOG_DIRS -> logDirs(params);
             case ELECT_LEADERS, REASSIGN_PARTITIONS, REMOVE_BROKER ->
                 to(brokers.metadata().controller(), method, params);
+            case REGISTER_SCHEMA,
+                    FIND_SCHEMA,
+                    CHECK_SCHEMA,
+                    GET_SCHEMA,
+                    LIST_SCHEMAS,
+                    DELETE_SCHEMAS,
+                    DESCRIBE_SUBJECTS,
+                    ALTER_SUBJECTS -> Optional.of(new SchemaRouting(leaders, brokers, method, params).route());
             // The broker that was asked serves these.
             case API_VERSIONS,
                     METADATA,
@@ -143,14 +156,6 @@ public final class Forwarder implements Forwarding {
                     ALTER_QUOTAS,
                     LOAD_QUEUE,
                     WRITE_QUEUE,
-                    REGISTER_SCHEMA,
-                    FIND_SCHEMA,
-                    CHECK_SCHEMA,
-                    GET_SCHEMA,
-                    LIST_SCHEMAS,
-                    DELETE_SCHEMAS,
-                    DESCRIBE_SUBJECTS,
-                    ALTER_SUBJECTS,
                     DECODE_RECORDS,
                     ENCODE_RECORDS -> Optional.empty();
         };

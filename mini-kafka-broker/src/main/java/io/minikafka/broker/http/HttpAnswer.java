@@ -16,6 +16,9 @@ import java.util.Map;
 public record HttpAnswer(HttpResponseStatus status, Map<CharSequence, String> headers, ByteBuf body) {
     public static final String JSON = "application/json";
 
+    /** The type of all responses of the schema registry. */
+    static final String REGISTRY = "application/vnd.schemaregistry.v1+json";
+
     /** Takes ownership of {@code body}. */
     public static HttpAnswer of(HttpResponseStatus status, String contentType, ByteBuf body) {
         Map<CharSequence, String> headers = new LinkedHashMap<>();

@@ -17,6 +17,7 @@ import io.netty.handler.codec.http.QueryStringDecoder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +32,10 @@ public final class HttpCall {
 
     /** Thousands of connections may have a small request. */
     private static final int MAX_UNCOUNTED_BYTES = 4 << 10;
+
+    /** The first segments of the schema registry's paths. It has no associations, but its clients read the 404 that says so. */
+    private static final Set<String> REGISTRY_PATHS =
+            Set.of("subjects", "schemas", "compatibility", "config", "mode", "contexts", "associations");
 
     private final HttpConnection connection;
     private final HttpRequest head;
@@ -84,6 +89,16 @@ public final class HttpCall {
     /** The path before decoding, so that an encoded slash is no separator. */
     public String rawPath() {
         return target.rawPath();
+    }
+
+    /** Whether the schema registry serves it. The console has {@code /} too. */
+    boolean isForRegistry() {
+        String path = rawPath();
+        if (path.equals("/")) {
+            return head.headers().get(HttpHeaderNames.ACCEPT, "").contains("application/vnd.schemaregistry");
+        }
+        int slash = path.indexOf('/', 1);
+        return REGISTRY_PATHS.contains(path.substring(1, slash < 0 ? path.length() : slash));
     }
 
     /** The decoded query parameters. */
@@ -215,7 +230,7 @@ public final class HttpCall {
     }
 
     /**
-     * Sends the response that {@code building} returns, or 500 if it throws. Callbacks use this method, because nobody catches
+     * Sends the response that {@code building} returns or refuses with, or 500 if it fails. Callbacks use this method, because nobody catches
      * their exceptions. If even the 500 cannot be built, the connection is closed.
      */
     void answerWith(Supplier<HttpAnswer> building) {
@@ -230,9 +245,11 @@ public final class HttpCall {
     private HttpAnswer built(Supplier<HttpAnswer> building) {
         try {
             return building.get();
+        } catch (HttpRefusal e) {
+            return e.answer(this);
         } catch (Throwable t) {
             LOG.error("The answer to {} could not be built", this, t);
-            return HttpRefusal.internal(t).answer();
+            return HttpRefusal.internal(t).answer(this);
         }
     }
 

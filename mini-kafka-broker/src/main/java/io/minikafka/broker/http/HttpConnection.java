@@ -253,10 +253,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Serve
         try {
             call.route().route().handler().handle(call);
         } catch (HttpRefusal e) {
-            answer(call, e.answer());
+            answer(call, e.answer(call));
         } catch (Throwable t) { // errors too: after an OutOfMemoryError the next request may succeed
             LOG.error("{} {} of {} failed", call.head().method(), call.head().uri(), channel.remoteAddress(), t);
-            answer(call, HttpRefusal.internal(t).answer());
+            answer(call, HttpRefusal.internal(t).answer(call));
         }
     }
 
@@ -268,7 +268,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Serve
             current.received();
             deadline.met();
         }
-        answer(current, refusal.answer());
+        answer(current, refusal.answer(current));
     }
 
     private static HttpRefusal withoutMemory(BrokerException e) {
@@ -281,7 +281,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Serve
         }
         answer(
                 current,
-                BrokenRequest.refusal(part.decoderResult().cause(), config).answer());
+                BrokenRequest.refusal(part.decoderResult().cause(), config).answer(current));
     }
 
     private void refuseSlow() {
@@ -291,7 +291,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Serve
         if (current == null) {
             current = HttpCall.unreadable(this);
         }
-        answer(current, BrokenRequest.tooSlow(config).answer());
+        answer(current, BrokenRequest.tooSlow(config).answer(current));
     }
 
     /** Takes ownership of the body. Sends nothing if the call is answered already or the client has disconnected. */

@@ -124,9 +124,10 @@ public final class HttpLogins {
         return ClientKey.hostOf(call.channel().remoteAddress());
     }
 
-    /** Whether a browser wants to show the answer. */
+    /** Whether a browser wants to show the answer. The Java client of the schema registry accepts HTML too. */
     private static boolean isForPage(HttpCall call) {
         return call.head().method().equals(HttpMethod.GET)
+                && !call.isForRegistry()
                 && call.head().headers().get(HttpHeaderNames.ACCEPT, "").contains("text/html");
     }
 

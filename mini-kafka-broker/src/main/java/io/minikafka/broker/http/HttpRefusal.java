@@ -1,5 +1,7 @@
 package io.minikafka.broker.http;
 
+import io.minikafka.common.rpc.Json;
+import io.minikafka.common.rpc.JsonObject;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.Map;
@@ -10,15 +12,39 @@ public final class HttpRefusal extends RuntimeException {
 
     private final transient HttpResponseStatus status;
     private final transient Map<CharSequence, String> headers;
+    private final int registryCode;
 
     public HttpRefusal(HttpResponseStatus status, String message) {
         this(status, message, Map.of());
     }
 
     HttpRefusal(HttpResponseStatus status, String message, Map<CharSequence, String> headers) {
+        this(status, message, headers, status.equals(HttpResponseStatus.FORBIDDEN) ? 40301 : status.code());
+    }
+
+    private HttpRefusal(
+            HttpResponseStatus status, String message, Map<CharSequence, String> headers, int registryCode) {
         super(message, null, false, false); // without a stack trace: it is a response, not a bug
         this.status = status;
         this.headers = headers;
+        this.registryCode = registryCode;
+    }
+
+    /** With an error code of the schema registry, whose first three digits are the status. */
+    static HttpRefusal ofRegistry(int code, String message) {
+        return new HttpRefusal(HttpResponseStatus.valueOf(code < 1000 ? code : code / 100), message, Map.of(), code);
+    }
+
+    /** The response in the form that the clients of the call's path read. */
+    HttpAnswer answer(HttpCall call) {
+        if (!call.isForRegistry()) {
+            return answer();
+        }
+        JsonObject body =
+                JsonObject.EMPTY.with("error_code", (long) registryCode).with("message", getMessage());
+        HttpAnswer answer = HttpAnswer.text(status, HttpAnswer.REGISTRY, Json.text(body));
+        headers.forEach(answer::with);
+        return answer;
     }
 
     public HttpAnswer answer() {

@@ -52,7 +52,11 @@ public final class HttpServer implements ProtocolService {
         Optional<HttpLogins> httpLogins = logins.map(HttpLogins::new);
         this.config = config;
         SameOrigin senderCheck = new SameOrigin(config.allowedHosts());
-        this.router = new Router(routes(rpc, streams, monitoring, senderCheck, httpLogins), senderCheck, httpLogins);
+        this.router = new Router(
+                routes(rpc, streams, monitoring, senderCheck, httpLogins),
+                call -> RegistryRoutes.route(rpc, call),
+                senderCheck,
+                httpLogins);
         this.clock = clock;
     }
 
@@ -76,7 +80,9 @@ public final class HttpServer implements ProtocolService {
                 Optional.empty(),
                 List.of(STARTING + ": its log says what it waits for"));
         RouteHandler refuse = call -> call.answer(HttpRefusal.busy(STARTING + "; /health/ready says what it waits for")
-                .answer());
+                .answer(call));
+        Route ofRegistry =
+                Route.get("/*", Route.Senders.SAME_ORIGIN, last(refuse)).withoutLogin();
         Route.Senders anyone = Route.Senders.ANYONE;
         List<Route> routes = Stream.of(
                         Route.get("/health/live", anyone, last(health::live)),
@@ -86,7 +92,7 @@ public final class HttpServer implements ProtocolService {
                         Route.post("/*", anyone, last(refuse)))
                 .map(Route::withoutLogin)
                 .toList();
-        return new HttpServer(config, new Router(routes, senderCheck, Optional.empty()), clock);
+        return new HttpServer(config, new Router(routes, call -> ofRegistry, senderCheck, Optional.empty()), clock);
     }
 
     private static RouteHandler last(RouteHandler handler) {
@@ -96,7 +102,7 @@ public final class HttpServer implements ProtocolService {
         };
     }
 
-    /** What it serves, for example {@code GET /topics/{…}/stream}. */
+    /** What it serves besides the schema registry, for example {@code GET /topics/{…}/stream}. */
     public List<String> routes() {
         return router.routes().stream().map(Route::shown).toList();
     }

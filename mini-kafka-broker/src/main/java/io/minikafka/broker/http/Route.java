@@ -35,7 +35,7 @@ record Route(
         return of(HttpMethod.POST, pattern, senders, handler);
     }
 
-    private static Route of(HttpMethod method, String pattern, Senders senders, RouteHandler handler) {
+    static Route of(HttpMethod method, String pattern, Senders senders, RouteHandler handler) {
         if (pattern.endsWith(REST)) {
             return new Route(method, pattern.substring(0, pattern.length() - 1), REST, senders, handler, true);
         }

@@ -6,17 +6,28 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the route of a request. The first row whose path matches decides, with the other methods of that path. Immutable. */
 final class Router {
     private final List<Route> routes;
+    private final Function<HttpCall, Route> registry;
     private final SameOrigin sameOrigin;
     private final Optional<HttpLogins> logins;
 
-    /** @param logins empty if the broker has none */
+    /** A router without a schema registry. */
     Router(List<Route> routes, SameOrigin sameOrigin, Optional<HttpLogins> logins) {
+        this(routes, call -> byMethod(call, List.of()), sameOrigin, logins);
+    }
+
+    /**
+     * @param registry finds the route of a call to the schema registry, which has a table of its own
+     * @param logins empty if the broker has none
+     */
+    Router(List<Route> routes, Function<HttpCall, Route> registry, SameOrigin sameOrigin, Optional<HttpLogins> logins) {
+        this.registry = registry;
         this.routes = List.copyOf(routes);
         this.sameOrigin = sameOrigin;
         this.logins = logins;
@@ -37,6 +48,10 @@ final class Router {
      * @throws HttpRefusal 404, 405, or a refusal of {@link SameOrigin}
      */
     RouteMatch route(HttpCall call) {
+        if (call.isForRegistry()) {
+            sameOrigin.check(call, Route.Senders.SAME_ORIGIN);
+            return new RouteMatch(registry.apply(call), "");
+        }
         String path = call.path();
         List<Route> ofPath = ofPath(path);
         Route.Senders allowed =
@@ -44,15 +59,20 @@ final class Router {
         if (allowed != Route.Senders.ANYONE) {
             sameOrigin.check(call, allowed); // before a stranger learns which paths exist
         }
+        Route route = byMethod(call, ofPath);
+        return new RouteMatch(route, route.match(path).orElseThrow());
+    }
+
+    /** @throws HttpRefusal 404 if the path of the call has no routes, 405 if none of them takes its method */
+    static Route byMethod(HttpCall call, List<Route> ofPath) {
         if (ofPath.isEmpty()) {
-            throw HttpRefusal.notFound(path);
+            throw HttpRefusal.notFound(call.path());
         }
         HttpMethod method = call.head().method();
-        Route route = ofPath.stream()
+        return ofPath.stream()
                 .filter(each -> each.takes(method))
                 .findFirst()
-                .orElseThrow(() -> wrongMethod(path, method, ofPath));
-        return new RouteMatch(route, route.match(path).orElseThrow());
+                .orElseThrow(() -> wrongMethod(call.path(), method, ofPath));
     }
 
     private List<Route> ofPath(String path) {

@@ -20,8 +20,9 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.List;
 import java.util.OptionalInt;
 
-/** One JSON-RPC request that came over HTTP. {@link QueueOverHttp} extends it. On the connection's event loop. */
-sealed class RpcOverHttp implements JsonRpc.Incoming, JsonRpc.Outgoing, Ongoing permits QueueOverHttp {
+/** One JSON-RPC request that came over HTTP. {@link QueueOverHttp} and {@link RegistryOverHttp} extend it. On the connection's event loop. */
+sealed class RpcOverHttp implements JsonRpc.Incoming, JsonRpc.Outgoing, Ongoing
+        permits QueueOverHttp, RegistryOverHttp {
     final HttpCall call;
     private final Client client;
     private final LargeResponses answers;
@@ -33,8 +34,15 @@ sealed class RpcOverHttp implements JsonRpc.Incoming, JsonRpc.Outgoing, Ongoing 
         this.client = call.newClient();
     }
 
-    Client client() {
-        return client;
+    final void serve(JsonRpc rpc) {
+        call.attach(this);
+        int bytes = call.body().readableBytes();
+        client.requested(bytes);
+        if (JsonRpc.isLarge(bytes)) {
+            rpc.serveLarge(client, bytes, this, this, () -> {});
+        } else {
+            rpc.serve(client, this, this);
+        }
     }
 
     @Override
@@ -104,12 +112,21 @@ sealed class RpcOverHttp implements JsonRpc.Incoming, JsonRpc.Outgoing, Ongoing 
         }
         answers.write(
                 client,
-                maxBytes -> HttpAnswer.bytes(envelope, maxBytes),
+                maxBytes -> body(envelope, maxBytes),
                 body -> call.answerWith(() -> {
-                    HttpAnswer answer = HttpAnswer.of(status(), HttpAnswer.JSON, body.get());
+                    HttpAnswer answer = HttpAnswer.of(status(), contentType(), body.get());
                     client.written(answer.body().readableBytes());
                     return answer;
                 }));
+    }
+
+    /** As {@link HttpAnswer#bytes}, on any thread. It may throw an {@link HttpRefusal}. */
+    ByteBuf body(Json.Writer envelope, int maxBytes) {
+        return HttpAnswer.bytes(envelope, maxBytes);
+    }
+
+    String contentType() {
+        return HttpAnswer.JSON;
     }
 
     /** The errors of JSON-RPC are in the body alone. */

@@ -26,13 +26,6 @@ final class RpcRoute implements RouteHandler {
         LargeResponses answers = rpc.dispatcher().offload().largeResponses();
         RpcOverHttp exchange =
                 ofQueue.isPresent() ? QueueOverHttp.of(call, answers, ofQueue.get()) : new RpcOverHttp(call, answers);
-        call.attach(exchange);
-        int bytes = call.body().readableBytes();
-        exchange.client().requested(bytes);
-        if (JsonRpc.isLarge(bytes)) {
-            rpc.serveLarge(exchange.client(), bytes, exchange, exchange, () -> {});
-        } else {
-            rpc.serve(exchange.client(), exchange, exchange);
-        }
+        exchange.serve(rpc);
     }
 }

@@ -105,12 +105,17 @@ final class SameOrigin {
      * @throws HttpRefusal if the body is something else
      */
     static void requireJson(HttpCall call) {
+        requireType(call, List.of(HttpAnswer.JSON));
+    }
+
+    /** The same for several types. None of them may be a form or plain text. */
+    static void requireType(HttpCall call, List<String> allowed) {
         String type = call.header(HttpHeaderNames.CONTENT_TYPE).orElse("");
         String withoutParameters = type.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
-        if (!withoutParameters.equals(HttpAnswer.JSON)) {
+        if (!allowed.contains(withoutParameters)) {
             throw new HttpRefusal(
                     HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE,
-                    "Content-Type is \"" + HttpRefusal.shortened(type) + "\"; allowed: " + HttpAnswer.JSON);
+                    "Content-Type is \"" + HttpRefusal.shortened(type) + "\"; allowed: " + String.join(", ", allowed));
         }
     }
 

@@ -97,7 +97,9 @@ public final class ChangeAudit {
     /** One change that a client has asked for. */
     private record Change(Audit audit, Access access, String event, Json.Writer shown) {
         void ended(ApiMessage result) {
-            write(result.firstError(), !result.allFailed());
+            if (!result.wasDoneBefore()) { // each producer registers its schema, and a reader may do that without end
+                write(result.firstError(), !result.allFailed());
+            }
         }
 
         void failed(BrokerException failure) {

@@ -148,9 +148,13 @@ public record MethodPolicy(
             case DELETE_SHARE_GROUP_OFFSETS -> row(NONE, OTHER, AUDITED, LOGGED_IN, BY_TIME);
             case LOAD_QUEUE -> row(CLUSTER_ACTION, WAITING, UNAUDITED, LOGGED_IN, BY_TIME);
             case WRITE_QUEUE -> row(CLUSTER_ACTION, WAITING, UNAUDITED, LOGGED_IN, BY_TIME);
-            case REGISTER_SCHEMA -> row(NONE, OTHER, AUDITED, LOGGED_IN, BY_TIME);
-            case FIND_SCHEMA -> row(NONE, OTHER, READ_ONLY, LOGGED_IN, BY_TIME);
-            case CHECK_SCHEMA -> row(NONE, OTHER, READ_ONLY, LOGGED_IN, BY_TIME);
+            // These wait for the parser. Reads that another broker forwards behind them must not.
+            case REGISTER_SCHEMA ->
+                row(NONE, WAITING, AUDITED, LOGGED_IN, BY_TIME).forwardedAs(OTHER);
+            case FIND_SCHEMA ->
+                row(NONE, WAITING, READ_ONLY, LOGGED_IN, BY_TIME).forwardedAs(OTHER);
+            case CHECK_SCHEMA ->
+                row(NONE, WAITING, READ_ONLY, LOGGED_IN, BY_TIME).forwardedAs(OTHER);
             case GET_SCHEMA -> row(NONE, OTHER, READ_ONLY, LOGGED_IN, BY_TIME);
             case LIST_SCHEMAS -> row(NONE, LISTING, READ_ONLY, LOGGED_IN, BY_TIME);
             case DELETE_SCHEMAS -> row(NONE, OTHER, AUDITED, LOGGED_IN, BY_TIME);

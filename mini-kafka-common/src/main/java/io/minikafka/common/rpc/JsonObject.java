@@ -68,6 +68,17 @@ public final class JsonObject implements Json.Writer {
         return fields.get(name) != null;
     }
 
+    /** Whether the field is absent, null, an empty string or list, or an object with only such fields. */
+    public boolean isBlank(String name) {
+        return isBlankValue(fields.get(name));
+    }
+
+    private static boolean isBlankValue(Object value) {
+        return value instanceof Map
+                ? ((Map<?, ?>) value).values().stream().allMatch(JsonObject::isBlankValue)
+                : value == null || value.equals("") || value.equals(List.of());
+    }
+
     public String string(String name) {
         Object value = fields.get(name);
         if (value instanceof String) {

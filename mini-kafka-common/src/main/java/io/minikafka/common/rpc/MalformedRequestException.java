@@ -9,7 +9,7 @@ public final class MalformedRequestException extends BrokerException {
 
     private final transient RpcId id;
 
-    MalformedRequestException(RpcId id, ErrorCode code, String message) {
+    public MalformedRequestException(RpcId id, ErrorCode code, String message) {
         super(code, message);
         this.id = id;
     }

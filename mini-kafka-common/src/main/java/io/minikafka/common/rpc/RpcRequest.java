@@ -4,9 +4,11 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.netty.buffer.ByteBuf;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 
@@ -81,6 +83,13 @@ public final class RpcRequest {
         } catch (BrokerException e) {
             throw new MalformedRequestException(RpcId.NULL, e.code(), e.getMessage());
         }
+    }
+
+    /** A request that the broker has made of one in another protocol. */
+    public static RpcRequest of(RpcCall<?> call) {
+        byte[] text = Json.text(call).getBytes(StandardCharsets.UTF_8);
+        JsonObject params = Json.readTrustedObject("params", new ByteArrayInputStream(text));
+        return new RpcRequest(RpcId.NULL, call.methodName(), JsonObject.EMPTY.with("params", params));
     }
 
     /**

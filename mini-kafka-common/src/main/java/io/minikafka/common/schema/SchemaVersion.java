@@ -24,7 +24,15 @@ public final class SchemaVersion implements ApiMessage {
     /** The text is empty, and there are no references, in the result of a registration and in a list without schemas. */
     public final Schema schema;
 
+    private final boolean existed;
+
     public SchemaVersion(String subject, int version, int id, String guid, boolean deleted, Schema schema) {
+        this(subject, version, id, guid, deleted, schema, false);
+    }
+
+    private SchemaVersion(
+            String subject, int version, int id, String guid, boolean deleted, Schema schema, boolean existed) {
+        this.existed = existed;
         this.subject = subject;
         this.version = version;
         this.id = id;
@@ -45,7 +53,17 @@ public final class SchemaVersion implements ApiMessage {
 
     /** The same with only the type of its schema. */
     public SchemaVersion withoutText() {
-        return new SchemaVersion(subject, version, id, guid, deleted, new Schema(schema.type, ""));
+        return new SchemaVersion(subject, version, id, guid, deleted, new Schema(schema.type, ""), existed);
+    }
+
+    /** For the broker: the same as the result of a registration that has added nothing. */
+    public SchemaVersion asExisting() {
+        return new SchemaVersion(subject, version, id, guid, deleted, schema, true);
+    }
+
+    @Override
+    public boolean wasDoneBefore() {
+        return existed;
     }
 
     @Override

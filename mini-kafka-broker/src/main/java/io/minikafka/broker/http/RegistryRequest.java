@@ -1,0 +1,192 @@
+package io.minikafka.broker.http;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.rpc.Json;
+import io.minikafka.common.rpc.JsonBody;
+import io.minikafka.common.rpc.JsonObject;
+import io.minikafka.common.schema.Schema;
+import io.minikafka.common.schema.SchemaOption;
+import io.minikafka.common.schema.SchemaVersion;
+import java.net.URLDecoder;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Reads path, query and body of a request to the registry. What is wrong with them is an {@link HttpRefusal} with the registry's
+ * code. Parameters and fields that nobody asks for are ignored, since each release of the clients sends new ones.
+ */
+final class RegistryRequest {
+    /** A page of another site can send none of these without asking first. */
+    static final List<String> TYPES = List.of(
+            HttpAnswer.REGISTRY, "application/vnd.schemaregistry+json", HttpAnswer.JSON, "application/octet-stream");
+
+    /** These must not be ignored: without its rule for encryption, a client would write plain text. */
+    private static final List<String> UNSUPPORTED = List.of(
+            "metadata",
+            "ruleSet",
+            "schemaTagsToAdd",
+            "defaultMetadata",
+            "overrideMetadata",
+            "defaultRuleSet",
+            "overrideRuleSet",
+            "compatibilityGroup",
+            "alias");
+
+    private static final List<SchemaOption> IN_QUERY = List.of(
+            SchemaOption.NORMALIZE,
+            SchemaOption.DELETED,
+            SchemaOption.DELETED_ONLY,
+            SchemaOption.LATEST_ONLY,
+            SchemaOption.PERMANENT,
+            SchemaOption.FORCE);
+
+    private final HttpCall call;
+    private final List<String> pattern;
+    private final List<String> path;
+    private JsonObject body; // null until it is read
+
+    RegistryRequest(HttpCall call, List<String> pattern, List<String> path) {
+        this.call = call;
+        this.pattern = pattern;
+        this.path = path;
+    }
+
+    /** Splits a path before it decodes it, so that a subject may have slashes. A slash at the end does not count. */
+    static List<String> segments(String rawPath) {
+        String inner = rawPath.replaceAll("^/|/$", "");
+        return Stream.of(inner.split("/", -1)).map(RegistryRequest::decoded).toList();
+    }
+
+    private static String decoded(String segment) {
+        try {
+            byte[] bytes =
+                    URLDecoder.decode(segment.replace("+", "%2B"), ISO_8859_1).getBytes(ISO_8859_1);
+            return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+        } catch (IllegalArgumentException | CharacterCodingException e) {
+            throw wrong(400, "a part of the path", segment, "UTF-8 with percent-encoding");
+        }
+    }
+
+    Optional<String> variable(String name) {
+        int place = pattern.indexOf("{" + name + "}");
+        return place < 0 ? Optional.empty() : Optional.of(path.get(place));
+    }
+
+    /** Empty if the path names none. */
+    String subject() {
+        return variable("subject").orElse("");
+    }
+
+    /** {@link SchemaVersion#ALL} if the path names none. */
+    int version() {
+        return variable("version")
+                .map(text -> text.equalsIgnoreCase("latest") || text.equals("-1")
+                        ? SchemaVersion.LATEST
+                        : integer(text)
+                                .filter(number -> number > 0)
+                                .orElseThrow(() -> wrong(
+                                        42202, "the version", text, "1 to " + Integer.MAX_VALUE + ", latest or -1")))
+                .orElse(SchemaVersion.ALL);
+    }
+
+    OptionalInt id() {
+        return variable("id")
+                .map(text -> OptionalInt.of(
+                        integer(text).orElseThrow(() -> wrong(40403, "the id", text, "the number of a schema"))))
+                .orElse(OptionalInt.empty());
+    }
+
+    private Optional<String> parameter(String name) {
+        return call.query().getOrDefault(name, List.of()).stream().findFirst().filter(value -> !value.isEmpty());
+    }
+
+    /** In any case: Python sends {@code True}. */
+    boolean flag(String name) {
+        String text = parameter(name).orElse("false");
+        if (!text.equalsIgnoreCase("true") && !text.equalsIgnoreCase("false")) {
+            throw wrong(400, "the parameter " + name, text, "true or false");
+        }
+        return text.equalsIgnoreCase("true");
+    }
+
+    /** Clients send -1 for "none". */
+    int number(String name, int absent) {
+        return parameter(name)
+                .map(text -> integer(text).orElseThrow(() -> wrong(400, "the parameter " + name, text, "an integer")))
+                .filter(number -> number >= 0)
+                .orElse(absent);
+    }
+
+    /** UIs put all contexts, or the default one, before it. There is only that one. */
+    String subjectPrefix() {
+        return parameter("subjectPrefix").orElse("").replaceFirst("^:[*.]:", "");
+    }
+
+    /** Those of the query, and {@code more}. */
+    SchemaOption[] options(SchemaOption... more) {
+        List<SchemaOption> options = new ArrayList<>(List.of(more));
+        IN_QUERY.stream().filter(option -> flag(option.wireName())).forEach(options::add);
+        if (parameter("format").orElse("").equalsIgnoreCase("serialized")) {
+            options.add(SchemaOption.SERIALIZED);
+        }
+        return options.toArray(SchemaOption[]::new);
+    }
+
+    Schema schema() {
+        return refusedAs(42201, () -> Schema.read(body()));
+    }
+
+    /** A number in the body. Clients send one below {@code min} for "none". */
+    OptionalInt field(String name, int min) {
+        int value = refusedAs(42201, () -> body().int32(name, Integer.MIN_VALUE, Integer.MAX_VALUE, -1));
+        return value < min ? OptionalInt.empty() : OptionalInt.of(value);
+    }
+
+    <E extends Enum<E>> E setting(String name, Class<E> type, int code) {
+        return refusedAs(code, () -> body().oneOf(name, type));
+    }
+
+    private JsonObject body() {
+        if (body == null) {
+            body = refusedAs(400, () -> Json.readObject("body", JsonBody.utf8(call.body())));
+            for (String name : UNSUPPORTED) {
+                if (!body.isBlank(name)) {
+                    throw HttpRefusal.ofRegistry(
+                            42210,
+                            "body." + name
+                                    + " is set; allowed: null or empty, since this registry has no metadata, rules, tags or aliases");
+                }
+            }
+        }
+        return body;
+    }
+
+    private static <T> T refusedAs(int code, Supplier<T> reading) {
+        try {
+            return reading.get();
+        } catch (BrokerException e) {
+            throw HttpRefusal.ofRegistry(code, e.getMessage());
+        }
+    }
+
+    private static Optional<Integer> integer(String text) {
+        try {
+            return Optional.of(Integer.parseInt(text));
+        } catch (NumberFormatException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static HttpRefusal wrong(int code, String what, String value, String allowed) {
+        return HttpRefusal.ofRegistry(code, what + " is \"" + HttpRefusal.shortened(value) + "\"; allowed: " + allowed);
+    }
+}
