@@ -267,6 +267,10 @@ final class Fetcher {
                 slot.replica = element.preferredReplica;
                 slot.replicaNanos = System.nanoTime();
                 due.add(slot);
+            } else if (isFound(element)) {
+                slot.target = null;
+                dropIfDone(slot);
+                answers.add(FoundRecords.of(target, element));
             } else if (element.size > 0) {
                 slot.target = null;
                 dropIfDone(slot);
@@ -284,7 +288,15 @@ final class Fetcher {
     }
 
     private static boolean isEmpty(Fetch.Records element) {
-        return element.error.isEmpty() && element.diverging.isEmpty() && element.preferredReplica.isEmpty();
+        return element.error.isEmpty()
+                && element.diverging.isEmpty()
+                && element.preferredReplica.isEmpty()
+                && !isFound(element);
+    }
+
+    private static boolean isFound(Fetch.Records element) {
+        return element.searched.isPresent()
+                || (element.records.isPresent() && !element.records.get().isEmpty());
     }
 
     private FetchSlot release(FetchTarget target) {

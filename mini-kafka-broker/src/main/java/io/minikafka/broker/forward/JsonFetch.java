@@ -97,6 +97,7 @@ final class JsonFetch {
         return partitions.stream()
                 .anyMatch(partition -> partition.has("error")
                         || partition.has("diverging")
+                        || partition.has("nextOffset")
                         || partition.has("preferredReplica")
                         || !partition.listOrEmpty("records", record -> record).isEmpty());
     }

@@ -1,6 +1,7 @@
 package io.minikafka.broker.records;
 
 import io.minikafka.broker.connection.Cost;
+import io.minikafka.broker.filter.RecordDecoder;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Exchange;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -66,6 +68,9 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
             return;
         }
         fetched.close();
+        if (request.search.isPresent()) {
+            FetchSearch.check(request);
+        }
         List<Partition> partitions = new ArrayList<>();
         try {
             for (Fetch.Partition asked : request.partitions) {
@@ -87,6 +92,16 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
         fetched.close();
         boolean hasBatches = fetched.isEnough(1); // only this is kept while the request waits
         exchange.holdResponses();
+        if (request.search.isPresent()) {
+            offload.run(
+                    exchange,
+                    Cost.FEW_RECORDS,
+                    () -> search(
+                            request,
+                            exchange,
+                            new RecordDecoder(id -> CompletableFuture.completedFuture(Optional.empty()))));
+            return;
+        }
         offload.run(exchange, Cost.ofRecords(fetched.bytes()), () -> {
             FetchedRecords json = readAsJson(exchange.client(), request);
             if (json.isEnough(1) || !hasBatches) {
@@ -96,6 +111,17 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
                 exchange.client().loop().schedule(() -> json.replyTo(exchange), waitMs, TimeUnit.MILLISECONDS);
             }
         });
+    }
+
+    /** Responds as soon as the search has got further. If it needs a schema for that, it begins anew when that is there. */
+    private void search(Fetch.Request request, Exchange<Fetch.Result> exchange, RecordDecoder decoder) {
+        Client client = exchange.client();
+        FetchSearch search = new FetchSearch(request, decoder, jsonRecords, client.mayTakeLong(), nanos);
+        FetchedRecords found = read(client.access(), request, 0, search::read);
+        Runnable again = () -> offload.run(exchange, Cost.FEW_RECORDS, () -> search(request, exchange, decoder));
+        if (found.isEnough(1) || !search.waitsForSchema(() -> client.later(again))) {
+            found.replyTo(exchange);
+        }
     }
 
     private final class Attempt implements WaitingFetch.Attempt {

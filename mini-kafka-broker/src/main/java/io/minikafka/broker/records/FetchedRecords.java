@@ -6,6 +6,7 @@ import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.api.Fetch;
 import io.minikafka.common.api.JsonRecord;
+import io.minikafka.common.filter.Search;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -38,6 +39,13 @@ final class FetchedRecords implements AutoCloseable {
         json.add(new JsonPart(partition, records.size(), storedBytes));
         jsonBytes += storedBytes == 0 ? 0 : PARTITION_BYTES + storedBytes;
         elements.add(Fetch.Records.ofJson(partition.id(), partition.offsets(), records));
+    }
+
+    /** Adds what a search has found, which may be no record. */
+    void addFound(Partition partition, List<JsonRecord> records, long storedBytes, Search.Progress progress) {
+        json.add(new JsonPart(partition, records.size(), storedBytes));
+        addNews(Fetch.Records.ofJson(partition.id(), partition.offsets(), records)
+                .with(progress));
     }
 
     /** Adds an element that the client must get at once: an error, or where its offset is wrong. */

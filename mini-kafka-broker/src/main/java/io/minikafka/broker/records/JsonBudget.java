@@ -65,6 +65,11 @@ public final class JsonBudget {
         return leftAsJson >= 0;
     }
 
+    /** A search has passed a record. The response may end there, as after a record that it has. */
+    void passed() {
+        anyTaken = true;
+    }
+
     /** Whether the response has records. */
     boolean anyTaken() {
         return anyTaken;

@@ -20,6 +20,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 
@@ -77,8 +78,26 @@ public final class JsonRecords {
         return read(region, from -> Math.max(from, offset), isolation, budget);
     }
 
+    /** What a read does with a record. */
+    enum Choice {
+        TAKE,
+        PASS,
+        /** The page ends before it. */
+        STOP
+    }
+
     /** The same for some of the records. {@code wanted} returns the first such offset from a given one on, or {@link Long#MAX_VALUE}. */
     public Page read(LogRegion region, LongUnaryOperator wanted, IsolationLevel isolation, JsonBudget budget) {
+        return read(region, wanted, record -> Choice.TAKE, isolation, budget);
+    }
+
+    /** The same for those of them that a search takes. */
+    Page read(
+            LogRegion region,
+            LongUnaryOperator wanted,
+            Function<RecordCursor, Choice> search,
+            IsolationLevel isolation,
+            JsonBudget budget) {
         List<JsonRecord> records = new ArrayList<>();
         long nextOffset = wanted.applyAsLong(0);
         RegionTransactions transactions = region.transactions();
@@ -105,20 +124,23 @@ public final class JsonRecords {
                     if (next > cursor.offset()) {
                         continue;
                     }
-                    checkHeaders(cursor);
-                    JsonRecord record = new JsonRecord(
-                            cursor.offset(),
-                            cursor.timestamp(),
-                            cursor.key(),
-                            cursor.value(),
-                            cursor.headers(),
-                            inJson(outcome));
+                    Choice choice = search.apply(cursor);
+                    if (choice == Choice.STOP) {
+                        return new Page(records, cursor.offset());
+                    }
+                    if (choice == Choice.PASS) {
+                        budget.passed();
+                        nextOffset = cursor.offset() + 1;
+                        continue;
+                    }
+                    JsonRecord record = inJson(cursor, outcome);
                     long size = sizeOf(record, budget.maxShortJson());
                     if (!budget.take(size, cursor.sizeInBytes() + OBJECT_BYTES * (1L + cursor.headerCount()))) {
                         requireRoomForFirst(records, record, size);
                         return new Page(records, record.offset);
                     }
                     records.add(record);
+                    nextOffset = record.offset + 1;
                 }
             } catch (BrokerException e) {
                 budget.requireTime();
@@ -131,6 +153,12 @@ public final class JsonRecords {
             nextOffset = batch.nextOffset();
         }
         return new Page(records, nextOffset);
+    }
+
+    private static JsonRecord inJson(RecordCursor cursor, Outcome outcome) {
+        checkHeaders(cursor);
+        return new JsonRecord(
+                cursor.offset(), cursor.timestamp(), cursor.key(), cursor.value(), cursor.headers(), inJson(outcome));
     }
 
     private static void checkHeaders(RecordCursor record) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.filter.Search;
 import io.minikafka.common.record.AbortedTransaction;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.rpc.RpcError;
@@ -145,6 +146,8 @@ public final class Fetch {
         public final Optional<Replica> replica;
         /** Where a consumer is that wants to read from a replica nearby. */
         public final Optional<String> rack;
+        /** Only with {@link #json}. */
+        public final Optional<Search> search;
 
         public final List<Partition> partitions;
 
@@ -155,7 +158,7 @@ public final class Fetch {
                 IsolationLevel isolationLevel,
                 boolean json,
                 List<Partition> partitions) {
-            this(maxWaitMs, minBytes, maxBytes, isolationLevel, json, Optional.empty(), Optional.empty(), partitions);
+            this(maxWaitMs, minBytes, maxBytes, isolationLevel, json, null, null, null, partitions);
         }
 
         /** The fetch of a consumer that wants record batches. */
@@ -167,20 +170,13 @@ public final class Fetch {
                 Optional<String> rack,
                 List<Partition> partitions) {
             return new Request(
-                    maxWaitMs, minBytes, maxBytes, isolationLevel, false, Optional.empty(), rack, partitions);
+                    maxWaitMs, minBytes, maxBytes, isolationLevel, false, null, rack.orElse(null), null, partitions);
         }
 
         /** The fetch of a follower. */
         public static Request ofReplica(Replica replica, int maxWaitMs, int maxBytes, List<Partition> partitions) {
-            return new Request(
-                    maxWaitMs,
-                    1,
-                    maxBytes,
-                    IsolationLevel.READ_UNCOMMITTED,
-                    false,
-                    Optional.of(replica),
-                    Optional.empty(),
-                    partitions);
+            IsolationLevel all = IsolationLevel.READ_UNCOMMITTED;
+            return new Request(maxWaitMs, 1, maxBytes, all, false, replica, null, null, partitions);
         }
 
         private Request(
@@ -189,11 +185,13 @@ public final class Fetch {
                 int maxBytes,
                 IsolationLevel isolationLevel,
                 boolean json,
-                Optional<Replica> replica,
-                Optional<String> rack,
+                Replica replica,
+                String rack,
+                Search search,
                 List<Partition> partitions) {
-            this.replica = replica;
-            this.rack = rack;
+            this.search = Optional.ofNullable(search);
+            this.replica = Optional.ofNullable(replica);
+            this.rack = Optional.ofNullable(rack);
             this.maxWaitMs = maxWaitMs;
             this.minBytes = minBytes;
             this.maxBytes = maxBytes;
@@ -204,7 +202,21 @@ public final class Fetch {
 
         /** The same limits for these partitions. */
         public Request withPartitions(List<Partition> others) {
-            return new Request(maxWaitMs, minBytes, maxBytes, isolationLevel, json, replica, rack, others);
+            return new Request(
+                    maxWaitMs,
+                    minBytes,
+                    maxBytes,
+                    isolationLevel,
+                    json,
+                    replica.orElse(null),
+                    rack.orElse(null),
+                    search.orElse(null),
+                    others);
+        }
+
+        /** Asks the leaders for only the records that match, in JSON. */
+        public Request searching(Search wanted) {
+            return new Request(maxWaitMs, minBytes, maxBytes, isolationLevel, true, null, null, wanted, partitions);
         }
 
         static Request read(JsonObject in) {
@@ -214,8 +226,9 @@ public final class Fetch {
                     in.int32("maxBytes", 0, Integer.MAX_VALUE, 50 << 20),
                     Lists.readIsolationLevel(in),
                     readJson(in),
-                    Replica.read(in),
-                    Optional.ofNullable(in.string("rack", null)),
+                    Replica.read(in).orElse(null),
+                    in.string("rack", null),
+                    isSearch(in) ? Search.read(in) : null,
                     in.list("partitions", Partition::read));
         }
 
@@ -247,13 +260,20 @@ public final class Fetch {
             if (rack.isPresent()) {
                 out.writeStringField("rack", rack.get());
             }
+            if (search.isPresent()) {
+                search.get().writeFields(out);
+            }
             Lists.write(out, "partitions", partitions);
+        }
+
+        private static boolean isSearch(JsonObject in) {
+            return in.has("search") || in.has("where");
         }
 
         private static boolean readJson(JsonObject in) {
             String format = in.string("format", "batches");
-            if (!format.equals("json") && !format.equals("batches")) {
-                throw in.wrong("format", "\"batches\" or \"json\"");
+            if (!format.equals("json") && (!format.equals("batches") || isSearch(in))) {
+                throw in.wrong("format", isSearch(in) ? "\"json\" for a search" : "\"batches\" or \"json\"");
             }
             return format.equals("json");
         }
@@ -331,6 +351,8 @@ public final class Fetch {
         public final Optional<Diverging> diverging;
         /** Instead of records: the broker in the consumer's rack that has them. */
         public final OptionalInt preferredReplica;
+        /** Only if a search has got further. */
+        public final Optional<Search.Progress> searched;
 
         public final Optional<RpcError> error;
 
@@ -339,75 +361,50 @@ public final class Fetch {
                 Offsets offsets,
                 int size,
                 List<AbortedTransaction> abortedTransactions,
-                Optional<List<JsonRecord>> records,
-                Optional<Diverging> diverging,
+                List<JsonRecord> records,
+                Diverging diverging,
                 OptionalInt preferredReplica,
-                Optional<RpcError> error) {
-            this.diverging = diverging;
+                Search.Progress searched,
+                RpcError error) {
+            this.diverging = Optional.ofNullable(diverging);
+            this.searched = Optional.ofNullable(searched);
             this.preferredReplica = preferredReplica;
             this.partition = partition;
             this.offsets = offsets;
             this.size = size;
             this.abortedTransactions = List.copyOf(abortedTransactions);
-            this.records = records;
-            this.error = error;
+            this.records = Optional.ofNullable(records);
+            this.error = Optional.ofNullable(error);
         }
 
         /** {@code size} bytes of record batches. */
         public static Records ofBatches(
                 TopicPartition partition, Offsets offsets, int size, List<AbortedTransaction> abortedTransactions) {
             return new Records(
-                    partition,
-                    offsets,
-                    size,
-                    abortedTransactions,
-                    Optional.empty(),
-                    Optional.empty(),
-                    OptionalInt.empty(),
-                    Optional.empty());
+                    partition, offsets, size, abortedTransactions, null, null, OptionalInt.empty(), null, null);
         }
 
         public static Records ofDiverging(TopicPartition partition, Offsets offsets, Diverging diverging) {
-            return new Records(
-                    partition,
-                    offsets,
-                    0,
-                    List.of(),
-                    Optional.empty(),
-                    Optional.of(diverging),
-                    OptionalInt.empty(),
-                    Optional.empty());
+            return new Records(partition, offsets, 0, List.of(), null, diverging, OptionalInt.empty(), null, null);
         }
 
         public static Records ofPreferredReplica(TopicPartition partition, Offsets offsets, int brokerId) {
-            return new Records(
-                    partition,
-                    offsets,
-                    0,
-                    List.of(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    OptionalInt.of(brokerId),
-                    Optional.empty());
+            return new Records(partition, offsets, 0, List.of(), null, null, OptionalInt.of(brokerId), null, null);
         }
 
         public static Records ofJson(TopicPartition partition, Offsets offsets, List<JsonRecord> records) {
-            return new Records(
-                    partition,
-                    offsets,
-                    0,
-                    List.of(),
-                    Optional.of(records),
-                    Optional.empty(),
-                    OptionalInt.empty(),
-                    Optional.empty());
+            return new Records(partition, offsets, 0, List.of(), records, null, OptionalInt.empty(), null, null);
+        }
+
+        /** The same element as the result of a search. */
+        public Records with(Search.Progress progress) {
+            return new Records(partition, offsets, 0, List.of(), records.get(), null, preferredReplica, progress, null);
         }
 
         /** An element without records. {@code json} tells whether the request wants them in JSON. */
         public static Records failed(TopicPartition partition, Offsets offsets, boolean json, RpcError error) {
-            Optional<List<JsonRecord>> none = json ? Optional.of(List.of()) : Optional.empty();
-            return new Records(
-                    partition, offsets, 0, List.of(), none, Optional.empty(), OptionalInt.empty(), Optional.of(error));
+            List<JsonRecord> none = json ? List.of() : null;
+            return new Records(partition, offsets, 0, List.of(), none, null, OptionalInt.empty(), null, error);
         }
 
         static Records read(JsonObject in) {
@@ -418,10 +415,11 @@ public final class Fetch {
                     in.listOrEmpty(
                             "abortedTransactions",
                             one -> new AbortedTransaction(one.int64("producerId"), one.int64("firstOffset"))),
-                    in.has("records") ? Optional.of(in.list("records", JsonRecord::read)) : Optional.empty(),
-                    Diverging.readFrom(in),
+                    in.has("records") ? in.list("records", JsonRecord::read) : null,
+                    Diverging.readFrom(in).orElse(null),
                     in.has("preferredReplica") ? OptionalInt.of(in.int32("preferredReplica")) : OptionalInt.empty(),
-                    RpcError.readFrom(in));
+                    in.has("nextOffset") ? Search.Progress.read(in) : null,
+                    RpcError.readFrom(in).orElse(null));
         }
 
         @Override
@@ -442,6 +440,9 @@ public final class Fetch {
             }
             if (preferredReplica.isPresent()) {
                 out.writeNumberField("preferredReplica", preferredReplica.getAsInt());
+            }
+            if (searched.isPresent()) {
+                searched.get().writeFields(out);
             }
             RpcError.writeInto(out, error);
         }

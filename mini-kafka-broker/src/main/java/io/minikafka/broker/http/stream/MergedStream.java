@@ -149,13 +149,15 @@ final class MergedStream implements Ongoing {
     private JsonObject summary() {
         long scanned = 0;
         long found = 0;
+        long skipped = 0;
         List<JsonObject> partitions = new ArrayList<>();
         for (LeaderEvents leader : leaders) {
             scanned += leader.summary().int64("scanned", 0, Long.MAX_VALUE, 0);
             found += leader.summary().int64("matched", 0, Long.MAX_VALUE, 0);
+            skipped += leader.summary().int64("skipped", 0, Long.MAX_VALUE, 0);
             partitions.addAll(leader.summary().listOrEmpty("partitions", partition -> partition));
         }
-        return JsonObject.EMPTY
+        return (skipped == 0 ? JsonObject.EMPTY : JsonObject.EMPTY.with("skipped", skipped))
                 .with("scanned", Math.max(scanned, matched))
                 .with("matched", Math.max(found, matched))
                 .with("partitions", partitions);

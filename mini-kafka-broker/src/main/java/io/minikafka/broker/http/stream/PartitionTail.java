@@ -133,6 +133,12 @@ final class PartitionTail implements Runnable {
         return marker;
     }
 
+    /** The next step returns the current record again. */
+    void unread() {
+        nextOffset = cursor.offset();
+        recordIsRead = true;
+    }
+
     /** Counts the current record as sent. The first record of a batch counts the batch's stored size. */
     void sent() {
         partition

@@ -62,9 +62,13 @@ final class RecordStream implements Ongoing {
         this.whenOver = whenOver;
     }
 
-    /** Sends the head of the response and starts to read. The ranges of the partitions must be set. */
-    void start(List<PartitionTail> tails) {
-        reader = new StreamReader(tails, request, nanoTime);
+    /**
+     * Sends the head of the response and starts to read. The ranges of the partitions must be set.
+     *
+     * @param filter null to send all records as they are
+     */
+    void start(List<PartitionTail> tails, StreamFilter filter) {
+        reader = new StreamReader(tails, request, filter, nanoTime);
         call.begin(HttpAnswer.of(HttpResponseStatus.OK, "text/event-stream", Unpooled.EMPTY_BUFFER));
         write(StreamEvents.beginning(StreamEvents.id(tails)));
         call.flush();

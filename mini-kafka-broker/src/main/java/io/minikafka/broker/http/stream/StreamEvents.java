@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -29,8 +30,8 @@ final class StreamEvents {
 
     private StreamEvents() {}
 
-    /** How many records were read, and how many of them matched the filter. */
-    record Counts(long scanned, long matched) {}
+    /** How many records were read, how many of them matched the filter, and how many were too much work for it. */
+    record Counts(long scanned, long matched, long skipped) {}
 
     /** The last offset that was sent of each partition, as {@code partition:offset}; -1 for none. */
     static String id(List<PartitionTail> tails) {
@@ -53,16 +54,24 @@ final class StreamEvents {
         return text(": " + comment + "\n\n");
     }
 
-    static ByteBuf record(Optional<String> id, PartitionTail tail) {
+    static boolean isTruncated(RecordCursor record) {
+        return record.sizeInBytes() > MAX_RECORD_BYTES || record.headerCount() > JsonRecord.MAX_RETURNED_HEADERS;
+    }
+
+    /** @param more further fields */
+    static ByteBuf record(Optional<String> id, PartitionTail tail, Map<String, Json.Writer> more) {
         RecordCursor cursor = tail.record();
         Optional<String> transaction = JsonRecords.inJson(tail.outcome());
-        boolean truncated =
-                cursor.sizeInBytes() > MAX_RECORD_BYTES || cursor.headerCount() > JsonRecord.MAX_RETURNED_HEADERS;
+        boolean truncated = isTruncated(cursor);
         JsonRecord record = truncated ? withoutContent(cursor, transaction) : whole(cursor, transaction);
         return event(id.map(text -> "id: " + text + "\n").orElse(""), out -> {
             out.writeStartObject();
             out.writeNumberField("partition", tail.number());
             record.writeFieldsTo(out);
+            for (Map.Entry<String, Json.Writer> field : more.entrySet()) {
+                out.writeFieldName(field.getKey());
+                field.getValue().writeTo(out);
+            }
             if (transaction.equals(Optional.of(JsonRecord.OPEN))) {
                 out.writeNumberField("producerId", tail.producerId()); // the event of the transaction's end has it, too
             }
@@ -102,6 +111,9 @@ final class StreamEvents {
             }
             out.writeNumberField("scanned", counts.scanned());
             out.writeNumberField("matched", counts.matched());
+            if (counts.skipped() > 0) {
+                out.writeNumberField("skipped", counts.skipped());
+            }
             out.writeArrayFieldStart("partitions");
             for (PartitionTail tail : tails) {
                 out.writeStartObject();

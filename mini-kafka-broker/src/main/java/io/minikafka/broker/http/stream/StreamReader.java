@@ -3,13 +3,16 @@ package io.minikafka.broker.http.stream;
 import io.minikafka.broker.request.YieldException;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Json;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -32,7 +35,8 @@ final class StreamReader {
     static final int MAX_PARTITIONS_IN_EACH_ID = 16;
 
     private final List<PartitionTail> tails;
-    private final Optional<TextFilter> filter;
+    private final StreamFilter filter; // null if all records are sent as they are
+    private final boolean isSearch;
     private final long limit;
     private final LongSupplier nanoTime;
     private final Deque<PartitionTail> ready;
@@ -48,6 +52,7 @@ final class StreamReader {
     private long reportedScanned;
     private long reportedNanos;
     private boolean idPending;
+    private boolean waitsForSchema;
 
     /**
      * Events for the client.
@@ -58,9 +63,10 @@ final class StreamReader {
     record Part(List<ByteBuf> events, boolean isLast, boolean hasMore) {}
 
     /** @param tails whose ranges are set */
-    StreamReader(List<PartitionTail> tails, StreamRequest request, LongSupplier nanoTime) {
+    StreamReader(List<PartitionTail> tails, StreamRequest request, StreamFilter filter, LongSupplier nanoTime) {
         this.tails = tails;
-        this.filter = request.filter().map(TextFilter::new);
+        this.filter = filter;
+        this.isSearch = request.isSearch();
         this.limit = request.limit();
         this.nanoTime = nanoTime;
         this.ready = new ArrayDeque<>(tails);
@@ -88,7 +94,7 @@ final class StreamReader {
         }
         try {
             readFor(mayTakeLong);
-            Part part = new Part(events, ended, !ready.isEmpty());
+            Part part = new Part(events, ended, !ready.isEmpty() && !waitsForSchema);
             events = new ArrayList<>();
             bytes = 0;
             return part;
@@ -103,12 +109,20 @@ final class StreamReader {
     private void readFor(boolean mayTakeLong) {
         try {
             takeWoken();
+            waitsForSchema = false;
             long endNanos = nanoTime.getAsLong() + PART_NANOS;
-            while (!ended && !ready.isEmpty() && bytes < PART_BYTES && nanoTime.getAsLong() - endNanos < 0) {
+            while (!ended
+                    && !waitsForSchema
+                    && !ready.isEmpty()
+                    && bytes < PART_BYTES
+                    && nanoTime.getAsLong() - endNanos < 0) {
                 step(ready.peek(), mayTakeLong);
             }
             if (!ended) {
                 addProgress();
+            }
+            if (filter != null && !waitsForSchema) {
+                filter.forgetSchemas();
             }
         } catch (YieldException e) {
             if (events.isEmpty()) { // otherwise the client gets these first
@@ -159,18 +173,34 @@ final class StreamReader {
     }
 
     private void take(PartitionTail tail) {
-        scanned++;
-        if (filter.isEmpty() || filter.get().matches(tail.record())) {
-            matched++;
-            tail.sent();
-            boolean withId = tails.size() <= MAX_PARTITIONS_IN_EACH_ID;
-            idPending = !withId;
-            add(StreamEvents.record(withId ? Optional.of(StreamEvents.id(tails)) : Optional.empty(), tail));
-            if (matched >= limit) {
-                finish("limit");
+        if (filter == null) {
+            scanned++;
+            send(tail, Map.of());
+        } else {
+            Map<String, Json.Writer> decoded = new TreeMap<>();
+            StreamFilter.Outcome outcome = filter.test(tail, decoded);
+            if (outcome == StreamFilter.Outcome.LATER) {
+                tail.unread();
+                waitsForSchema = true;
+                return;
+            }
+            scanned++;
+            if (outcome == StreamFilter.Outcome.SEND) {
+                send(tail, decoded);
             }
         }
         tail.record().release();
+    }
+
+    private void send(PartitionTail tail, Map<String, Json.Writer> more) {
+        matched++;
+        tail.sent();
+        boolean withId = tails.size() <= MAX_PARTITIONS_IN_EACH_ID;
+        idPending = !withId;
+        add(StreamEvents.record(withId ? Optional.of(StreamEvents.id(tails)) : Optional.empty(), tail, more));
+        if (matched >= limit) {
+            finish("limit");
+        }
     }
 
     private void addProgress() {
@@ -180,7 +210,7 @@ final class StreamReader {
         }
         long now = nanoTime.getAsLong();
         boolean due = now - reportedNanos >= PROGRESS_NANOS || ready.isEmpty();
-        if (filter.isPresent() && scanned > reportedScanned && due) {
+        if (isSearch && scanned > reportedScanned && due) {
             reportedScanned = scanned;
             reportedNanos = now;
             add(StreamEvents.progress(counts(), tails));
@@ -193,7 +223,7 @@ final class StreamReader {
     }
 
     private StreamEvents.Counts counts() {
-        return new StreamEvents.Counts(scanned, matched);
+        return new StreamEvents.Counts(scanned, matched, filter == null ? 0 : filter.skipped());
     }
 
     private void add(ByteBuf event) {

@@ -1,8 +1,11 @@
 package io.minikafka.broker.http.stream;
 
+import io.minikafka.broker.filter.RecordFilter;
 import io.minikafka.broker.http.HttpCall;
 import io.minikafka.broker.http.HttpRefusal;
 import io.minikafka.common.IsolationLevel;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.filter.Search;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +22,8 @@ import java.util.stream.Stream;
  * @param follow whether to wait for new records
  * @param isolation whether records of open and aborted transactions are left out
  * @param filter text that the key, the value or a header must contain; empty for all records
+ * @param search what else they must match, decoded
+ * @param decode whether keys and values with a schema are also sent as JSON
  * @param limit most records to send
  * @param forwardedFor the address of the client if another broker of the cluster asks, for partitions that this one leads
  * @param seen the last offset that the client has received of each partition, if it reconnects
@@ -31,12 +36,24 @@ record StreamRequest(
         boolean follow,
         IsolationLevel isolation,
         Optional<String> filter,
+        Optional<RecordFilter> search,
+        boolean decode,
         long limit,
         Optional<String> forwardedFor,
         Map<Integer, Long> seen) {
 
-    private static final Set<String> PARAMETERS =
-            new TreeSet<>(Set.of("partition", "from", "until", "follow", "isolation", "filter", "limit"));
+    private static final Set<String> PARAMETERS = new TreeSet<>(Set.of(
+            "partition",
+            "from",
+            "until",
+            "follow",
+            "isolation",
+            "filter",
+            "search",
+            "where",
+            "matchCase",
+            "decode",
+            "limit"));
 
     /** A header of requests that were forwarded, and are not forwarded again. */
     static final String FORWARDED = "Mini-Kafka-Forwarded";
@@ -54,11 +71,31 @@ record StreamRequest(
                 bool("follow", query.getOrDefault("follow", "true")),
                 isolation(query.getOrDefault("isolation", IsolationLevel.READ_UNCOMMITTED.toString())),
                 Optional.ofNullable(query.get("filter")).filter(text -> !text.isEmpty()),
+                search(query),
+                bool("decode", query.getOrDefault("decode", "false")),
                 Optional.ofNullable(query.get("limit"))
                         .map(text -> number("limit", text, 1, Long.MAX_VALUE))
                         .orElse(Long.MAX_VALUE),
                 call.header(FORWARDED),
                 call.header(LAST_EVENT_ID).map(StreamRequest::seen).orElse(Map.of()));
+    }
+
+    private static Optional<RecordFilter> search(Map<String, String> query) {
+        String text = query.getOrDefault("search", "");
+        String condition = query.getOrDefault("where", "");
+        boolean matchCase = bool("matchCase", query.getOrDefault("matchCase", "false"));
+        try {
+            return text.isEmpty() && condition.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new RecordFilter(new Search(text, condition, matchCase)));
+        } catch (BrokerException e) {
+            throw HttpRefusal.badRequest(e.getMessage());
+        }
+    }
+
+    /** Whether records may be left out. */
+    boolean isSearch() {
+        return filter.isPresent() || search.isPresent();
     }
 
     /** Whether an offset has to be found by its time. */

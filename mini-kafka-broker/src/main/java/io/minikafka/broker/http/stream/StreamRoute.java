@@ -1,6 +1,7 @@
 package io.minikafka.broker.http.stream;
 
 import io.minikafka.broker.connection.Cost;
+import io.minikafka.broker.filter.RecordDecoder;
 import io.minikafka.broker.http.HttpAnswer;
 import io.minikafka.broker.http.HttpCall;
 import io.minikafka.broker.http.HttpConfig;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
@@ -186,7 +188,14 @@ public final class StreamRoute implements RouteHandler {
                     return;
                 }
                 call.attach(stream);
-                stream.start(tails);
+                boolean isPlain = !request.isSearch() && !request.decode();
+                stream.start(
+                        tails,
+                        isPlain
+                                ? null
+                                : new StreamFilter(
+                                        request,
+                                        new RecordDecoder(id -> CompletableFuture.completedFuture(Optional.empty()))));
                 permit.started(() -> call.onLoop(stream::drain));
                 if (call.isDraining()) { // the broker has begun to stop during the search
                     stream.drain();

@@ -1,4 +1,4 @@
-package io.minikafka.broker.http.stream;
+package io.minikafka.broker.filter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-final class TextFilterTest {
+final class TextSearchTest {
     private static boolean matches(String text, byte[] key, byte[] value, List<Header> headers) {
         RecordBatchBuilder builder = new RecordBatchBuilder(new byte[0], Compression.NONE);
         builder.append(0, key, value, headers);
         try (RecordCursor record =
                 RecordBatch.at(builder.build(-1, (short) -1, -1), 0).records()) {
             record.next();
-            return new TextFilter(text).matches(record);
+            return new TextSearch(text, true).isInStored(record);
         }
     }
 

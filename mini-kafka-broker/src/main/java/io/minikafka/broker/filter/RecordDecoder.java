@@ -1,0 +1,112 @@
+package io.minikafka.broker.filter;
+
+import io.minikafka.common.api.DecodeRecords;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.formats.FormatException;
+import io.minikafka.common.formats.ParsedSchema;
+import io.minikafka.common.formats.SchemaId;
+import io.minikafka.common.formats.WireFormat;
+import io.minikafka.common.record.RecordCursor;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+
+/**
+ * Decodes keys and values that name a schema, for one client. It never waits: its methods throw {@link SchemaPending}, and a
+ * {@link BrokerException} if the registry is away.
+ *
+ * <p>Threads: one at a time.
+ */
+public final class RecordDecoder {
+    private static final int MAX_REMEMBERED = 8;
+
+    private final Function<SchemaId, CompletableFuture<Optional<ParsedSchema>>> schemas;
+
+    /** So what a caller has waited for is there when it comes back, however late. */
+    private final Map<SchemaId, CompletableFuture<Optional<ParsedSchema>>> remembered = new HashMap<>();
+
+    /** A schema is being looked up. The caller tries the record again after that. There is no stack trace. */
+    public static final class SchemaPending extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private final transient CompletableFuture<?> lookup;
+
+        private SchemaPending(CompletableFuture<?> lookup) {
+            super(null, null, false, false);
+            this.lookup = lookup;
+        }
+
+        /** Runs {@code retry} on any thread. */
+        public void whenOver(Runnable retry) {
+            lookup.whenComplete((schema, failure) -> retry.run());
+        }
+    }
+
+    /** @param schemas empty for a schema that is unknown, or that the client may not read */
+    public RecordDecoder(Function<SchemaId, CompletableFuture<Optional<ParsedSchema>>> schemas) {
+        this.schemas = schemas;
+    }
+
+    /** Has the next records ask again, since schemas and permissions change. */
+    public void forget() {
+        remembered.clear();
+    }
+
+    public Optional<DecodeRecords.Part> key(RecordCursor record) {
+        return decode(record, record.key(), true);
+    }
+
+    public Optional<DecodeRecords.Part> value(RecordCursor record) {
+        return decode(record, record.value(), false);
+    }
+
+    byte[] readableKey(RecordCursor record) {
+        return readable(record, record.key(), true);
+    }
+
+    byte[] readableValue(RecordCursor record) {
+        return readable(record, record.value(), false);
+    }
+
+    private byte[] readable(RecordCursor record, byte[] stored, boolean isKey) {
+        Optional<DecodeRecords.Part> decoded = decode(record, stored, isKey);
+        return decoded.isEmpty() ? stored : decoded.get().json.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private Optional<DecodeRecords.Part> decode(RecordCursor record, byte[] stored, boolean isKey) {
+        if (stored == null || (record.headerCount() == 0 && (stored.length == 0 || stored[0] != 0))) {
+            return Optional.empty();
+        }
+        try {
+            return (isKey ? WireFormat.KEY : WireFormat.VALUE)
+                    .read(stored, record.headers())
+                    .flatMap(framed -> schema(framed.schema)
+                            .map(schema -> new DecodeRecords.Part(
+                                    framed.schema.id(),
+                                    schema.type(),
+                                    Optional.empty(),
+                                    schema.decode(framed.payload))));
+        } catch (FormatException e) { // it only looks as if it had this schema
+            return Optional.empty();
+        }
+    }
+
+    private Optional<ParsedSchema> schema(SchemaId id) {
+        if (remembered.size() >= MAX_REMEMBERED && !remembered.containsKey(id)) {
+            forget();
+        }
+        CompletableFuture<Optional<ParsedSchema>> lookup = remembered.computeIfAbsent(id, schemas);
+        if (!lookup.isDone()) {
+            throw new SchemaPending(lookup);
+        }
+        try {
+            return lookup.join();
+        } catch (CompletionException e) {
+            throw BrokerException.of(e);
+        }
+    }
+}

@@ -1,0 +1,112 @@
+package io.minikafka.broker.filter;
+
+import io.minikafka.common.api.JsonRecord;
+import io.minikafka.common.record.Header;
+import io.minikafka.common.record.RecordCursor;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+
+/**
+ * Finds a text in bytes, so binary data can be searched, too. It looks at each byte once, whatever the text (the algorithm of
+ * Knuth, Morris and Pratt).
+ */
+public final class TextSearch {
+    private final boolean matchCase;
+    private final boolean isAscii;
+    private final byte[] text;
+
+    /** For each beginning of the text: how long the longest shorter one is with which it ends. */
+    private final int[] shorter;
+
+    public TextSearch(String text, boolean matchCase) {
+        this.matchCase = matchCase;
+        this.isAscii = text.chars().allMatch(c -> c < 0x80);
+        this.text = (matchCase ? text : fold(text)).getBytes(StandardCharsets.UTF_8);
+        this.shorter = new int[this.text.length];
+        int same = 0;
+        for (int i = 1; i < shorter.length; i++) {
+            same = next(same, this.text[i]);
+            shorter[i] = same;
+        }
+    }
+
+    /** Texts that differ only in case have the same result. No other letter becomes one of ASCII. */
+    static String fold(String text) {
+        StringBuilder folded = new StringBuilder(text.length());
+        for (int at = 0; at < text.length(); ) {
+            int letter = text.codePointAt(at);
+            int lower = Character.toLowerCase(Character.toUpperCase(letter));
+            folded.appendCodePoint(letter >= 0x80 && lower < 0x80 ? letter : lower);
+            at += Character.charCount(letter);
+        }
+        return folded.toString();
+    }
+
+    /** Whether the stored key, value, or name or value of a header contains the text. Leaves out too many headers. */
+    public boolean isInStored(RecordCursor record) {
+        if (record.valueMatches(this::isIn) || record.keyMatches(this::isIn)) {
+            return true;
+        }
+        if (record.headerCount() > JsonRecord.MAX_RETURNED_HEADERS) {
+            return false;
+        }
+        for (Header header : record.headers()) {
+            if (isIn(header.key()) || (header.value() != null && isIn(ByteBuffer.wrap(header.value())))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Also finds letters that JSON spells with their number, as Python writes all outside ASCII. Null contains nothing. */
+    boolean isIn(byte[] data) {
+        if (data == null) {
+            return false;
+        }
+        if (isAscii) {
+            return isIn(ByteBuffer.wrap(data));
+        }
+        String whole = new String(data, StandardCharsets.UTF_8);
+        return isIn(whole.contains("\\u") ? unescape(whole) : whole);
+    }
+
+    boolean isIn(String whole) {
+        return isIn(ByteBuffer.wrap((matchCase || isAscii ? whole : fold(whole)).getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private static String unescape(String json) {
+        StringBuilder plain = new StringBuilder(json.length());
+        for (int at = 0; at < json.length(); at++) {
+            boolean isEscape = isUnicodeEscape(json, at);
+            plain.append(isEscape ? (char) HexFormat.fromHexDigits(json, at + 2, at + 6) : json.charAt(at));
+            at += isEscape ? 5 : 0;
+        }
+        return plain.toString();
+    }
+
+    /** Whether a backslash, a {@code u} and four hexadecimal digits begin there. */
+    static boolean isUnicodeEscape(String text, int at) {
+        return text.startsWith("\\u", at)
+                && at + 6 <= text.length()
+                && text.substring(at + 2, at + 6).chars().allMatch(HexFormat::isHexDigit);
+    }
+
+    private boolean isIn(ByteBuffer bytes) {
+        int same = 0;
+        for (int at = bytes.position(); at < bytes.limit() && same < text.length; at++) {
+            byte next = bytes.get(at);
+            same = next(same, !matchCase && next >= 'A' && next <= 'Z' ? (byte) (next | 0x20) : next);
+        }
+        return same == text.length;
+    }
+
+    /** How much of the text's beginning is there with the next byte, if {@code same} bytes of it were there before. */
+    private int next(int same, byte next) {
+        int now = same;
+        while (now > 0 && text[now] != next) {
+            now = shorter[now - 1];
+        }
+        return text[now] == next ? now + 1 : 0;
+    }
+}
