@@ -1,0 +1,93 @@
+package io.minikafka.formats.protobuf;
+
+import com.google.protobuf.DescriptorProtos.Edition;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.minikafka.common.formats.Format;
+import io.minikafka.common.formats.FormatException;
+import io.minikafka.common.formats.ParsedSchema;
+import io.minikafka.common.formats.SchemaType;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reads a schema that is {@code .proto} text, or a {@code FileDescriptorProto} in base64. */
+public final class ProtobufFormat implements Format {
+    @Override
+    public SchemaType type() {
+        return SchemaType.PROTOBUF;
+    }
+
+    @Override
+    public ParsedSchema parse(String text, Map<String, ParsedSchema> references) {
+        if (text.isBlank()) {
+            throw new FormatException("the schema is empty");
+        }
+        return text.strip().matches("[A-Za-z0-9+/]++={0,2}")
+                ? parseDescriptor(text.strip(), references)
+                : parseText(text, references);
+    }
+
+    static ProtobufSchema parseText(String text, Map<String, ParsedSchema> references) {
+        ProtoParser parser = new ProtoParser(text);
+        FileDescriptorProto.Builder file = parser.parse();
+        Linker linker = new Linker(file, name -> find(name, references), parser::error);
+        FileDescriptor linked = linker.link();
+        Symbols symbols = Symbols.NONE;
+        if (parser.hasCustomOptions()) {
+            symbols = Symbols.of(linked);
+            parser.applyCustomOptions(symbols);
+            linked = linker.link(); // features may be among them
+        }
+        ProtoRules.check(linked, parser::error);
+        return new ProtobufSchema(text, references, symbols.interpret(file.buildPartial()), linked);
+    }
+
+    /** What is stored is text. So the text is parsed and checked here, and must mean what the descriptor means. */
+    private static ProtobufSchema parseDescriptor(String base64, Map<String, ParsedSchema> references) {
+        FileDescriptorProto.Builder file = decode(base64).clearName().clearSourceCodeInfo();
+        if (file.getSyntax().isEmpty() || file.getSyntax().equals("proto2")) {
+            file.clearSyntax();
+        }
+        if (!file.getSyntax().equals("editions")) {
+            file.clearEdition();
+        } else if (file.getEdition() != Edition.EDITION_2023 && file.getEdition() != Edition.EDITION_2024) {
+            throw new FormatException("the descriptor has " + file.getEdition() + "; allowed: 2023 and 2024");
+        }
+        Symbols symbols = Symbols.of(
+                new Linker(file, name -> find(name, references), (name, reason) -> new FormatException(reason)).link());
+        FileDescriptorProto sent = symbols.interpret(file.buildPartial());
+        String text = ProtoPrinter.print(sent, symbols);
+        ProtobufSchema schema;
+        try {
+            schema = parseText(text, references);
+        } catch (FormatException e) {
+            throw new FormatException("the descriptor, printed as text, is invalid: " + e.getMessage());
+        }
+        if (!Arrays.equals(schema.normalForm(false), NormalForm.of(sent, false).toByteArray())) {
+            throw new FormatException(
+                    "no .proto file gives this descriptor; send the text, or the descriptor that protoc makes of it");
+        }
+        return schema;
+    }
+
+    private static FileDescriptorProto.Builder decode(String base64) {
+        try {
+            return FileDescriptorProto.parseFrom(Base64.getDecoder().decode(base64)).toBuilder();
+        } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
+            throw new FormatException(
+                    "the schema is neither .proto text nor a FileDescriptorProto in base64: " + e.getMessage());
+        }
+    }
+
+    /** Options extend the library's own descriptor.proto, so no reference replaces that. */
+    private static Optional<FileDescriptor> find(String name, Map<String, ParsedSchema> references) {
+        if (references.get(name) instanceof ProtobufSchema reference
+                && !name.equals("google/protobuf/descriptor.proto")) {
+            return Optional.of(reference.file());
+        }
+        return BuiltInImports.find(name);
+    }
+}

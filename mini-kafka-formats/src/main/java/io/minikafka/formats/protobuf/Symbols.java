@@ -1,0 +1,66 @@
+package io.minikafka.formats.protobuf;
+
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.DiscardUnknownFieldsParser;
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.ExtensionRegistry;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.TypeRegistry;
+import io.minikafka.common.formats.FormatException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The extensions and the messages of some files, and of all that these import. */
+record Symbols(ExtensionRegistry registry, TypeRegistry types) {
+    static final Symbols NONE = new Symbols(ExtensionRegistry.getEmptyRegistry(), TypeRegistry.getEmptyTypeRegistry());
+
+    static Symbols of(FileDescriptor file) {
+        ExtensionRegistry registry = ExtensionRegistry.newInstance();
+        TypeRegistry.Builder types = TypeRegistry.newBuilder();
+        add(List.of(file), registry, types, new HashSet<>());
+        return new Symbols(registry, types.build());
+    }
+
+    private static void add(
+            List<FileDescriptor> files, ExtensionRegistry registry, TypeRegistry.Builder types, Set<String> seen) {
+        for (FileDescriptor file : files) {
+            if (seen.add(file.getName())) {
+                add(file.getDependencies(), registry, types, seen);
+                types.add(file.getMessageTypes());
+                for (FieldDescriptor extension : Elements.extensions(file)) {
+                    if (extension.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
+                        registry.add(extension, DynamicMessage.getDefaultInstance(extension.getMessageType()));
+                    } else {
+                        registry.add(extension);
+                    }
+                }
+            }
+        }
+    }
+
+    /** Looks in {@code scope} first, and then in each scope around it. */
+    Optional<FieldDescriptor> extension(String scope, String name) {
+        boolean full = name.startsWith(".");
+        var found = registry.findImmutableExtensionByName(full ? name.substring(1) : Elements.join(scope, name));
+        if (found != null) {
+            return Optional.of(found.descriptor);
+        }
+        return full || scope.isEmpty() ? Optional.empty() : extension(Elements.parent(scope), name);
+    }
+
+    /** The same file, in which custom options are either typed values or, if they are unknown here, gone. */
+    FileDescriptorProto interpret(FileDescriptorProto file) {
+        CodedInputStream in = file.toByteString().newCodedInput();
+        in.setRecursionLimit(Elements.MAX_DEPTH + Option.MAX_DEPTH + 4);
+        try {
+            return DiscardUnknownFieldsParser.wrap(FileDescriptorProto.parser()).parsePartialFrom(in, registry);
+        } catch (InvalidProtocolBufferException e) {
+            throw new FormatException("an option has a wrong value: " + e.getMessage());
+        }
+    }
+}
