@@ -1,0 +1,50 @@
+package io.minikafka.serializers;
+
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Message;
+import io.minikafka.common.formats.MessageIndexes;
+import io.minikafka.common.formats.SchemaType;
+import io.minikafka.common.formats.WireFormat;
+import io.minikafka.common.schema.SchemaVersion;
+import io.minikafka.common.serialization.SchemaSettings;
+import io.minikafka.common.serialization.SerializationException;
+import java.util.Arrays;
+
+/**
+ * Writes generated and dynamic messages of Protobuf. The schema is the message's file. Each file that it imports becomes a subject with
+ * the name of that file, but for those that the registry has built in.
+ */
+public final class ProtobufSerializer<T extends Message> extends SchemaSerializer<T> {
+    /** Needs {@link #configure}, which a producer calls if its settings name this class. */
+    public ProtobufSerializer() {}
+
+    @Override
+    Object schemaOf(T data) {
+        return data.getDescriptorForType();
+    }
+
+    @Override
+    Writer<T> writer(Registry registry, String subject, T first) {
+        Descriptor type = first.getDescriptorForType();
+        boolean latest = registry.setting(SchemaSettings.USE_LATEST_VERSION);
+        SchemaVersion version = latest
+                ? registry.latest(subject, SchemaType.PROTOBUF)
+                : ProtoFiles.versionOf(registry, subject, type.getFile());
+        int[] path = ProtoFiles.paths(
+                        latest
+                                ? ProtoFiles.parse(version.schema.text)
+                                : type.getFile().toProto(),
+                        true)
+                .get(type.getFullName());
+        if (path == null) {
+            throw new SerializationException("schema " + version + " has no message " + type.getFullName());
+        }
+        byte[] prefix = WireFormat.write(version.id, MessageIndexes.write(path));
+        return data -> {
+            byte[] bytes = Arrays.copyOf(prefix, prefix.length + data.getSerializedSize());
+            data.writeTo(CodedOutputStream.newInstance(bytes, prefix.length, bytes.length - prefix.length));
+            return bytes;
+        };
+    }
+}
