@@ -7,6 +7,7 @@ import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Parser;
 import io.minikafka.common.config.References;
 import io.minikafka.common.config.Settings;
+import io.minikafka.common.filter.Search;
 import io.minikafka.common.serialization.SchemaSettings;
 import io.minikafka.common.text.UserText;
 import java.io.IOException;
@@ -111,6 +112,21 @@ public final class ConsumerConfig {
             "",
             Parser.text(),
             "Where this consumer is: it reads from a replica whose broker.rack is the same; without it, from leaders");
+    public static final Key<String> FETCH_SEARCH = new Key<>(
+            "fetch.search",
+            "",
+            Parser.text(),
+            "The leaders send only records whose key, value or headers contain this text; the position passes the others");
+    public static final Key<String> FETCH_WHERE = new Key<>(
+            "fetch.where",
+            "",
+            Parser.text(),
+            "The leaders send only records that meet this condition, such as value.total > 100");
+    public static final Key<Boolean> FETCH_MATCH_CASE = new Key<>(
+            "fetch.match.case",
+            "false",
+            Parser.bool(),
+            "Whether upper and lower case differ in fetch.search and fetch.where");
     public static final Key<Boolean> ALLOW_AUTO_CREATE_TOPICS = new Key<>(
             "allow.auto.create.topics",
             "true",
@@ -140,6 +156,9 @@ public final class ConsumerConfig {
                             DEFAULT_API_TIMEOUT_MS,
                             ISOLATION_LEVEL,
                             CLIENT_RACK,
+                            FETCH_SEARCH,
+                            FETCH_WHERE,
+                            FETCH_MATCH_CASE,
                             ALLOW_AUTO_CREATE_TOPICS))
             .collect(Collectors.toUnmodifiableList());
 
@@ -169,6 +188,7 @@ public final class ConsumerConfig {
     final Duration defaultApiTimeout;
     final IsolationLevel isolationLevel;
     final Optional<String> rack;
+    final Optional<Search> search;
     final boolean allowAutoCreateTopics;
 
     private ConsumerConfig(Settings settings) {
@@ -193,6 +213,11 @@ public final class ConsumerConfig {
         this.isolationLevel =
                 IsolationLevel.valueOf(settings.get(ISOLATION_LEVEL).toUpperCase(Locale.ROOT));
         this.rack = given(settings.get(CLIENT_RACK));
+        String text = settings.get(FETCH_SEARCH);
+        String condition = settings.get(FETCH_WHERE);
+        this.search = text.isEmpty() && condition.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Search(text, condition, settings.get(FETCH_MATCH_CASE)));
         this.allowAutoCreateTopics = settings.get(ALLOW_AUTO_CREATE_TOPICS);
     }
 
