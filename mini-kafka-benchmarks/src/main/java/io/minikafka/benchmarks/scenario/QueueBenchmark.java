@@ -47,7 +47,7 @@ final class QueueBenchmark implements Benchmark {
     public String what() {
         return (cluster ? "three brokers, 3 replicas" : "one broker")
                 + (rabbitMq.isPresent()
-                        ? ", flush.policy=commit, beside a quorum queue of RabbitMQ, each with its own Java client"
+                        ? ", log.flush.policy=commit, beside a quorum queue of RabbitMQ, each with its own Java client"
                         : ", KafkaShareConsumer for both")
                 + ": 8 workers empty a queue of 100-byte records in 6 partitions, 500 a poll, with commitSync after each poll"
                 + (cluster
@@ -86,7 +86,7 @@ final class QueueBenchmark implements Benchmark {
     @Override
     public void prepare(Stand stand) throws IOException {
         boolean syncs = stand.ours() && rabbitMq.isPresent(); // as quorum queues do
-        stands.put(stand, new QueueStand(stand, cluster, syncs ? Map.of("flush.policy", "commit") : Map.of()));
+        stands.put(stand, new QueueStand(stand, cluster, syncs ? Map.of("log.flush.policy", "commit") : Map.of()));
     }
 
     @Override
