@@ -73,7 +73,7 @@ final class AcknowledgeHandler implements Handler<Acknowledge.Request, Acknowled
     }
 
     private CompletableFuture<Acknowledge.Result> receipts(Client client, Acknowledge.Request request) {
-        Worker worker = queues.byReceipts(client.access(), request.group);
+        Worker worker = queues.worker(client.access(), request.group);
         Map<PartitionId, Element> elements = new LinkedHashMap<>();
         Map<String, Element> byReceipt = new HashMap<>();
         String reason = new Acknowledgement(0, 0, AcknowledgeType.REJECT, 0, 0, request.reason).reason(); // cut once

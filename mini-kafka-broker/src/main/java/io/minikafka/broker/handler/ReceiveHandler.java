@@ -51,7 +51,7 @@ final class ReceiveHandler implements Handler<Receive.Request, Receive.Result> {
         Client client = exchange.client();
         Worker worker = request.untilDisconnect
                 ? ConnectionWorkers.of(client, queues, request.group)
-                : queues.byReceipts(client.access(), request.group);
+                : queues.worker(client.access(), request.group);
         new Call(request, exchange, worker, partitions(client.access(), request.topics)).fetch();
     }
 

@@ -38,7 +38,8 @@ public final class Queues {
     }
 
     /**
-     * A worker for a share session or a connection. Its owner has to call {@link Worker#leave}.
+     * A worker for a share session or a connection, whose owner has to call {@link Worker#leave}. One for a single request never
+     * leaves: only receipts acknowledge its records.
      *
      * @throws BrokerException GROUP_AUTHORIZATION_FAILED, INVALID_GROUP_ID
      */
@@ -49,11 +50,6 @@ public final class Queues {
         }
         GroupConfigs.checkId(group);
         return new Worker(group, ClientKey.of(access.host()), holders.nextLong(), this::leave);
-    }
-
-    /** The same for one request. It never leaves: only receipts acknowledge its records. */
-    public Worker byReceipts(Access access, String group) {
-        return worker(access, group);
     }
 
     /** If the thread takes no more requests, the locks end by their time. */
