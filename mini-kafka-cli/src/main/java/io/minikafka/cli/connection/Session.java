@@ -123,16 +123,22 @@ public final class Session implements AutoCloseable {
 
     /** Sends a request of the JSON-RPC protocol and waits for its result. In a cluster, any broker answers for all. */
     public <R> R call(RpcCall<R> request) {
-        return call(request, object(Json.text(request)).with("forward", true));
+        return get(calling(request));
     }
 
-    /** The same, but this broker of the cluster answers for itself alone. */
+    /** The same, without waiting. */
+    public <R> CompletableFuture<R> calling(RpcCall<R> request) {
+        return calling(request, object(Json.text(request)).with("forward", true));
+    }
+
+    /** As {@link #call}, but this broker of the cluster answers for itself alone. */
     public <R> R callBroker(int brokerId, RpcCall<R> request) {
-        return call(request, object(Json.text(request)).with("forwardTo", (long) brokerId));
+        return get(calling(request, object(Json.text(request)).with("forwardTo", (long) brokerId)));
     }
 
-    private <R> R call(RpcCall<R> request, JsonObject params) {
-        return request.readResult(object(get(admin.rpc(request.methodName(), Json.text(params)))));
+    private <R> CompletableFuture<R> calling(RpcCall<R> request, JsonObject params) {
+        return admin.rpc(request.methodName(), Json.text(params))
+                .thenApply(result -> request.readResult(object(result)));
     }
 
     public static JsonObject object(String json) {

@@ -107,8 +107,12 @@ public final class QueuesCreate implements Callable<Integer> {
     /** The options count most, then what is set for the group already, then the defaults of a queue. */
     private Map<String, String> configs(Session session) {
         Map<String, String> configs = new HashMap<>(Map.of(
-                "share.auto.offset.reset", "earliest",
-                "share.delay.enable", "true"));
+                "share.auto.offset.reset",
+                "earliest",
+                "share.isolation.level",
+                "read_committed", // or workers get the copies of an interrupted redrive
+                "share.delay.enable",
+                "true"));
         configs.put(QueueQuery.DEAD_LETTER_TOPIC, "dlq." + TopicName.check(topic));
         session.get(session.admin().describeGroupConfigs(groupId)).stream()
                 .filter(config -> config.source() == ConfigEntry.Source.GROUP)

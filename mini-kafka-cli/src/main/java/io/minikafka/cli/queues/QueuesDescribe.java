@@ -74,11 +74,10 @@ public final class QueuesDescribe implements Callable<Integer> {
         if (!group.partitions.isEmpty()) {
             printPartitions(group, out);
         }
-        note(
-                out,
-                group,
-                QueueCount.DEAD_LETTERED,
-                "went to the dead-letter topic; mini-kafka queues redrive retries them");
+        DeadLetterBacklog.of(session, group.groupId)
+                .filter(letters -> letters.records() > 0)
+                .ifPresent(letters -> out.line(Amount.count(letters.records(), "dead letter") + " in " + letters.topic()
+                        + "; mini-kafka queues redrive retries them"));
         note(out, group, QueueCount.DROPPED, "died without a dead letter");
         note(out, group, QueueCount.EXPIRED, "expired: deleted before they were finished");
         note(out, group, QueueCount.UNREADABLE_DELAYS, "came at once, because the delay header could not be read");

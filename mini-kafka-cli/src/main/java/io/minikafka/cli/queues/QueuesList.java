@@ -45,13 +45,13 @@ public final class QueuesList implements Callable<Integer> {
             } else if (ids.isEmpty()) {
                 streams.out().line(session.none("queues", "mini-kafka queues create GROUP TOPIC creates one"));
             } else {
-                printTable(QueueQuery.find(session, ids));
+                printTable(session, QueueQuery.find(session, ids));
             }
         }
         return ExitCode.OK;
     }
 
-    private void printTable(List<DescribeQueues.Group> groups) {
+    private void printTable(Session session, List<DescribeQueues.Group> groups) {
         TextTable table =
                 new TextTable("GROUP", "TOPICS", ">WORKERS", ">READY", ">HELD", ">WAITING", ">DEAD LETTERS", ">OLDEST");
         for (DescribeQueues.Group group : groups) {
@@ -62,7 +62,9 @@ public final class QueuesList implements Callable<Integer> {
                     Amount.count(QueueQuery.count(group, QueueCount.READY)),
                     Amount.count(QueueQuery.count(group, QueueCount.HELD)),
                     Amount.count(QueueQuery.count(group, WAITING)),
-                    Amount.count(QueueQuery.count(group, QueueCount.DEAD_LETTERED)),
+                    DeadLetterBacklog.of(session, group.groupId)
+                            .map(letters -> Amount.count(letters.records()))
+                            .orElse("-"),
                     QueuesDescribe.age(QueueQuery.oldestMs(group)));
         }
         table.printTo(streams.out());

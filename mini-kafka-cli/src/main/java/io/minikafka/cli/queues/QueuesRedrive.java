@@ -97,9 +97,14 @@ public final class QueuesRedrive implements Callable<Integer> {
         return ExitCode.OK;
     }
 
+    /** The consumer group and transactional id with which a queue is redriven. */
+    static String idOf(String groupId) {
+        return groupId + ".redrive";
+    }
+
     private Map<String, String> consumerSettings() {
         return common.clientSettings(Map.of(
-                "group.id", groupId + ".redrive",
+                "group.id", idOf(groupId),
                 "enable.auto.commit", "false",
                 "auto.offset.reset", "earliest",
                 "isolation.level", "read_committed",
@@ -163,7 +168,7 @@ public final class QueuesRedrive implements Callable<Integer> {
 
     private void copy(DeadLetters letters, Set<TopicPartition> read) {
         Map<String, String> own = new HashMap<>(common.producerTimeouts());
-        own.put("transactional.id", groupId + ".redrive");
+        own.put("transactional.id", idOf(groupId));
         ByteArraySerializer bytes = new ByteArraySerializer();
         try (MiniKafkaProducer<byte[], byte[]> producer =
                 new MiniKafkaProducer<>(settings.over(common, own, ProducerConfig.KEYS), bytes, bytes)) {
@@ -173,7 +178,7 @@ public final class QueuesRedrive implements Callable<Integer> {
             letters.read(groupId, (some, offsets) -> {
                 producer.beginTransaction();
                 originals(some, read).forEach(producer::send);
-                producer.sendOffsetsToTransaction(offsets, new ConsumerGroupMetadata(groupId + ".redrive"));
+                producer.sendOffsetsToTransaction(offsets, new ConsumerGroupMetadata(idOf(groupId)));
                 producer.commitTransaction();
             });
         }

@@ -121,9 +121,14 @@ final class QueuesCommandsTest extends CliTestBase {
 
         assertThat(ok(run("queues", "redrive", "coders", "--dry-run")).out())
                 .startsWith("2 dead letters would be copied");
+        assertThat(ok(run("queues", "describe", "coders")).out()).contains("2 dead letters in dlq.codes; ");
+        assertThat(ok(run("queues", "list")).out()).containsPattern("coders +codes +\\d+ +0 +0 +0 +2 ");
+        assertThat(ok(run("configs", "show", "--group", "coders")).out())
+                .containsPattern("share.isolation.level +read_committed");
         assertThat(ok(run("queues", "redrive", "coders")).out())
                 .isEqualTo("2 dead letters copied from dlq.codes to codes\n");
         assertThat(ok(run("queues", "redrive", "coders")).out()).contains("no new dead letters");
+        assertThat(ok(run("queues", "describe", "coders")).out()).doesNotContain("redrive");
         assertThat(work("coders", "codes", 2, "env | grep ^QUEUE_HEADER").err().lines())
                 .containsExactly("QUEUE_HEADER_OWN=kept", "QUEUE_HEADER_OWN=kept");
     }
