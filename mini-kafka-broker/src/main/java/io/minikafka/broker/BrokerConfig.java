@@ -63,6 +63,7 @@ public record BrokerConfig(
         GroupConfig groups,
         QueueLimits queues,
         TransactionSettings transactions,
+        long schemasMaxBytes,
         Optional<ClusterConfig> cluster,
         BrokerSettings settings,
         List<String> notes) {
@@ -199,6 +200,12 @@ public record BrokerConfig(
             Parser.int32Or(-1, 1, Short.MAX_VALUE),
             "In a cluster: replicas of __consumer_offsets, as far as there are brokers; -1 for 3, or for default.replication.factor if that is more. Only used at the first start; a single broker that grows into a cluster gets 3");
 
+    static final Key<Long> SCHEMAS_MAX_BYTES = new Key<>(
+            "schema.registry.max.bytes",
+            "33554432",
+            Parser.int64(0, Long.MAX_VALUE),
+            "Most bytes of all schemas, which the leader of __schemas keeps in memory; each version and each subject with settings counts 256");
+
     /** All settings, in the order of {@code docs/config.md}. */
     public static final List<Key<?>> KEYS = Stream.<List<Key<?>>>of(
                     List.of(
@@ -224,6 +231,7 @@ public record BrokerConfig(
                     SecurityConfig.KEYS,
                     JwtConfig.KEYS,
                     TransactionSettings.KEYS,
+                    List.of(SCHEMAS_MAX_BYTES),
                     ClusterKeys.KEYS,
                     TopicConfig.BROKER_KEYS)
             .flatMap(List::stream)
@@ -282,6 +290,7 @@ public record BrokerConfig(
                 GroupKeys.of(s),
                 GroupKeys.queues(s),
                 TransactionSettings.of(s),
+                s.get(SCHEMAS_MAX_BYTES),
                 cluster,
                 shown(translation, sources),
                 translation.notes());

@@ -63,7 +63,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Builds a broker, in this order: data folder, logs, port, cluster, topics, groups, transactions, queues, records.
+ * Builds a broker, in this order: data folder, logs, port, cluster, topics, groups, transactions, schemas, queues, records.
  * Only the classes {@code …Start} of this package create the parts of a broker.
  *
  * <p>Threads: the one that starts the broker.
@@ -80,6 +80,7 @@ final class BrokerStart {
     private ClusterStart cluster; // null for a single broker, which loads no class of a cluster
     private InetSocketAddress address; // of a single broker; null before its port opens
     private BatchWriter writer; // null before the state is started
+    private SchemaStart schemas; // the same
     private TransactionRouting routing = TransactionRouting.SINGLE_BROKER;
     private LeaderLag otherLeaders = LeaderLag.NONE;
     private LeaderOffsets otherOffsets = LeaderOffsets.NONE;
@@ -139,7 +140,8 @@ final class BrokerStart {
         security.serve(folder, metadata);
         BrokerState state = startState(identity, folder, metadata, registry, logs);
         if (cluster != null) {
-            CoordinatorElections elections = new CoordinatorElections(metadata, state.groups(), state.transactions());
+            CoordinatorElections elections =
+                    new CoordinatorElections(metadata, state.groups(), state.transactions(), schemas);
             metadataThread.execute(() -> registry.onLeadership(elections));
             context.dispatcher.with(cluster.forwarding(context.dispatcher));
             cluster.awaitVoters();
@@ -215,6 +217,7 @@ final class BrokerStart {
                 new TransactionStart.Leaders(
                         registry, leaders(metadata), groups, new ProducerIds(metadata), routing, folder));
         TransactionCoordinator coordinator = transactions.run();
+        schemas = new SchemaStart(context, metadata, topics, registry, cluster);
         writer = new BatchWriter(
                 config.network().maxRequestBytes(),
                 context.clock,
@@ -228,6 +231,7 @@ final class BrokerStart {
                 groups,
                 coordinator,
                 queues,
+                schemas,
                 configs(metadata),
                 new GroupChanges(metadata, config.settings()),
                 logs.deleteConsumed(metadata, registry, queues.stores()));
@@ -306,6 +310,7 @@ final class BrokerStart {
             throws IOException {
         TopicRegistry registry = state.registry();
         serveRecords(state);
+        schemas.serve();
         CoordinatorFinder coordinators = new CoordinatorFinder(
                 leaders(metadata),
                 addresses(metadata),

@@ -1,6 +1,7 @@
 package io.minikafka.broker;
 
 import io.minikafka.broker.group.GroupCoordinator;
+import io.minikafka.broker.schema.SchemaLookup;
 import io.minikafka.broker.topic.ConfigViews;
 import io.minikafka.broker.topic.GroupChanges;
 import io.minikafka.broker.topic.TopicRegistry;
@@ -12,6 +13,7 @@ import java.util.function.Supplier;
 /**
  * Topics, their partitions, groups, transactions and queues of a running broker.
  *
+ * @param schemas its first call loads the classes for schemas
  * @param deleteConsumed deletes at once what share groups have finished, for a test that moves the clock
  */
 public record BrokerState(
@@ -20,6 +22,7 @@ public record BrokerState(
         GroupCoordinator groups,
         TransactionCoordinator transactions,
         QueueStart queues,
+        Supplier<SchemaLookup> schemas,
         ConfigViews configs,
         GroupChanges groupChanges,
         Supplier<CompletableFuture<Void>> deleteConsumed) {}

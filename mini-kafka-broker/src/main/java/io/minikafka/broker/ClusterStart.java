@@ -56,6 +56,7 @@ final class ClusterStart {
     private final ClusterContext context;
     private final ClusterMode mode;
     private InetSocketAddress address; // null before the port is open
+    private ClientThread forwarder; // null before requests are forwarded
     private ReplicaManager replicas; // null before the logs are opened
 
     ClusterStart(StartContext start, DataFolder folder, EventExecutor metadataThread, QuorumLog.Opener opener)
@@ -191,6 +192,11 @@ final class ClusterStart {
         return mode.newPeers();
     }
 
+    /** Connections for schemas, which may be large. On any thread, once clients are served. */
+    Peers schemaPeers() {
+        return mode.newPeers(forwarder.loop());
+    }
+
     LeaderLag lag() {
         return new ClusterLag(leaders(), mode.newPeers());
     }
@@ -201,13 +207,13 @@ final class ClusterStart {
 
     /** Serves simple clients whatever broker they ask. */
     Forwarding forwarding(Dispatcher dispatcher) {
-        ClientThread thread = new ClientThread("mini-kafka-forwarder");
-        start.teardown.onClose("mini-kafka-forwarder", thread);
+        forwarder = new ClientThread("mini-kafka-forwarder");
+        start.teardown.onClose("mini-kafka-forwarder", forwarder);
         return new Forwarder(
                 leaders(),
                 mode.metadata(),
                 dispatcher,
-                mode.newPeers(thread.loop()),
+                mode.newPeers(forwarder.loop()),
                 start.config.security().hasLogins() && start.clusterKey().isPresent());
     }
 

@@ -13,7 +13,8 @@ import io.minikafka.common.TopicPartition;
  *
  * <p>Threads: the metadata thread. The coordinators do the work on theirs.
  */
-record CoordinatorElections(MetadataStore metadata, GroupCoordinator groups, TransactionCoordinator transactions)
+record CoordinatorElections(
+        MetadataStore metadata, GroupCoordinator groups, TransactionCoordinator transactions, SchemaStart schemas)
         implements LeadershipListener {
     @Override
     public void elected(Partition partition, int leaderEpoch) {
@@ -22,6 +23,9 @@ record CoordinatorElections(MetadataStore metadata, GroupCoordinator groups, Tra
             groups.elected(id.partition(), leaderEpoch, new SubscribedTopics(metadata.image()));
         } else if (id.topic().equals(TopicNames.TRANSACTION_STATE)) {
             transactions.elected(id.partition(), leaderEpoch);
+        } else if (partition.topicId().equals(TopicNames.SCHEMAS_ID)
+                && id.topic().equals(TopicNames.SCHEMAS)) {
+            schemas.elected(leaderEpoch);
         }
     }
 
@@ -31,6 +35,8 @@ record CoordinatorElections(MetadataStore metadata, GroupCoordinator groups, Tra
             groups.deposed(partition.partition());
         } else if (partition.topic().equals(TopicNames.TRANSACTION_STATE)) {
             transactions.deposed(partition.partition());
+        } else if (partition.topic().equals(TopicNames.SCHEMAS)) {
+            schemas.deposed();
         }
     }
 }

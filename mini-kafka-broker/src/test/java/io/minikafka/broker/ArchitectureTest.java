@@ -20,6 +20,7 @@ import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.overload.HeapBudgets;
 import io.minikafka.broker.queue.Queues;
 import io.minikafka.broker.queue.Worker;
+import io.minikafka.broker.schema.Schemas;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.ConfigViews;
 import io.minikafka.broker.topic.GroupChanges;
@@ -62,8 +63,8 @@ final class ArchitectureTest {
             List.of("network", "metadata"),
             List.of("topic", "dump"),
             List.of("coordinator", "replica"),
-            List.of("group", "controller"),
-            List.of("request", "transaction"),
+            List.of("group", "controller", "schema"),
+            List.of("request", "transaction", "filter"),
             List.of("records"),
             List.of("queue"),
             List.of("cluster", "rpc"),
@@ -80,6 +81,7 @@ final class ArchitectureTest {
             MetadataStore.class,
             Queues.class,
             RetentionManager.class,
+            Schemas.class,
             TopicChanges.class,
             TopicRegistry.class,
             Topics.class,

@@ -105,6 +105,7 @@ public final class InternalTopicLogs implements InternalTopic {
         private final int leaderEpoch;
         private long nextOffset; // to replay
         private int lastEpoch = RecordBatch.NO_LEADER_EPOCH; // of what was replayed
+        private boolean damaged;
 
         Log(Partition partition, int leaderEpoch) {
             this.partition = partition;
@@ -138,9 +139,10 @@ public final class InternalTopicLogs implements InternalTopic {
         private void replay(RecordBatch batch, BiConsumer<byte[], byte[]> keyAndValue) {
             if (!batch.isCrcValid()) {
                 LOG.error(
-                        "{}: the batch at offset {} is damaged on disk and skipped; a group in it may read records again",
+                        "{}: the batch at offset {} is damaged on disk and skipped; what it changed has an older state",
                         partition.id(),
                         batch.baseOffset());
+                damaged = true;
                 return;
             }
             try (RecordCursor records = batch.records()) {
@@ -206,6 +208,11 @@ public final class InternalTopicLogs implements InternalTopic {
         @Override
         public boolean hasLostRecords() {
             return leaders.lossyEpoch(partition.id()) > lastEpoch;
+        }
+
+        @Override
+        public boolean hasDamagedRecords() {
+            return damaged;
         }
 
         @Override

@@ -40,6 +40,11 @@ public interface ShardLog {
         return false;
     }
 
+    /** Whether {@link #replay} has skipped a batch that is damaged on disk. */
+    default boolean hasDamagedRecords() {
+        return false;
+    }
+
     /**
      * Makes sure that no other broker of a cluster serves the shard meanwhile.
      *

@@ -1,0 +1,28 @@
+package io.minikafka.broker.metrics;
+
+import io.minikafka.broker.schema.SchemaStats;
+import java.util.function.Supplier;
+
+/** What the schema registry holds. All but the limit are 0 in a broker that does not lead {@code __schemas}. */
+public record SchemaMetrics(Supplier<SchemaStats> stats, long maxBytes) implements MetricSet {
+    @Override
+    public void addTo(Meters meters) {
+        meters.gauge(
+                "minikafka.registry.subjects",
+                "",
+                "Subjects of the schema registry, with soft-deleted ones",
+                () -> stats.get().subjects());
+        meters.gauge(
+                "minikafka.registry.schemas",
+                "",
+                "Schemas of the schema registry, each with its id",
+                () -> stats.get().schemas());
+        meters.gauge(
+                "minikafka.registry.held",
+                "bytes",
+                "Size of all schemas, versions and settings",
+                () -> stats.get().bytes());
+        meters.gauge(
+                "minikafka.registry.limit", "bytes", "Limit of that size (schema.registry.max.bytes)", () -> maxBytes);
+    }
+}

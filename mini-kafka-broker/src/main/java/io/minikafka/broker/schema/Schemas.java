@@ -1,0 +1,247 @@
+package io.minikafka.broker.schema;
+
+import io.minikafka.broker.coordinator.CoordinatorRuntime;
+import io.minikafka.broker.security.Access;
+import io.minikafka.common.api.AlterSubjects;
+import io.minikafka.common.api.CheckSchema;
+import io.minikafka.common.api.DeleteSchemas;
+import io.minikafka.common.api.DescribeSubjects;
+import io.minikafka.common.api.FindSchema;
+import io.minikafka.common.api.GetSchema;
+import io.minikafka.common.api.ListSchemas;
+import io.minikafka.common.api.RegisterSchema;
+import io.minikafka.common.api.SchemaRequest;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.formats.SchemaType;
+import io.minikafka.common.schema.Schema;
+import io.minikafka.common.schema.SchemaOption;
+import io.minikafka.common.schema.SchemaVersion;
+import io.minikafka.common.schema.SubjectSettings;
+import io.netty.util.concurrent.EventExecutor;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Serves the methods of the registry, if this broker leads {@code __schemas}. No answer leaves before all that was written is
+ * settled, not even a refusal.
+ *
+ * <p>Threads: any may call. The futures fail with the errors of the registry, or with those of {@link CoordinatorRuntime}. The
+ * shard's thread writes the state, and answers what needs no parser. All other requests, and so all changes, are decided one after the
+ * other on the thread of the formats. That thread may read the state, because the state changes only when it hands over a change,
+ * and it begins each request with a round trip through the same queue.
+ */
+public final class Schemas {
+    private final SchemaTopic topic;
+    private final FormatsThread formats;
+    private final long maxBytes;
+    private final CoordinatorRuntime<SchemaShard> runtime;
+    private volatile Load load; // null before the first; a race only repeats a call that the runtime ignores
+    private volatile SchemaStats stats = SchemaStats.NONE; // written by the shard's thread
+
+    private record Load(int leaderEpoch, CompletableFuture<Void> done) {}
+
+    private interface Rule<T> {
+        Change<T> decide(SchemaState state, SchemaParser parser);
+    }
+
+    /** @param maxBytes {@code schema.registry.max.bytes} */
+    public Schemas(SchemaTopic topic, EventExecutor owner, FormatsThread formats, long maxBytes) {
+        this(topic, owner, formats, maxBytes, SchemaState::new);
+    }
+
+    Schemas(
+            SchemaTopic topic,
+            EventExecutor owner,
+            FormatsThread formats,
+            long maxBytes,
+            Supplier<SchemaState> states) {
+        this.topic = topic;
+        this.formats = formats;
+        this.maxBytes = maxBytes;
+        this.runtime = new CoordinatorRuntime<>(
+                "schema registry", topic.logs(), log -> new SchemaShard(log, states.get(), now -> stats = now), owner);
+    }
+
+    public CompletableFuture<SchemaVersion> register(Access access, RegisterSchema.Request request) {
+        return decide(
+                access,
+                charsOf(request, request.schema),
+                (state, parser) -> new SchemaRules(state, access, parser, maxBytes).register(request));
+    }
+
+    public CompletableFuture<SchemaVersion> find(Access access, FindSchema.Request request) {
+        return parse(access, charsOf(request, request.schema), rules -> {
+            SchemaVersion found = rules.find(request);
+            return request.has(SchemaOption.SERIALIZED) ? rules.serialized(found) : found;
+        });
+    }
+
+    public CompletableFuture<CheckSchema.Result> check(Access access, CheckSchema.Request request) {
+        return parse(access, charsOf(request, request.schema), rules -> rules.check(request));
+    }
+
+    public CompletableFuture<GetSchema.Result> get(Access access, GetSchema.Request request) {
+        return read(access, reads -> reads.get(request))
+                .thenCompose(got -> request.has(SchemaOption.SERIALIZED) && got.found.schema.type == SchemaType.PROTOBUF
+                        ? parse(
+                                access,
+                                0,
+                                rules -> new GetSchema.Result(
+                                        rules.serialized(got.found),
+                                        got.referenced.stream()
+                                                .map(rules::serialized)
+                                                .toList(),
+                                        got.subjects))
+                        : CompletableFuture.completedFuture(got));
+    }
+
+    public CompletableFuture<ListSchemas.Result> list(Access access, ListSchemas.Request request) {
+        return read(access, reads -> reads.list(request))
+                .thenCompose(listed -> request.has(SchemaOption.SERIALIZED)
+                        ? parse(
+                                access,
+                                0,
+                                rules -> new ListSchemas.Result(listed.versions.stream()
+                                        .map(rules::serialized)
+                                        .toList()))
+                        : CompletableFuture.completedFuture(listed));
+    }
+
+    public CompletableFuture<DeleteSchemas.Result> delete(Access access, DeleteSchemas.Request request) {
+        return decide(
+                access,
+                request.subject.length(),
+                (state, parser) -> new SubjectRules(state, access, maxBytes).delete(request));
+    }
+
+    public CompletableFuture<DescribeSubjects.Result> describe(Access access, DescribeSubjects.Request request) {
+        return read(access, reads -> reads.describe(request));
+    }
+
+    public CompletableFuture<SubjectSettings> alter(Access access, AlterSubjects.Request request) {
+        return decide(
+                access,
+                request.subject.length(),
+                (state, parser) -> new SubjectRules(state, access, maxBytes).alter(request));
+    }
+
+    private static long charsOf(SchemaRequest<?> request, Schema schema) {
+        return request.subject.length()
+                + schema.text.length()
+                + schema.references.stream()
+                        .mapToLong(to -> 64L + to.name.length() + to.subject.length())
+                        .sum();
+    }
+
+    private <T> CompletableFuture<T> read(Access access, Function<SchemaReads, T> reading) {
+        Function<SchemaState, Supplier<T>> outcome =
+                state -> outcome(() -> reading.apply(new SchemaReads(state, access)));
+        if (isUnused()) {
+            return CompletableFuture.completedFuture(outcome.apply(new SchemaState()))
+                    .thenApply(Supplier::get);
+        }
+        return open().thenCompose(loaded -> runtime.call(
+                        access, "", shard -> CompletableFuture.completedFuture(outcome.apply(shard.state())), () -> {}))
+                .thenApply(Supplier::get);
+    }
+
+    private <T> CompletableFuture<T> parse(Access access, long heldBytes, Function<SchemaRules, T> reading) {
+        return decide(
+                access,
+                heldBytes,
+                (state, parser) -> Change.none(reading.apply(new SchemaRules(state, access, parser, maxBytes))));
+    }
+
+    private <T> CompletableFuture<T> decide(Access access, long heldBytes, Rule<T> rule) {
+        if (!isUnused()) {
+            return decideStored(access, heldBytes, rule);
+        }
+        return formats.call(access, heldBytes, parser -> rule.decide(new SchemaState(), parser))
+                .thenCompose(change -> change.records().isEmpty()
+                        ? CompletableFuture.completedFuture(change.result())
+                        : decideStored(access, heldBytes, rule));
+    }
+
+    private <T> CompletableFuture<T> decideStored(Access access, long heldBytes, Rule<T> rule) {
+        return open().thenCompose(loaded -> formats.call(access, heldBytes, parser -> {
+                    SchemaShard shard = runtime.call(() -> runtime.shard("")).join();
+                    return write(shard, outcome(() -> rule.decide(shard.state(), parser)));
+                }))
+                .thenCompose(written -> written);
+    }
+
+    private <T> CompletableFuture<T> write(SchemaShard decidedOn, Supplier<Change<T>> change) {
+        return runtime.call(0, shard -> {
+                    if (shard != decidedOn) {
+                        throw BrokerException.ofElement(
+                                ErrorCode.COORDINATOR_LOAD_IN_PROGRESS,
+                                "the schema registry was loaded again meanwhile");
+                    }
+                    return CompletableFuture.completedFuture(outcome(() -> {
+                        shard.write(change.get().records());
+                        return change.get().result();
+                    }));
+                })
+                .thenApply(Supplier::get);
+    }
+
+    /** Turns a refusal into a result, because the runtime lets only results wait until the log is settled. */
+    private static <T> Supplier<T> outcome(Supplier<T> rule) {
+        try {
+            T result = rule.get();
+            return () -> result;
+        } catch (BrokerException e) {
+            return () -> {
+                throw e;
+            };
+        }
+    }
+
+    /** Only a change creates the topic of a single broker. In a cluster, it may exist although this broker does not know it yet. */
+    private boolean isUnused() {
+        return !topic.isCluster() && topic.logs().partitionCount() == 0;
+    }
+
+    /** Completes when the topic exists and this broker has loaded it. */
+    private CompletableFuture<Void> open() {
+        CompletableFuture<Void> exists = topic.logs().partitionCount() > 0
+                ? CompletableFuture.completedFuture(null)
+                : topic.creation().get();
+        return exists.thenCompose(created -> {
+            if (topic.isForeign().getAsBoolean()) {
+                throw SchemaRules.notPermitted(
+                        "the schema registry needs the name __schemas, which a topic from an earlier version has;"
+                                + " copy its records to another topic and delete it");
+            }
+            topic.logs().refusal(0).ifPresent(refusal -> {
+                throw refusal;
+            });
+            Load last = load;
+            int epoch = topic.logs().leaderEpoch(0);
+            return last != null && last.leaderEpoch == epoch ? last.done : elected(epoch);
+        });
+    }
+
+    /** This broker leads {@code __schemas} in a new epoch. A request finds that out, too. */
+    public CompletableFuture<Void> elected(int leaderEpoch) {
+        Load next = new Load(leaderEpoch, runtime.load(0, leaderEpoch));
+        load = next;
+        return next.done;
+    }
+
+    public CompletableFuture<Void> deposed() {
+        return runtime.unload(0);
+    }
+
+    /** All zero unless this broker leads the topic and has loaded it. */
+    public SchemaStats stats() {
+        return stats;
+    }
+
+    /** Writes nothing. Requests are refused from then on. */
+    public CompletableFuture<Void> close() {
+        return runtime.close();
+    }
+}

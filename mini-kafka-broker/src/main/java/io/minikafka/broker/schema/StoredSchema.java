@@ -1,0 +1,69 @@
+package io.minikafka.broker.schema;
+
+import io.minikafka.common.formats.ParsedSchema;
+import io.minikafka.common.schema.Schema;
+import io.minikafka.common.schema.SchemaReference;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * What an id means. It never changes, and exists as long as a version has it.
+ *
+ * @param normalized the fingerprint with the option NORMALIZE
+ */
+record StoredSchema(int id, Schema schema, String guid, String fingerprint, String normalized) {
+
+    static StoredSchema of(int id, Schema schema, ParsedSchema parsed) {
+        return new StoredSchema(id, schema, guidOf(schema), parsed.fingerprint(false), parsed.fingerprint(true));
+    }
+
+    StoredSchema withId(int newId) {
+        return new StoredSchema(newId, schema, guid, fingerprint, normalized);
+    }
+
+    /** The recipe of Confluent's registry, so that guids survive an import. */
+    private static String guidOf(Schema schema) {
+        try {
+            MessageDigest md5 = MessageDigest.getInstance("MD5");
+            md5.update(schema.text.getBytes(StandardCharsets.UTF_8));
+            for (SchemaReference reference : schema.references) {
+                md5.update(reference.name.getBytes(StandardCharsets.UTF_8));
+                md5.update(reference.subject.getBytes(StandardCharsets.UTF_8));
+                md5.update(ByteBuffer.allocate(Integer.BYTES)
+                        .putInt(reference.version)
+                        .array());
+            }
+            ByteBuffer digest = ByteBuffer.wrap(md5.digest());
+            return new UUID(digest.getLong(), digest.getLong()).toString();
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    boolean hasFormOf(StoredSchema other, boolean normalize) {
+        return schema.type == other.schema.type
+                && (normalize ? normalized.equals(other.normalized) : fingerprint.equals(other.fingerprint));
+    }
+
+    /** Clients name the references in any order. */
+    boolean isSameAs(StoredSchema other, boolean normalize) {
+        return hasFormOf(other, normalize) && Set.copyOf(schema.references).equals(Set.copyOf(other.schema.references));
+    }
+
+    /** Of the text, and of the names in its references. */
+    static long bytesOf(Schema schema) {
+        long bytes = utf8Bytes(schema.text);
+        for (SchemaReference reference : schema.references) {
+            bytes += utf8Bytes(reference.name) + utf8Bytes(reference.subject);
+        }
+        return bytes;
+    }
+
+    static long utf8Bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8).length;
+    }
+}

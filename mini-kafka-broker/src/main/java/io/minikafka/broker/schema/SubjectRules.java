@@ -1,0 +1,135 @@
+package io.minikafka.broker.schema;
+
+import io.minikafka.broker.coordinator.StateRecord;
+import io.minikafka.broker.security.Access;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.api.AlterSubjects;
+import io.minikafka.common.api.DeleteSchemas;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.schema.SchemaMode;
+import io.minikafka.common.schema.SchemaOption;
+import io.minikafka.common.schema.SchemaVersion;
+import io.minikafka.common.schema.SubjectSettings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Decides about the deletes and the settings of one client. Pure, as {@link SchemaRules} is. */
+record SubjectRules(SchemaState state, Access access, long maxBytes) {
+
+    Change<DeleteSchemas.Result> delete(DeleteSchemas.Request request) {
+        String subject = request.subject;
+        Subjects.require(access, AclOperation.DELETE, subject);
+        requireWritable(subject);
+        boolean permanent = request.has(SchemaOption.PERMANENT);
+        List<Version> versions = toDelete(request, permanent);
+        versions.forEach(version -> requireUnreferenced(version, request, permanent));
+        List<StateRecord> records = new ArrayList<>();
+        versions.forEach(version ->
+                records.add(permanent ? SchemaRecords.without(version) : SchemaRecords.of(version.asDeleted())));
+        if (permanent) {
+            Set<Version> gone = Set.copyOf(versions);
+            versions.stream()
+                    .map(Version::id)
+                    .distinct()
+                    .filter(id -> state.withId(id).allMatch(gone::contains))
+                    .forEach(id -> records.add(SchemaRecords.withoutSchema(id)));
+            if (request.version == SchemaVersion.ALL && state.settings().containsKey(subject)) {
+                records.add(SchemaRecords.of(subject, SubjectSettings.NONE));
+            }
+        }
+        return new Change<>(
+                new DeleteSchemas.Result(versions.stream().map(Version::number).toList()), records);
+    }
+
+    private List<Version> toDelete(DeleteSchemas.Request request, boolean permanent) {
+        SchemaReads reads = new SchemaReads(state, access);
+        String subject = request.subject;
+        List<Version> all = reads.versions(subject, true);
+        boolean isWhole = request.version == SchemaVersion.ALL;
+        List<Version> named = isWhole ? all : List.of(reads.version(subject, request.version, true));
+        List<Version> live = named.stream().filter(state::isLive).toList();
+        String name = isWhole ? "subject " + subject : named.get(0).text();
+        if (permanent && !live.isEmpty()) {
+            throw BrokerException.ofElement(
+                    isWhole ? ErrorCode.SUBJECT_NOT_SOFT_DELETED : ErrorCode.VERSION_NOT_SOFT_DELETED,
+                    name + " has to be soft-deleted before it is deleted permanently");
+        }
+        if (!permanent && live.isEmpty()) {
+            throw BrokerException.ofElement(
+                    isWhole ? ErrorCode.SUBJECT_SOFT_DELETED : ErrorCode.VERSION_SOFT_DELETED,
+                    name + " is soft-deleted already; a permanent delete removes it");
+        }
+        return permanent ? named : live;
+    }
+
+    /** The id of a soft-deleted version still decodes, so what it refers to has to stay. */
+    private void requireUnreferenced(Version version, DeleteSchemas.Request request, boolean permanent) {
+        Optional<Version> referrer = state.referrers(version)
+                .filter(other -> permanent || state.isLive(other))
+                .filter(other ->
+                        request.version != SchemaVersion.ALL || !other.subject().equals(request.subject))
+                .findFirst();
+        if (referrer.isPresent()) {
+            String name = referrer.filter(other -> Subjects.mayRead(access, other.subject()))
+                    .map(Version::text)
+                    .orElse("another schema");
+            throw BrokerException.ofElement(
+                    ErrorCode.SCHEMA_REFERENCED,
+                    name + " refers to " + version.text() + "; delete it " + (permanent ? "permanently " : "")
+                            + "first");
+        }
+    }
+
+    Change<SubjectSettings> alter(AlterSubjects.Request request) {
+        String subject = request.subject;
+        if (subject.isEmpty()) {
+            access.requireCluster(AclOperation.ALTER_CONFIGS);
+        } else {
+            Subjects.require(access, AclOperation.ALTER_CONFIGS, subject);
+        }
+        SubjectSettings before = state.settings(subject);
+        SubjectSettings after = request.settings.or(new SubjectSettings(
+                before.compatibility.filter(kept -> !request.has(SchemaOption.RESET_COMPATIBILITY)),
+                before.mode.filter(kept -> !request.has(SchemaOption.RESET_MODE))));
+        if (after.mode.equals(before.mode) && !after.compatibility.equals(before.compatibility)) {
+            requireWritable(subject);
+        }
+        if (request.settings.mode.equals(Optional.of(SchemaMode.IMPORT))) {
+            requireImportable(request);
+        }
+        if (after.equals(before)) {
+            return Change.none(before);
+        }
+        if (before.equals(SubjectSettings.NONE) && !subject.isEmpty()) {
+            SchemaRules.requireRoom(state, SchemaState.ENTRY_BYTES, maxBytes);
+        }
+        return new Change<>(before, List.of(SchemaRecords.of(subject, after)));
+    }
+
+    private void requireImportable(AlterSubjects.Request request) {
+        String subject = request.subject;
+        access.requireCluster(AclOperation.ALTER);
+        Stream<Version> scope = subject.isEmpty() ? state.versions() : state.versions(subject).stream();
+        if (!request.has(SchemaOption.FORCE) && mode(subject) != SchemaMode.IMPORT && scope.anyMatch(state::isLive)) {
+            throw SchemaRules.notPermitted(name(subject) + " has versions, so the mode IMPORT needs force");
+        }
+    }
+
+    private void requireWritable(String subject) {
+        if (mode(subject) == SchemaMode.READONLY) {
+            throw SchemaRules.notPermitted(name(subject) + " has the mode READONLY; this change needs READWRITE");
+        }
+    }
+
+    private SchemaMode mode(String subject) {
+        return state.effective(subject).mode.orElseThrow();
+    }
+
+    private static String name(String subject) {
+        return subject.isEmpty() ? "the registry" : "subject " + subject;
+    }
+}

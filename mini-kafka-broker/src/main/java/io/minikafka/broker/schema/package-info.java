@@ -1,0 +1,7 @@
+/**
+ * The schema registry. {@link io.minikafka.broker.schema.Schemas} serves its methods on the leader of {@code __schemas}. Code in any
+ * broker finds the schema of a record with {@link io.minikafka.broker.schema.SchemaLookup}.
+ *
+ * <p>The thread {@code mini-kafka-schemas} owns the state. {@code mini-kafka-formats} parses, compares and decodes.
+ */
+package io.minikafka.broker.schema;
