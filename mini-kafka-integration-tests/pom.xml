@@ -459,6 +459,7 @@
                             <ignoredUnusedDeclaredDependencies combine.children="append">
                                 <!-- The metadata log of brokers in processes of their own. -->
                                 <dependency>io.minikafka:mini-kafka-quorum</dependency>
+                                <dependency>io.minikafka:mini-kafka-formats</dependency>
                                 <dependency>io.minikafka:mini-kafka-distribution</dependency>
                                 <!-- Used by Kafka's authorizer, tools and log, which come without what they depend on. -->
                                 <dependency>org.apache.kafka:kafka-server-common</dependency>

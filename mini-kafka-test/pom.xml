@@ -44,6 +44,17 @@
             <optional>true</optional>
         </dependency>
         <dependency>
+            <groupId>io.minikafka</groupId>
+            <artifactId>mini-kafka-formats</artifactId>
+            <scope>runtime</scope>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <groupId>com.fasterxml.jackson.core</groupId>
+            <artifactId>jackson-databind</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
             <groupId>io.netty</groupId>
             <artifactId>netty-common</artifactId>
             <optional>true</optional>
@@ -101,11 +112,6 @@
             <groupId>io.minikafka</groupId>
             <artifactId>mini-kafka-test-doubles</artifactId>
         </dependency>
-        <dependency>
-            <groupId>com.fasterxml.jackson.core</groupId>
-            <artifactId>jackson-databind</artifactId>
-            <scope>test</scope>
-        </dependency>
     </dependencies>
 
     <build>
@@ -122,6 +128,25 @@
             </resource>
         </resources>
         <plugins>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-dependency-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>analyze</id>
+                        <configuration>
+                            <ignoredUnusedDeclaredDependencies combine.children="append">
+                                <!-- Found as a service. -->
+                                <dependency>io.minikafka:mini-kafka-formats</dependency>
+                            </ignoredUnusedDeclaredDependencies>
+                            <ignoredNonTestScopedDependencies>
+                                <!-- The formats need it. -->
+                                <dependency>com.fasterxml.jackson.core:jackson-databind</dependency>
+                            </ignoredNonTestScopedDependencies>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-jar-plugin</artifactId>
@@ -157,6 +182,11 @@
                                     <include>com.fasterxml.jackson.core:*</include>
                                     <include>com.google.re2j:re2j</include>
                                     <include>org.slf4j:slf4j-api</include>
+                                    <include>org.apache.avro:avro</include>
+                                    <include>com.google.protobuf:*</include>
+                                    <include>com.google.code.gson:gson</include>
+                                    <include>com.networknt:json-schema-validator</include>
+                                    <include>com.ethlo.time:itu</include>
                                 </includes>
                             </artifactSet>
                             <minimizeJar>true</minimizeJar>
@@ -190,8 +220,38 @@
                                     <pattern>org.slf4j</pattern>
                                     <shadedPattern>io.minikafka.test.internal.slf4j</shadedPattern>
                                 </relocation>
+                                <relocation>
+                                    <pattern>io.minikafka.formats</pattern>
+                                    <shadedPattern>io.minikafka.test.internal.formats</shadedPattern>
+                                </relocation>
+                                <relocation>
+                                    <pattern>org.apache.avro</pattern>
+                                    <shadedPattern>io.minikafka.test.internal.avro</shadedPattern>
+                                </relocation>
+                                <relocation>
+                                    <pattern>com.google.protobuf</pattern>
+                                    <shadedPattern>io.minikafka.test.internal.protobuf</shadedPattern>
+                                </relocation>
+                                <relocation>
+                                    <pattern>com.google.gson</pattern>
+                                    <shadedPattern>io.minikafka.test.internal.gson</shadedPattern>
+                                </relocation>
+                                <relocation>
+                                    <pattern>com.networknt</pattern>
+                                    <shadedPattern>io.minikafka.test.internal.networknt</shadedPattern>
+                                </relocation>
+                                <relocation>
+                                    <pattern>com.ethlo.time</pattern>
+                                    <shadedPattern>io.minikafka.test.internal.ethlo</shadedPattern>
+                                </relocation>
+                                <relocation>
+                                    <!-- The validator's messages, which would hide those of an application's own version. -->
+                                    <pattern>jsv-messages</pattern>
+                                    <shadedPattern>io.minikafka.test.internal.jsv-messages</shadedPattern>
+                                </relocation>
                             </relocations>
                             <transformers>
+                                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
                                 <!-- A service for the relocated SLF4J only: our own builds log as they like. -->
                                 <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
                                     <resource>META-INF/services/io.minikafka.test.internal.slf4j.spi.SLF4JServiceProvider</resource>
@@ -217,6 +277,19 @@
                                         <include>**</include>
                                     </includes>
                                 </filter>
+                                <!-- It finds classes by their names. -->
+                                <filter>
+                                    <artifact>com.google.protobuf:protobuf-java</artifact>
+                                    <includes>
+                                        <include>**</include>
+                                    </includes>
+                                </filter>
+                                <filter>
+                                    <artifact>io.minikafka:mini-kafka-formats</artifact>
+                                    <excludes>
+                                        <exclude>META-INF/NOTICE</exclude>
+                                    </excludes>
+                                </filter>
                                 <filter>
                                     <artifact>io.minikafka:mini-kafka-broker</artifact>
                                     <excludes>
@@ -236,6 +309,7 @@
                                         <exclude>META-INF/services/reactor.*</exclude>
                                         <exclude>module-info.class</exclude>
                                         <exclude>console/**</exclude>
+                                        <exclude>google/protobuf/**</exclude>
                                         <exclude>logback*.xml</exclude>
                                     </excludes>
                                 </filter>

@@ -48,7 +48,7 @@ final class LauncherTest {
     private static final String BUILDS = """
             #!/bin/sh
             echo "$*" >>mvn-calls
-            for m in broker quorum cli; do
+            for m in broker quorum formats cli; do
                 mkdir -p mini-kafka-$m/target
                 echo jar >mini-kafka-$m/target/mini-kafka-$m.jar
             done
@@ -119,7 +119,8 @@ final class LauncherTest {
         assertThat(home.resolve("mvn-calls"))
                 .content()
                 .hasLineCount(1)
-                .contains("-pl mini-kafka-broker,mini-kafka-cli,mini-kafka-quorum -Dlint.skip -am package");
+                .contains(
+                        "-pl mini-kafka-broker,mini-kafka-cli,mini-kafka-quorum,mini-kafka-formats -Dlint.skip -am package");
         assertThat(home.resolve(".build/mini-kafka-cli.jar"))
                 .as("the first command after the broker needs no second build")
                 .exists();
@@ -145,7 +146,7 @@ final class LauncherTest {
                 .endsWith("a file with blanks.txt\n");
         assertThat(home.resolve("mvn-calls"))
                 .content()
-                .contains("-pl mini-kafka-broker,mini-kafka-cli,mini-kafka-quorum -Dlint.skip -am");
+                .contains("-pl mini-kafka-broker,mini-kafka-cli,mini-kafka-quorum,mini-kafka-formats -Dlint.skip -am");
         assertThat(home.resolve(".build/holder")).doesNotExist();
     }
 
@@ -157,6 +158,7 @@ final class LauncherTest {
 
         assertThat(ended.status).isZero();
         assertThat(home.resolve(".build/mini-kafka-quorum.jar")).exists();
+        assertThat(home.resolve(".build/mini-kafka-formats.jar")).exists();
     }
 
     @Test
@@ -382,7 +384,7 @@ final class LauncherTest {
                 .endsWith("-jar " + home.toRealPath() + "/.build/mini-kafka-broker.jar dump-log --check a folder\n");
         assertThat(home.resolve("mvn-calls"))
                 .content()
-                .contains("-pl mini-kafka-broker,mini-kafka-cli,mini-kafka-quorum -Dlint.skip -am");
+                .contains("-pl mini-kafka-broker,mini-kafka-cli,mini-kafka-quorum,mini-kafka-formats -Dlint.skip -am");
     }
 
     @Test

@@ -85,7 +85,7 @@ final class ArchiveTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"broker", "cli", "quorum"})
+    @ValueSource(strings = {"broker", "cli", "quorum", "formats"})
     void eachJarNamesItsCommitAndItsLibraries(String module) throws IOException {
         String notice = Files.readString(home.resolve("NOTICE"));
         List<String> packages = Stream.concat(
