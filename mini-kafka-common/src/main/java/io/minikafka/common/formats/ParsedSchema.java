@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -20,7 +21,8 @@ public abstract class ParsedSchema {
     /** The most JSON that one record, and one request, is decoded to. */
     public static final int MAX_JSON_BYTES = 16 << 20;
 
-    private static final int MAX_REASONS = 20;
+    /** The most reasons that a comparison returns. */
+    public static final int MAX_REASONS = 20;
 
     private final SchemaType type;
     private final Map<String, ParsedSchema> references;
@@ -91,6 +93,11 @@ public abstract class ParsedSchema {
      * @throws FormatException unless it decodes to its last byte, within the bounds
      */
     public abstract String decode(ByteBuffer payload);
+
+    /** The full name of the Protobuf message in a payload that decodes, as {@link #encode} takes it. Other types have none. */
+    public Optional<String> messageName(ByteBuffer payload) {
+        return Optional.empty();
+    }
 
     /**
      * Returns the payload for one JSON value.

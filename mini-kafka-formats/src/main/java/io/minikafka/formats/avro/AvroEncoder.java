@@ -1,0 +1,227 @@
+package io.minikafka.formats.avro;
+
+import static io.minikafka.formats.avro.LogicalValues.require;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.minikafka.common.formats.FormatException;
+import io.minikafka.common.formats.ParsedSchema;
+import io.minikafka.common.formats.Steps;
+import io.minikafka.formats.DataPath;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.apache.avro.Schema;
+import org.apache.avro.io.BinaryEncoder;
+import org.apache.avro.io.EncoderFactory;
+import org.apache.avro.util.internal.Accessor;
+
+/** Turns plain JSON into Avro's binary encoding. A union takes the first branch that fits, and a missing field its default. */
+final class AvroEncoder {
+    private static final Set<String> NOT_FINITE = Set.of("NaN", "Infinity", "-Infinity");
+
+    private static final class Output extends ByteArrayOutputStream {
+        void truncate(int size) {
+            count = size;
+        }
+    }
+
+    /** The value does not fit this type, but may fit another branch of a union. */
+    private static final class Misfit extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        final transient DataPath at;
+        final transient Supplier<String> message;
+
+        Misfit(DataPath at, String format, Object... arguments) {
+            super(null, null, false, false);
+            this.at = at;
+            this.message = at.says(format, arguments);
+        }
+    }
+
+    /** Describes a type only when a message is read. */
+    private record Expected(Schema schema) {
+        @Override
+        public String toString() {
+            return LogicalValues.expected(schema);
+        }
+    }
+
+    private final Output bytes = new Output();
+    private final BinaryEncoder out = EncoderFactory.get().directBinaryEncoder(bytes, null);
+    private final Steps steps = new Steps();
+    /** In a default, each character of a text stands for one byte. */
+    private int defaultsEntered;
+
+    private AvroEncoder() {}
+
+    static byte[] encode(Schema schema, JsonNode value) {
+        try {
+            AvroEncoder encoder = new AvroEncoder();
+            encoder.value(schema, value, DataPath.ROOT, 1);
+            // Serializers write no length for the schema "bytes".
+            return schema.getType() == Schema.Type.BYTES
+                    ? LogicalValues.toBytes(schema, value)
+                    : encoder.bytes.toByteArray();
+        } catch (Misfit e) {
+            throw new FormatException(e.message.get());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void value(Schema schema, JsonNode value, DataPath at, int depth) throws IOException, Misfit {
+        steps.take(value.isTextual() ? 1 + value.textValue().length() / 256 : 1);
+        if (schema.isUnion()) {
+            union(schema, value, at, depth);
+        } else if (schema.getType() == Schema.Type.RECORD && value.isObject()) {
+            record(schema, value, at, depth);
+        } else if (schema.getType() == Schema.Type.ARRAY && value.isArray()) {
+            startBlock(value, depth);
+            for (int i = 0; i < value.size(); i++) {
+                value(schema.getElementType(), value.get(i), at.child(i), depth + 1);
+            }
+            out.writeLong(0);
+        } else if (schema.getType() == Schema.Type.MAP && value.isObject()) {
+            startBlock(value, depth);
+            for (Map.Entry<String, JsonNode> entry : value.properties()) {
+                out.writeString(entry.getKey());
+                value(schema.getValueType(), entry.getValue(), at.child(entry.getKey()), depth + 1);
+            }
+            out.writeLong(0);
+        } else {
+            try {
+                simple(schema, value);
+            } catch (IllegalArgumentException | ArithmeticException | DateTimeException e) {
+                throw misfit(schema, value, at);
+            }
+        }
+        if (bytes.size() > ParsedSchema.MAX_JSON_BYTES) {
+            throw new FormatException("the record has more than " + ParsedSchema.MAX_JSON_BYTES + " bytes");
+        }
+    }
+
+    private void union(Schema union, JsonNode value, DataPath at, int depth) throws IOException, Misfit {
+        int start = bytes.size();
+        Misfit inside = null;
+        for (int i = 0; i < union.getTypes().size(); i++) {
+            Schema branch = union.getTypes().get(i);
+            if (branch.getType() == Schema.Type.FLOAT
+                    && union.getIndexNamed("double") != null
+                    && floatLosesDigits(value)) {
+                continue;
+            }
+            try {
+                out.writeLong(i);
+                value(branch, value, at, depth);
+                return;
+            } catch (Misfit e) {
+                bytes.truncate(start);
+                inside = inside == null && e.at != at ? e : inside;
+            }
+        }
+        throw inside == null ? misfit(union, value, at) : inside;
+    }
+
+    private void record(Schema schema, JsonNode value, DataPath at, int depth) throws IOException, Misfit {
+        Steps.checkDepth(depth);
+        for (Map.Entry<String, JsonNode> member : value.properties()) {
+            if (schema.getField(member.getKey()) == null) {
+                throw new Misfit(at.child(member.getKey()), "%s has no such field", schema.getFullName());
+            }
+        }
+        for (Schema.Field field : schema.getFields()) {
+            DataPath inside = at.child(field.name());
+            if (value.has(field.name())) {
+                value(field.schema(), value.get(field.name()), inside, depth + 1);
+            } else if (!field.hasDefaultValue()) {
+                throw new Misfit(
+                        inside, "the field is missing and has no default; expected: %s", new Expected(field.schema()));
+            } else {
+                defaultsEntered++;
+                try {
+                    value(field.schema(), Accessor.defaultValue(field), inside, depth + 1);
+                } finally {
+                    defaultsEntered--;
+                }
+            }
+        }
+    }
+
+    private void startBlock(JsonNode items, int depth) throws IOException {
+        Steps.checkDepth(depth);
+        if (!items.isEmpty()) {
+            out.writeLong(items.size());
+        }
+    }
+
+    private void simple(Schema schema, JsonNode value) throws IOException {
+        switch (schema.getType()) {
+            case NULL -> require(value.isNull());
+            case BOOLEAN -> {
+                require(value.isBoolean());
+                out.writeBoolean(value.booleanValue());
+            }
+            case INT -> out.writeInt(Math.toIntExact(whole(schema, value)));
+            case LONG -> out.writeLong(whole(schema, value));
+            case FLOAT -> out.writeFloat((float) fraction(value, Float.parseFloat(value.asText())));
+            case DOUBLE -> out.writeDouble(fraction(value, Double.parseDouble(value.asText())));
+            case STRING -> {
+                require(value.isTextual() && StandardCharsets.UTF_8.newEncoder().canEncode(value.textValue()));
+                out.writeString(value.textValue());
+            }
+            case ENUM -> {
+                require(value.isTextual() && schema.hasEnumSymbol(value.textValue()));
+                out.writeEnum(schema.getEnumOrdinal(value.textValue()));
+            }
+            case BYTES -> out.writeBytes(content(schema, value));
+            case FIXED -> {
+                byte[] content = content(schema, value);
+                require(content.length == schema.getFixedSize());
+                out.writeFixed(content);
+            }
+            default -> require(false);
+        }
+    }
+
+    private static long whole(Schema schema, JsonNode value) {
+        if (value.isTextual() && schema.getLogicalType() != null) {
+            return LogicalValues.toNumber(schema, value.textValue());
+        }
+        require(value.isIntegralNumber() && value.canConvertToLong());
+        return value.longValue();
+    }
+
+    private static double fraction(JsonNode value, double parsed) {
+        require(NOT_FINITE.contains(value.asText()) || (value.isNumber() && Double.isFinite(parsed)));
+        return parsed;
+    }
+
+    private static boolean floatLosesDigits(JsonNode value) {
+        return value.isNumber()
+                && Float.isFinite(value.floatValue())
+                && new BigDecimal(Float.toString(value.floatValue())).compareTo(value.decimalValue()) != 0;
+    }
+
+    private byte[] content(Schema schema, JsonNode value) {
+        return defaultsEntered > 0 && value.isTextual()
+                ? value.textValue().getBytes(StandardCharsets.ISO_8859_1)
+                : LogicalValues.toBytes(schema, value);
+    }
+
+    private Misfit misfit(Schema schema, JsonNode value, DataPath at) {
+        Object found = value.isObject() ? "an object" : value.isArray() ? "an array" : value;
+        return new Misfit(
+                at,
+                "the %s is %s; expected: %s",
+                defaultsEntered > 0 ? "default" : "value",
+                found,
+                new Expected(schema));
+    }
+}

@@ -1,0 +1,81 @@
+package io.minikafka.formats.avro;
+
+import io.minikafka.common.formats.FormatException;
+import io.minikafka.common.formats.ParsedSchema;
+import io.minikafka.common.formats.SchemaType;
+import io.minikafka.common.formats.Steps;
+import io.minikafka.formats.JsonText;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import org.apache.avro.NameValidator;
+import org.apache.avro.Schema;
+
+/** An Avro schema. Names and defaults are not validated, so that the schemas of old libraries load. */
+final class AvroSchema extends ParsedSchema {
+    /** With the references inlined. */
+    private static final int MAX_INLINED_DEPTH = 500;
+
+    private final String text;
+    private final Schema schema;
+    private final Collection<Schema> namedTypes;
+
+    private AvroSchema(
+            String text, Map<String, ParsedSchema> references, Schema schema, Collection<Schema> namedTypes) {
+        super(SchemaType.AVRO, references);
+        this.text = text;
+        this.schema = schema;
+        this.namedTypes = namedTypes;
+    }
+
+    static ParsedSchema parse(String text, Map<String, ParsedSchema> references) {
+        String name = JsonText.readSchema(text, JsonText.MAX_SCHEMA_DEPTH).textValue();
+        String compact = JsonText.compact(text);
+        try {
+            Schema.Parser parser = new Schema.Parser(NameValidator.NO_VALIDATION).setValidateDefaults(false);
+            references.values().forEach(reference -> parser.addTypes(((AvroSchema) reference).namedTypes));
+            // The library only names an unknown type that is inside another.
+            Schema schema = name == null
+                    ? parser.parse(compact)
+                    : parser.parse("[" + compact + "]").getTypes().get(0);
+            AvroSchema parsed = new AvroSchema(
+                    compact, references, schema, List.copyOf(parser.getTypes().values()));
+            parsed.normalForm(false); // refuses here what has no fingerprint
+            return parsed;
+        } catch (StackOverflowError e) {
+            throw new FormatException("the types of the schema are nested too deep");
+        } catch (RuntimeException e) { // also a NullPointerException, for a name that is a number
+            String reason = String.valueOf(e.getMessage());
+            throw new FormatException("the text is no Avro schema: " + reason
+                    + (reason.startsWith("Undefined") ? "; define this type, or add a reference to it" : ""));
+        }
+    }
+
+    @Override
+    public String text() {
+        return text;
+    }
+
+    @Override
+    public String decode(ByteBuffer payload) {
+        return AvroDecoder.decode(schema, payload);
+    }
+
+    @Override
+    public byte[] encode(String json, String message) {
+        return AvroEncoder.encode(schema, JsonText.read(json, new Steps()));
+    }
+
+    @Override
+    protected byte[] normalForm(boolean normalize) {
+        return JsonText.sorted(JsonText.readSchema(schema.toString(), MAX_INLINED_DEPTH))
+                .getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    protected List<String> compare(ParsedSchema writer, Steps steps) {
+        return AvroComparison.whyNotReads(schema, ((AvroSchema) writer).schema, steps);
+    }
+}

@@ -1,0 +1,180 @@
+package io.minikafka.formats.avro;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.RoundingMode;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.UUID;
+import org.apache.avro.LogicalTypes;
+import org.apache.avro.Schema;
+
+/**
+ * The readable forms of logical types: dates and times as in ISO 8601, a decimal as a number, a UUID as text, a duration as an
+ * object. A value that has no such form is shown, and may be given, as its number or as its bytes in base64.
+ */
+final class LogicalValues {
+    private static final int MAX_DECIMAL_DIGITS = 400;
+    private static final List<String> DURATION_PARTS = List.of("months", "days", "milliseconds");
+
+    private LogicalValues() {}
+
+    /** Such as "timestamp-millis"; empty if the schema has no valid logical type. */
+    static String name(Schema schema) {
+        return schema.getLogicalType() == null ? "" : schema.getLogicalType().getName();
+    }
+
+    static void write(Schema schema, long value, JsonGenerator json) throws IOException {
+        String type = name(schema);
+        if (type.equals("date")) {
+            json.writeString(LocalDate.ofEpochDay(value).toString());
+        } else if (type.contains("timestamp-")) {
+            Instant instant = Instant.EPOCH.plus(value, unit(type));
+            json.writeString(
+                    type.startsWith("local")
+                            ? DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(instant.atOffset(ZoneOffset.UTC))
+                            : instant.toString());
+        } else if (type.startsWith("time-")
+                && value >= 0
+                && value < Duration.ofDays(1).dividedBy(unit(type).getDuration())) {
+            json.writeString(DateTimeFormatter.ISO_LOCAL_TIME.format(LocalTime.MIDNIGHT.plus(value, unit(type))));
+        } else {
+            json.writeNumber(value);
+        }
+    }
+
+    static void write(Schema schema, byte[] value, JsonGenerator json) throws IOException {
+        ByteBuffer bytes = ByteBuffer.wrap(value);
+        if (isDecimal(schema) && value.length > 0 && value.length <= MAX_DECIMAL_DIGITS / 2) {
+            int scale = ((LogicalTypes.Decimal) schema.getLogicalType()).getScale();
+            json.writeNumber(new BigDecimal(new BigInteger(value), scale).toPlainString());
+        } else if (name(schema).equals("uuid")) {
+            json.writeString(new UUID(bytes.getLong(), bytes.getLong()).toString());
+        } else if (name(schema).equals("duration")) {
+            json.writeStartObject();
+            for (String part : DURATION_PARTS) {
+                json.writeNumberField(
+                        part,
+                        Integer.toUnsignedLong(
+                                bytes.order(ByteOrder.LITTLE_ENDIAN).getInt()));
+            }
+            json.writeEndObject();
+        } else {
+            json.writeBinary(value);
+        }
+    }
+
+    /** Returns the number of a date or time. Throws an unchecked exception if the text is none, or is too fine for the type. */
+    static long toNumber(Schema schema, String text) {
+        String type = name(schema);
+        if (type.equals("date")) {
+            return LocalDate.parse(text).toEpochDay();
+        }
+        Duration since = type.startsWith("time-")
+                ? Duration.ofNanos(LocalTime.parse(text).toNanoOfDay())
+                : Duration.between(
+                        Instant.EPOCH,
+                        type.startsWith("local")
+                                ? LocalDateTime.parse(text).toInstant(ZoneOffset.UTC)
+                                : Instant.parse(text));
+        Duration unit = unit(type).getDuration();
+        require(since.toNanosPart() % unit.toNanos() == 0);
+        return since.dividedBy(unit);
+    }
+
+    /** Returns the content of a bytes or fixed. Throws an unchecked exception if the value is none. */
+    static byte[] toBytes(Schema schema, JsonNode value) {
+        if (isDecimal(schema) && value.isNumber()) {
+            LogicalTypes.Decimal type = (LogicalTypes.Decimal) schema.getLogicalType();
+            BigDecimal number = value.decimalValue().setScale(type.getScale(), RoundingMode.UNNECESSARY);
+            require(number.precision() <= type.getPrecision());
+            byte[] digits = number.unscaledValue().toByteArray();
+            byte[] bytes = new byte[schema.getType() == Schema.Type.FIXED ? schema.getFixedSize() : digits.length];
+            Arrays.fill(bytes, (byte) (number.signum() < 0 ? -1 : 0));
+            System.arraycopy(digits, 0, bytes, bytes.length - digits.length, digits.length);
+            return bytes;
+        }
+        if (name(schema).equals("duration")) {
+            ByteBuffer bytes = ByteBuffer.allocate(12).order(ByteOrder.LITTLE_ENDIAN);
+            DURATION_PARTS.forEach(part ->
+                    bytes.putInt(Integer.parseUnsignedInt(value.path(part).toString())));
+            require(value.size() == DURATION_PARTS.size());
+            return bytes.array();
+        }
+        require(value.isTextual());
+        if (name(schema).equals("uuid")) {
+            UUID uuid = UUID.fromString(value.textValue());
+            require(uuid.toString().equalsIgnoreCase(value.textValue()));
+            return ByteBuffer.allocate(16)
+                    .putLong(uuid.getMostSignificantBits())
+                    .putLong(uuid.getLeastSignificantBits())
+                    .array();
+        }
+        require(!isDecimal(schema)
+                || !value.textValue().matches("[+0-9]+")); // a number in quotes would pass for base64
+        return Base64.getDecoder().decode(value.textValue());
+    }
+
+    /** What a user may give for this type. */
+    static String expected(Schema schema) {
+        String type = name(schema);
+        if (isDecimal(schema) && schema.getLogicalType() instanceof LogicalTypes.Decimal decimal) {
+            return "a number of at most " + decimal.getPrecision() + " digits, " + decimal.getScale()
+                    + " of them after the point";
+        }
+        return switch (type.replaceFirst("-(millis|micros|nanos)", "")) {
+            case "date" -> "a date such as \"2026-01-31\"";
+            case "time" -> "a " + type + " such as \"12:30:00.250\"";
+            case "timestamp" -> "a " + type + " such as \"2026-01-31T12:30:00.250Z\"";
+            case "local-timestamp" -> "a " + type + " such as \"2026-01-31T12:30:00.250\"";
+            case "duration" -> "an object with " + DURATION_PARTS;
+            case "uuid" -> "a UUID";
+            default ->
+                switch (schema.getType()) {
+                    case BYTES -> "bytes in base64";
+                    case FIXED -> schema.getFixedSize() + " bytes in base64";
+                    case ENUM -> "one of " + schema.getEnumSymbols();
+                    case RECORD -> "an object for " + schema.getFullName();
+                    case UNION ->
+                        String.join(
+                                " or ",
+                                schema.getTypes().stream()
+                                        .map(LogicalValues::expected)
+                                        .toList());
+                    default -> schema.getName();
+                };
+        };
+    }
+
+    static void require(boolean fits) {
+        if (!fits) {
+            throw new IllegalArgumentException();
+        }
+    }
+
+    private static boolean isDecimal(Schema schema) {
+        return schema.getLogicalType() instanceof LogicalTypes.Decimal decimal
+                && decimal.getPrecision() <= MAX_DECIMAL_DIGITS
+                && (schema.getType() == Schema.Type.BYTES || schema.getFixedSize() <= MAX_DECIMAL_DIGITS / 2);
+    }
+
+    private static ChronoUnit unit(String type) {
+        return type.endsWith("millis")
+                ? ChronoUnit.MILLIS
+                : type.endsWith("micros") ? ChronoUnit.MICROS : ChronoUnit.NANOS;
+    }
+}

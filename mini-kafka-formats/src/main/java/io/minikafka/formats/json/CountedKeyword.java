@@ -1,0 +1,115 @@
+package io.minikafka.formats.json;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.networknt.schema.ExecutionContext;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaContext;
+import com.networknt.schema.SchemaLocation;
+import com.networknt.schema.Specification;
+import com.networknt.schema.SpecificationVersion;
+import com.networknt.schema.dialect.Dialect;
+import com.networknt.schema.keyword.FormatKeyword;
+import com.networknt.schema.keyword.Keyword;
+import com.networknt.schema.keyword.KeywordType;
+import com.networknt.schema.keyword.KeywordValidator;
+import com.networknt.schema.path.NodePath;
+import io.minikafka.formats.JsonText;
+import java.util.HashSet;
+import java.util.Set;
+
+/** A keyword of the library that takes steps for its work. */
+record CountedKeyword(Keyword keyword) implements Keyword {
+    /** Members of a list or an object that a keyword looks at for one step. */
+    private static final int MEMBERS_OF_A_STEP = 32;
+
+    private static final int CHARS_OF_A_STEP = 256;
+
+    /** One use of a keyword in a schema. */
+    record Use(KeywordValidator validator, JsonNode argument) implements KeywordValidator {
+        static Use of(KeywordValidator validator, JsonNode argument, Schema parent) {
+            Validation.take(1);
+            ((Documents) parent.getSchemaContext().getSchemaRegistry().getSchemaLoader())
+                    .compiled.put(parent.getSchemaNode(), parent);
+            return new Use(validator, argument);
+        }
+
+        @Override
+        public void validate(ExecutionContext context, JsonNode value, JsonNode root, NodePath at) {
+            String name = getKeyword();
+            if (context instanceof Validation.Run) {
+                boolean comparesAll = name.equals("uniqueItems") || name.equals("enum") || name.equals("const");
+                Validation.take(
+                        (name.equals("enum") ? 0 : argument.size() / MEMBERS_OF_A_STEP) + weight(value, comparesAll));
+            }
+            if (!name.equals("uniqueItems")) {
+                validator.validate(context, value, root, at);
+            } else if (value.isArray() && argument.booleanValue() && repeatsAnItem(value)) {
+                validator.validate(
+                        context, JsonNodeFactory.instance.arrayNode().addNull().addNull(), root, at);
+            }
+        }
+
+        @Override
+        public void preloadSchema() {
+            validator.preloadSchema();
+        }
+
+        @Override
+        public String getKeyword() {
+            return validator.getKeyword();
+        }
+
+        @Override
+        public SchemaLocation getSchemaLocation() {
+            return validator.getSchemaLocation();
+        }
+
+        private static int weight(JsonNode value, boolean withContent) {
+            int weight = 1
+                    + (value.isTextual()
+                            ? value.textValue().length() / CHARS_OF_A_STEP
+                            : value.size() / MEMBERS_OF_A_STEP);
+            if (withContent) {
+                for (JsonNode member : value) {
+                    weight += weight(member, true);
+                }
+            }
+            return weight;
+        }
+
+        /** The library takes 1 and 1.0 for two values, and needs quadratic time for items with one hash code. */
+        private static boolean repeatsAnItem(JsonNode array) {
+            Set<String> seen = new HashSet<>();
+            return !array.valueStream().map(JsonText::sorted).allMatch(seen::add);
+        }
+    }
+
+    /** A draft whose keywords count, and that ignores unknown ones without a line in the log. */
+    static Dialect dialect(SpecificationVersion draft) {
+        Dialect standard = Specification.getDialect(draft);
+        Dialect.Builder dialect = Dialect.builder(standard).unknownKeywordFactory((name, context) -> null);
+        standard.getKeywords().values().stream()
+                .filter(KeywordType.class::isInstance)
+                .forEach(keyword -> dialect.keyword(new CountedKeyword(keyword)));
+        return dialect.formatKeywordFactory(formats -> new FormatKeyword(formats) {
+                    @Override
+                    public KeywordValidator newValidator(
+                            SchemaLocation at, JsonNode argument, Schema parent, SchemaContext context) {
+                        return Use.of(super.newValidator(at, argument, parent, context), argument, parent);
+                    }
+                })
+                .build();
+    }
+
+    @Override
+    public String getValue() {
+        return keyword.getValue();
+    }
+
+    @Override
+    public KeywordValidator newValidator(SchemaLocation at, JsonNode argument, Schema parent, SchemaContext context)
+            throws Exception {
+        return Use.of(keyword.newValidator(at, argument, parent, context), argument, parent);
+    }
+}

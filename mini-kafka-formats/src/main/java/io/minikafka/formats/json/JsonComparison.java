@@ -1,0 +1,284 @@
+package io.minikafka.formats.json;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.NullNode;
+import io.minikafka.common.formats.ParsedSchema;
+import io.minikafka.formats.DataPath;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/**
+ * Proves that a reader accepts all that a writer does: for each kind of value, each keyword of the reader must follow from the writer.
+ * What it cannot prove, it refuses. This class knows how schemas are combined; {@link KeywordRules} knows the other keywords.
+ */
+final class JsonComparison {
+    /** No reasons mean yes. */
+    static final List<Supplier<String>> YES = List.of();
+
+    private record Question(Subschema reader, Subschema writer, Kind kind) {}
+
+    /** An open question counts as yes, which ends a recursion. */
+    private final Map<Question, List<Supplier<String>>> answers = new HashMap<>();
+    /** In their order. If a question gets a no, each later yes may have relied on it. */
+    private final List<Question> assumed = new ArrayList<>();
+
+    private final KeywordRules rules = new KeywordRules(this);
+    private int depth;
+
+    private JsonComparison() {}
+
+    static List<String> whyNotReads(Subschema reader, Subschema writer) {
+        return same(reader, writer)
+                ? List.of()
+                : new JsonComparison()
+                        .reads(reader, writer, DataPath.ROOT).stream()
+                                .map(Supplier::get)
+                                .toList();
+    }
+
+    /** The reasons of all elements. */
+    static <T> List<Supplier<String>> all(Collection<T> elements, Function<T, List<Supplier<String>>> check) {
+        Set<Supplier<String>> reasons = new LinkedHashSet<>();
+        for (T element : elements) {
+            Validation.take(1);
+            reasons.addAll(reasons.size() < ParsedSchema.MAX_REASONS ? check.apply(element) : YES);
+        }
+        return List.copyOf(reasons);
+    }
+
+    /** Whether two schemas have the same text, and so has all that they refer to. */
+    static boolean same(Subschema one, Subschema other) {
+        return one.node.equals(other.node) && sameTargets(one, other, one.node, other.node, new HashSet<>());
+    }
+
+    private static boolean sameTargets(
+            Subschema one, Subschema other, JsonNode left, JsonNode right, Set<Question> seen) {
+        if (!left.isContainerNode()) {
+            return true;
+        }
+        Validation.take(1 + left.size() / 8);
+        if (left.has("$ref")) {
+            Subschema mine = one.part(left).part("$ref");
+            Subschema theirs = other.part(right).part("$ref");
+            if (seen.add(new Question(mine, theirs, null))
+                    && !(mine.node.equals(theirs.node) && sameTargets(one, other, mine.node, theirs.node, seen))) {
+                return false;
+            }
+        }
+        return left.isArray()
+                ? IntStream.range(0, left.size())
+                        .allMatch(i -> sameTargets(one, other, left.get(i), right.get(i), seen))
+                : left.propertyStream()
+                        .allMatch(
+                                member -> sameTargets(one, other, member.getValue(), right.get(member.getKey()), seen));
+    }
+
+    List<Supplier<String>> reads(Subschema reader, Subschema writer, DataPath at) {
+        if (reader.keywords.isEmpty() && !reader.refusesAll()) {
+            return YES;
+        }
+        List<Kind> written = Arrays.stream(Kind.values())
+                .filter(kind -> allows(writer, kind, 0))
+                .toList();
+        List<Kind> refused =
+                written.stream().filter(kind -> !allows(reader, kind, 0)).toList();
+        if (!refused.isEmpty()) {
+            return List.of(
+                    reader.refusesAll()
+                            ? at.says(
+                                    "the writer may write this, and the reader does not allow it; keep it in the reader")
+                            : writer.keywords.isEmpty()
+                                    ? at.says(
+                                            "the writer allows any value here, and the reader does not; a property can only be added to"
+                                                    + " an object that had \"additionalProperties\": false")
+                                    : at.says(
+                                            "the reader does not allow the writer's types %s; add them to its type or choices",
+                                            refused));
+        }
+        return all(written, kind -> reads(reader, writer, kind, at));
+    }
+
+    /** For the values of one kind. */
+    List<Supplier<String>> reads(Subschema reader, Subschema writer, Kind kind, DataPath at) {
+        Question question = new Question(reader, writer, kind);
+        if (answers.putIfAbsent(question, YES) == null) {
+            DataPath.checkComparisonDepth(depth += 4); // each level takes many frames
+            int before = assumed.size();
+            assumed.add(question);
+            List<Supplier<String>> reasons = decide(reader, writer, kind, at);
+            if (!reasons.isEmpty()) {
+                assumed.subList(before, assumed.size()).forEach(answers::remove);
+                assumed.subList(before, assumed.size()).clear();
+                answers.put(question, reasons);
+            }
+            depth -= 4;
+        }
+        return answers.get(question);
+    }
+
+    private List<Supplier<String>> decide(Subschema reader, Subschema writer, Kind kind, DataPath at) {
+        if (!allows(writer, kind, 0)) {
+            return YES;
+        }
+        Optional<List<JsonNode>> values = values(writer, kind);
+        if (values.isPresent()) {
+            return all(
+                    values.get(),
+                    value -> reader.accepts(value) || !writer.accepts(value)
+                            ? YES
+                            : List.of(at.says(
+                                    "the writer allows the value %s, and the reader does not; allow it", value)));
+        }
+        if (!allows(reader, kind, 0)) {
+            return List.of(
+                    at.says("the reader does not allow the writer's type %s; add it to its type or choices", kind));
+        }
+        List<String> keywords = reader.keywords
+                .propertyStream()
+                .map(Map.Entry::getKey)
+                .filter(name -> !kind.ignores(name))
+                .toList();
+        return all(keywords, keyword -> switch (keyword) {
+            case "type" -> YES;
+            case "$ref" -> reads(reader.part(keyword), writer, kind, at);
+            case "allOf" -> all(reader.parts(keyword), part -> reads(part, writer, kind, at));
+            default -> follows(keyword, reader, writer, kind, at);
+        });
+    }
+
+    /** A keyword follows from the writer's own keywords, from one of its conjuncts, or from all choices of one of its lists. */
+    private List<Supplier<String>> follows(String keyword, Subschema reader, Subschema writer, Kind kind, DataPath at) {
+        if (!allows(writer, kind, 0)) {
+            return YES;
+        }
+        if (values(writer, kind).isPresent()) {
+            return reads(reader, writer, kind, at);
+        }
+        List<Supplier<String>> reasons = keyword.equals("anyOf") || keyword.equals("oneOf")
+                ? choice(keyword, reader, writer, kind, at)
+                : rules.check(keyword, reader, writer, kind, at);
+        List<List<Subschema>> ways =
+                new ArrayList<>(writer.conjuncts().stream().map(List::of).toList());
+        ways.addAll(writer.choices());
+        boolean saysItself = writer.keywords.has(keyword) && !keyword.endsWith("Of");
+        for (int i = 0; i < ways.size() && !reasons.isEmpty(); i++) {
+            List<Supplier<String>> others = all(ways.get(i), part -> follows(keyword, reader, part, kind, at));
+            reasons = others.isEmpty() || !saysItself ? others : reasons;
+        }
+        return reasons;
+    }
+
+    private List<Supplier<String>> choice(String keyword, Subschema reader, Subschema writer, Kind kind, DataPath at) {
+        List<Subschema> choices = reader.parts(keyword);
+        List<Subschema> written = writer.parts(keyword);
+        if (choices.size() == written.size()
+                && IntStream.range(0, choices.size()).allMatch(i -> same(choices.get(i), written.get(i)))) {
+            return YES;
+        }
+        if (keyword.equals("oneOf") && !written.isEmpty()) {
+            return all(written, part -> allows(part, kind, 0) ? oneChoice(choices, part, written, kind, at) : YES);
+        }
+        return oneChoice(choices, writer, keyword.equals("oneOf") ? List.of() : null, kind, at);
+    }
+
+    /** Finds a choice that reads. For a oneOf, {@code siblings} are the writer's choices that exclude each other; else null. */
+    private List<Supplier<String>> oneChoice(
+            List<Subschema> choices, Subschema writer, List<Subschema> siblings, Kind kind, DataPath at) {
+        List<Subschema> candidates = choices.stream()
+                .filter(choice -> !disjoint(choice, writer, kind, 0))
+                .toList();
+        if (candidates.stream()
+                .noneMatch(choice -> reads(choice, writer, kind, at).isEmpty())) {
+            return candidates.size() == 1
+                    ? reads(candidates.get(0), writer, kind, at)
+                    : List.of(at.says("no choice of the reader reads a writer's %s; keep the writer's choice", kind));
+        }
+        List<Subschema> overlapping = siblings == null
+                ? List.of()
+                : candidates.stream()
+                        .filter(choice -> siblings.stream()
+                                .noneMatch(other -> other != writer
+                                        && reads(choice, other, kind, at).isEmpty()))
+                        .toList();
+        return overlapping.size() <= 1
+                        && overlapping.stream()
+                                .allMatch(choice ->
+                                        reads(choice, writer, kind, at).isEmpty())
+                ? YES
+                : List.of(at.says(
+                        "a writer's %s may match several choices of the reader's oneOf; use anyOf, or tell the choices"
+                                + " apart by a required property with a const",
+                        kind));
+    }
+
+    /** True only if no value of the kind satisfies both. Of an object it looks at the required properties, but no deeper. */
+    boolean disjoint(Subschema one, Subschema other, Kind kind, int level) {
+        return !allows(one, kind, 0)
+                || !allows(other, kind, 0)
+                || excludes(one, other, kind, level)
+                || excludes(other, one, kind, level);
+    }
+
+    private boolean excludes(Subschema one, Subschema other, Kind kind, int level) {
+        Optional<List<JsonNode>> values = values(one, kind);
+        if (values.isPresent()) {
+            return values.get().stream().noneMatch(value -> other.accepts(value) && one.accepts(value));
+        }
+        if (one.conjuncts().stream().anyMatch(part -> disjoint(part, other, kind, level))) {
+            return true;
+        }
+        return kind == Kind.OBJECT
+                && level == 0
+                && one.get("required")
+                        .valueStream()
+                        .map(JsonNode::asText)
+                        .anyMatch(name -> Arrays.stream(Kind.values())
+                                .allMatch(inner -> disjoint(
+                                        one.property(name).get(0),
+                                        other.property(name).get(0),
+                                        inner,
+                                        1)));
+    }
+
+    /** False only if the schema accepts no value of the kind. */
+    private static boolean allows(Subschema schema, Kind kind, int level) {
+        if (schema.refusesAll() || !kind.isIn(schema.get("type"))) {
+            return false;
+        }
+        Validation.take(1);
+        DataPath.checkComparisonDepth(level);
+        return values(schema, kind).filter(List::isEmpty).isEmpty()
+                && schema.conjuncts().stream().allMatch(part -> allows(part, kind, level + 8))
+                && schema.choices().stream()
+                        .allMatch(list -> list.stream().anyMatch(part -> allows(part, kind, level + 8)));
+    }
+
+    /** A list that has all of the schema's values of a kind, if they are so few. */
+    private static Optional<List<JsonNode>> values(Subschema schema, Kind kind) {
+        if (schema.keywords.has("const") || schema.keywords.has("enum")) {
+            Validation.take(schema.get("enum").size() / 32);
+            List<JsonNode> listed = schema.keywords.has("const")
+                    ? List.of(schema.get("const"))
+                    : schema.get("enum").valueStream().toList();
+            return Optional.of(
+                    listed.stream().filter(value -> Kind.of(value) == kind).toList());
+        }
+        return switch (kind) {
+            case NULL -> Optional.of(List.of(NullNode.instance));
+            case BOOLEAN -> Optional.of(List.of(BooleanNode.TRUE, BooleanNode.FALSE));
+            default -> Optional.empty();
+        };
+    }
+}

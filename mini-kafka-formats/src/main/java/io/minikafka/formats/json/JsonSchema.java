@@ -1,0 +1,102 @@
+package io.minikafka.formats.json;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.networknt.schema.Error;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaLocation;
+import com.networknt.schema.SchemaRegistry;
+import io.minikafka.common.formats.FormatException;
+import io.minikafka.common.formats.ParsedSchema;
+import io.minikafka.common.formats.SchemaType;
+import io.minikafka.common.formats.Steps;
+import io.minikafka.formats.JsonText;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+
+/** A JSON Schema. Any JSON decodes; only encoding and validation ask the schema. */
+final class JsonSchema extends ParsedSchema {
+    private static final SchemaRegistry META_SCHEMAS = Validation.registry(new Documents());
+
+    private final String text;
+    private final JsonNode tree;
+    private final Documents documents;
+
+    private JsonSchema(String text, Map<String, ParsedSchema> references, JsonNode tree, Documents documents) {
+        super(SchemaType.JSON, references);
+        this.text = text;
+        this.tree = tree;
+        this.documents = documents;
+    }
+
+    static ParsedSchema parse(String text, Map<String, ParsedSchema> references) {
+        JsonNode tree = JsonText.readSchema(text, JsonText.MAX_SCHEMA_DEPTH);
+        Documents documents = new Documents();
+        return Validation.counting(new Steps(), () -> {
+            checkKeywords(tree);
+            documents.addReferences(Documents.ROOT, tree, references);
+            Schema schema = Validation.registry(documents).getSchema(new SchemaLocation(Documents.ROOT), tree);
+            schema.initializeValidators(); // follows each $ref
+            return new JsonSchema(JsonText.compact(text), references, tree, documents);
+        });
+    }
+
+    /** Empty lists, repeated entries and the form of examples do no harm, and other registries take them. */
+    private static void checkKeywords(JsonNode tree) {
+        String draft = META_SCHEMAS
+                .getDialect(tree.path("$schema").asText(Validation.DEFAULT_DRAFT))
+                .getId();
+        for (Error error : Validation.errorsOfSchema(META_SCHEMAS.getSchema(SchemaLocation.of(draft)), tree)) {
+            if (!List.of("minItems", "uniqueItems").contains(error.getKeyword())
+                    && !error.getInstanceLocation().toString().endsWith("/examples")) {
+                throw new FormatException("the text is no JSON Schema of " + draft + ": " + Validation.describe(error));
+            }
+        }
+    }
+
+    @Override
+    public String text() {
+        return text;
+    }
+
+    @Override
+    public String decode(ByteBuffer payload) {
+        String json = JsonText.utf8(payload);
+        JsonText.read(json, new Steps());
+        return JsonText.compact(json);
+    }
+
+    @Override
+    public byte[] encode(String json, String message) {
+        validate(json);
+        return JsonText.compact(json).getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public void validate(ByteBuffer payload) {
+        validate(JsonText.utf8(payload));
+    }
+
+    private void validate(String json) {
+        JsonNode value = JsonText.read(json, new Steps());
+        Validation.counting(new Steps(), () -> documents.firstError(tree, value).map(Validation::describe))
+                .ifPresent(reason -> {
+                    throw new FormatException(reason);
+                });
+    }
+
+    @Override
+    protected byte[] normalForm(boolean normalize) {
+        return JsonText.sorted(tree).getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    protected List<String> compare(ParsedSchema writer, Steps steps) {
+        JsonSchema other = (JsonSchema) writer;
+        return Validation.counting(
+                steps,
+                () -> JsonComparison.whyNotReads(
+                        new Subschema(documents, tree), new Subschema(other.documents, other.tree)));
+    }
+}

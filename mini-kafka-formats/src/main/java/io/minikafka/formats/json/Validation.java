@@ -1,0 +1,207 @@
+package io.minikafka.formats.json;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.networknt.schema.Error;
+import com.networknt.schema.ExecutionConfig;
+import com.networknt.schema.ExecutionContext;
+import com.networknt.schema.FailFastAssertionException;
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaException;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SchemaRegistryConfig;
+import com.networknt.schema.SpecificationVersion;
+import com.networknt.schema.dialect.Dialect;
+import com.networknt.schema.regex.RegularExpression;
+import com.networknt.schema.regex.RegularExpressions;
+import com.networknt.schema.serialization.NodeReader;
+import io.minikafka.common.formats.FormatException;
+import io.minikafka.common.formats.Steps;
+import io.minikafka.formats.JsonText;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+
+/** Sets the library up, and runs it with a bound on its work. */
+final class Validation {
+    static final String DEFAULT_DRAFT = SpecificationVersion.DRAFT_7.getDialectId();
+
+    /** The library passes nothing of the caller's to a regular expression or a loader. Set during {@link #counting} only. */
+    private static final ThreadLocal<Steps> STEPS = new ThreadLocal<>();
+
+    private static final Map<SpecificationVersion, Dialect> DIALECTS = new ConcurrentHashMap<>();
+    private static final int MAX_SCHEMAS_ENTERED = 600;
+    private static final int STEPS_OF_AN_ERROR = 4;
+    private static final ExecutionConfig OF_DATA =
+            ExecutionConfig.builder().locale(Locale.ROOT).failFast(true).build();
+    private static final ExecutionConfig OF_SCHEMA = ExecutionConfig.builder()
+            .locale(Locale.ROOT)
+            .formatAssertionsEnabled(false)
+            .build();
+    private static final SchemaRegistryConfig CONFIG = SchemaRegistryConfig.builder()
+            .locale(Locale.ROOT)
+            .preloadSchema(false) // it would hide the errors
+            .schemaIdValidator((id, root, location, resolved, context) -> true)
+            .regularExpressionFactory(Validation::compile)
+            .build();
+
+    /** Each character that a pattern reads takes a step. */
+    private record CountedText(String text, Steps steps) implements CharSequence {
+        @Override
+        public char charAt(int index) {
+            steps.take();
+            return text.charAt(index);
+        }
+
+        @Override
+        public int length() {
+            return text.length();
+        }
+
+        @Override
+        public CharSequence subSequence(int start, int end) {
+            return text.subSequence(start, end);
+        }
+
+        @Override
+        public String toString() {
+            return text;
+        }
+    }
+
+    private static final class Reader implements NodeReader {
+        @Override
+        public JsonNode readTree(String text, InputFormat format) {
+            return JsonText.readSchema(text, JsonText.MAX_SCHEMA_DEPTH);
+        }
+
+        @Override
+        public JsonNode readTree(InputStream text, InputFormat format) throws IOException {
+            return readTree(new String(text.readAllBytes(), StandardCharsets.UTF_8), format);
+        }
+    }
+
+    /** The validation of one value. */
+    static final class Run extends ExecutionContext {
+        Run() {
+            super(OF_DATA);
+        }
+
+        /** Called for each choice of a list. */
+        @Override
+        public void evaluationPathAddLast(int index) {
+            take(1);
+            super.evaluationPathAddLast(index);
+        }
+
+        @Override
+        public void evaluationPathAddLast(String keyword) {
+            if (getEvaluationSchema().size() > MAX_SCHEMAS_ENTERED) {
+                throw new FormatException("the validation enters more than " + MAX_SCHEMAS_ENTERED
+                        + " schemas inside each other; a $ref may lead back to itself");
+            }
+            super.evaluationPathAddLast(keyword);
+        }
+
+        @Override
+        public void addError(Error error) {
+            take(STEPS_OF_AN_ERROR); // the choices of an anyOf keep theirs in memory
+            super.addError(error);
+        }
+    }
+
+    private Validation() {}
+
+    static SchemaRegistry registry(Documents documents) {
+        return SchemaRegistry.builder()
+                .defaultDialectId(DEFAULT_DRAFT)
+                .dialectRegistry((id, registry) -> dialect(id))
+                .schemaLoader(documents)
+                .nodeReader(new Reader())
+                .schemaRegistryConfig(CONFIG)
+                .build();
+    }
+
+    /** All calls of the library are inside this one. It throws nothing but a {@link FormatException}. */
+    static <T> T counting(Steps steps, Supplier<T> work) {
+        STEPS.set(steps);
+        try {
+            return work.get();
+        } catch (StackOverflowError e) {
+            throw new FormatException("the references of the schema, or the repetitions of a pattern, go too deep");
+        } catch (RuntimeException e) {
+            Throwable cause = e;
+            while (cause.getCause() != null) {
+                cause = cause.getCause();
+            }
+            throw new FormatException(String.valueOf(cause.getMessage()).replaceFirst("^: ", ""));
+        } finally {
+            STEPS.remove();
+        }
+    }
+
+    static void take(int steps) {
+        try {
+            STEPS.get().take(steps);
+        } catch (FormatException e) {
+            throw new SchemaException(e); // the library logs other exceptions
+        }
+    }
+
+    static Optional<Error> firstError(Schema schema, JsonNode value) {
+        Run run = new Run();
+        try {
+            schema.validate(run, value);
+        } catch (FailFastAssertionException e) {
+            return Optional.of(e.getError());
+        }
+        return run.getErrors().stream().findFirst();
+    }
+
+    /** Takes no steps for keywords: a meta-schema needs time by the size of the schema. */
+    static List<Error> errorsOfSchema(Schema metaSchema, JsonNode schema) {
+        ExecutionContext run = new ExecutionContext(OF_SCHEMA);
+        metaSchema.validate(run, schema);
+        return run.getErrors();
+    }
+
+    static String describe(Error error) {
+        String path = String.valueOf(error.getInstanceLocation());
+        return "at " + (path.isEmpty() ? "/" : path) + ": " + error.getMessage();
+    }
+
+    static RegularExpression compile(String regex) {
+        Pattern pattern;
+        try {
+            pattern = Pattern.compile(RegularExpressions.replaceLongformCharacterProperties(
+                    RegularExpressions.replaceDollarAnchors(regex)));
+        } catch (PatternSyntaxException e) {
+            throw new SchemaException("the pattern " + regex + " is invalid: " + e.getDescription());
+        }
+        return text -> {
+            try {
+                STEPS.get().take();
+                return pattern.matcher(new CountedText(text, STEPS.get())).find();
+            } catch (FormatException e) {
+                throw new SchemaException(e);
+            }
+        };
+    }
+
+    private static Dialect dialect(String id) {
+        // Many generators write the address without a draft.
+        String named = id.matches("https?://json-schema\\.org/schema#?") ? DEFAULT_DRAFT : id;
+        SpecificationVersion draft = SpecificationVersion.fromDialectId(named)
+                .orElseThrow(() -> new SchemaException("the $schema is " + id
+                        + "; allowed: the drafts 4, 6, 7, 2019-09 and 2020-12 of json-schema.org"));
+        return DIALECTS.computeIfAbsent(draft, CountedKeyword::dialect);
+    }
+}
