@@ -18,8 +18,10 @@ final class HttpStreamParametersTest extends HttpTestBase {
             until=99999999999999999999 | 400 | until is
             follow=yes | 400 | follow is "yes"; allowed: true or false
             limit=0 | 400 | limit is "0"
-            form=earliest | 400 | there is no parameter "form"; allowed: filter, follow, from
+            form=earliest | 400 | there is no parameter "form"; allowed: decode, filter, follow, from
             from=1&from=2 | 400 | the parameter from comes 2 times
+            where=key%3D1 | 400 | where has "=" at column 4, after "key"; allowed: ==
+            matchCase=1 | 400 | matchCase is "1"; allowed: true or false
             filter=%zz | 400 | cannot be decoded
             """;
 

@@ -34,6 +34,7 @@ public final class Benchmarks {
         all.add(new QueueFailoverBenchmark());
         all.add(new TestKitBenchmark());
         all.add(new SecurityBenchmark());
+        all.add(new SchemasBenchmark());
         return all;
     }
 

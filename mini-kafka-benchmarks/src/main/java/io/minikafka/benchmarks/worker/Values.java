@@ -1,5 +1,6 @@
 package io.minikafka.benchmarks.worker;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
 
@@ -17,15 +18,18 @@ final class Values {
 
     /**
      * Creates the values. A number means random bytes of this length; {@code json} means lines of 260 bytes, like those
-     * in application logs.
+     * in application logs, and {@code json-200} such lines of 200 bytes; {@code id-100} is 100 bytes that begin with the schema id 1.
      */
     static Values of(String kind) {
         Random random = new Random(42);
-        boolean json = kind.equals("json");
-        int length = json ? JSON_LENGTH : Integer.parseInt(kind);
+        boolean json = kind.startsWith("json");
+        int length = kind.equals("json") ? JSON_LENGTH : Integer.parseInt(kind.substring(kind.indexOf('-') + 1));
         Values values = new Values(Math.min(MOST, Integer.highestOneBit(Math.max(1, MEMORY_BYTES / length))));
         for (int i = 0; i < values.values.length; i++) {
-            values.values[i] = json ? jsonLine(random) : bytes(random, length);
+            values.values[i] = json ? jsonLine(random, length) : bytes(random, length);
+            if (kind.startsWith("id-")) {
+                ByteBuffer.wrap(values.values[i]).put((byte) 0).putInt(1);
+            }
         }
         return values;
     }
@@ -40,7 +44,7 @@ final class Values {
         return bytes;
     }
 
-    private static byte[] jsonLine(Random random) {
+    private static byte[] jsonLine(Random random, int length) {
         String[] verbs = {"created", "paid", "packed", "shipped", "returned"};
         String[] places = {"Hamburg", "Lisboa", "Kraków", "Wien", "Århus", "Nantes"};
         StringBuilder line = new StringBuilder(String.format(
@@ -57,7 +61,7 @@ final class Values {
                 places[random.nextInt(places.length)],
                 random.nextInt(500),
                 random.nextInt(100)));
-        while (line.toString().getBytes(StandardCharsets.UTF_8).length < JSON_LENGTH - 2) {
+        while (line.toString().getBytes(StandardCharsets.UTF_8).length < length - 2) {
             line.append((char) ('a' + random.nextInt(26)));
         }
         return line.append("\"}").toString().getBytes(StandardCharsets.UTF_8);
