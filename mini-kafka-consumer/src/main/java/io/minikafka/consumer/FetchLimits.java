@@ -2,6 +2,7 @@ package io.minikafka.consumer;
 
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.api.Fetch;
+import io.minikafka.common.filter.Search;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,7 @@ final class FetchLimits {
     private final int maxBytes;
     private final IsolationLevel isolationLevel;
     private final Optional<String> rack;
+    private final Optional<Search> search;
 
     FetchLimits(ConsumerConfig config) {
         this.maxWaitMs = config.fetchMaxWaitMs;
@@ -26,16 +28,18 @@ final class FetchLimits {
         this.maxBytes = config.fetchMaxBytes;
         this.isolationLevel = config.isolationLevel;
         this.rack = config.rack;
+        this.search = config.search;
     }
 
     /** @param waitMs at most {@link #maxWaitMs} */
     Fetch.Request request(List<FetchTarget> targets, int waitMs) {
-        return Fetch.Request.ofConsumer(
+        Fetch.Request all = Fetch.Request.ofConsumer(
                 waitMs,
                 minBytes,
                 maxBytes,
                 isolationLevel,
                 rack,
                 targets.stream().map(FetchTarget::inRequest).collect(Collectors.toUnmodifiableList()));
+        return search.isPresent() ? all.searching(search.get()) : all;
     }
 }
