@@ -4,7 +4,9 @@ import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.log.AppendResult;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.SlowWriteException;
+import io.minikafka.broker.schema.SchemaLookup;
 import io.minikafka.broker.topic.Partition;
+import io.minikafka.broker.topic.TopicConfig;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.BatchValidator;
@@ -12,7 +14,10 @@ import io.minikafka.common.record.InflateBudget;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordRules;
 import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /**
  * Writes record batches, for every protocol: validates them in place, compresses them again if their topic has another
@@ -25,6 +30,9 @@ public final class BatchWriter {
     private final int maxRequestBytes;
     private final BrokerClock clock;
     private final WriteOrder order;
+    private Supplier<SchemaLookup> registry = () -> { // set before the first write
+        throw new IllegalStateException("this writer has no schema registry");
+    };
 
     /** What was written: the number of records, and where they are in the log. */
     public record Written(int count, AppendResult appended) {}
@@ -40,6 +48,12 @@ public final class BatchWriter {
         this.maxRequestBytes = maxRequestBytes;
         this.clock = clock;
         this.order = new WriteOrder(slowWriter, longWriter, maxSlowBytes, this::newBudget);
+    }
+
+    /** Lets topics validate schemas. {@code lookup} is first called when one does. */
+    public BatchWriter withSchemas(Supplier<SchemaLookup> lookup) {
+        registry = lookup;
+        return this;
     }
 
     /** Has requests that write records served in their order. */
@@ -63,18 +77,32 @@ public final class BatchWriter {
      * this one.
      *
      * @param transaction has got the answer of the coordinator, or is NONE
+     * @param schemas from {@link #schemaCheck}; the same one when the write is repeated
      * @throws BrokerException that names what is wrong with the batches or with the partition
-     * @throws SlowWriteException if that takes too long for this budget; nothing is written
+     * @throws SlowWriteException if that takes too long for this budget, or waits for the schema registry; nothing is written
      */
-    public Written write(
-            Client client, Partition partition, ByteBuffer batches, WorkBudget work, TransactionalWrites transaction)
+    Written write(
+            Client client,
+            Partition partition,
+            ByteBuffer batches,
+            WorkBudget work,
+            TransactionalWrites transaction,
+            SchemaCheck schemas)
             throws SlowWriteException {
         if (!work.isOnLoop()) {
-            return write(client::onLoop, partition, batches, work.budget(), transaction);
+            return store(
+                    client::onLoop,
+                    partition,
+                    batches,
+                    validate(partition, batches, work.budget(), transaction, schemas),
+                    transaction);
         }
-        requireInline(partition, batches, work);
+        if ((schemas != null && schemas.readsContent()) || recompression.isSlow(partition, batches)) {
+            throw new SlowWriteException();
+        }
         try {
-            return write(client.inFlight()::afterRead, partition, batches, work.budget(), transaction);
+            int count = validate(partition, batches, work.budget(), transaction, schemas);
+            return store(client.inFlight()::afterRead, partition, batches, count, transaction);
         } catch (BrokerException e) {
             if (work.isLoopBudgetSpent()) {
                 throw new SlowWriteException();
@@ -83,25 +111,33 @@ public final class BatchWriter {
         }
     }
 
-    /** @throws SlowWriteException if the batches have to be compressed, and that takes too long for this budget */
-    void requireInline(Partition partition, ByteBuffer batches, WorkBudget work) throws SlowWriteException {
-        if (work.isOnLoop() && recompression.isSlow(partition, batches)) {
-            throw new SlowWriteException();
+    /** The same for records that no client has sent, whatever their schemas. {@code waking} runs the task that answers waiting fetches. */
+    public Written write(Executor waking, Partition partition, ByteBuffer batches, InflateBudget budget) {
+        int count = validate(partition, batches, budget, TransactionalWrites.NONE, partition.rulesAt(clock));
+        return store(waking, partition, batches, count, TransactionalWrites.NONE);
+    }
+
+    /** The same with all the checks of a client's records. It may wait for the schema registry, so no thread of the broker calls it. */
+    public Written writeBlocking(Partition partition, ByteBuffer batches) {
+        SchemaCheck schemas = schemaCheck(partition);
+        while (true) {
+            try {
+                int count = validate(partition, batches, newBudget(), TransactionalWrites.NONE, schemas);
+                return store(Runnable::run, partition, batches, count, TransactionalWrites.NONE);
+            } catch (SlowWriteException e) {
+                e.awaited().orElseThrow().handle((done, failure) -> done).join();
+            }
         }
     }
 
-    /** The same for records that no client has sent. {@code waking} runs the task that answers waiting fetches. */
-    public Written write(Executor waking, Partition partition, ByteBuffer batches, InflateBudget budget) {
-        return write(waking, partition, batches, budget, TransactionalWrites.NONE);
+    /** For one write. Null unless the topic validates schemas. */
+    SchemaCheck schemaCheck(Partition partition) {
+        Optional<TopicConfig.Validation> wanted = partition.validation();
+        return wanted.isEmpty() ? null : new SchemaCheck(registry.get(), partition, wanted.get());
     }
 
-    private Written write(
-            Executor waking,
-            Partition partition,
-            ByteBuffer batches,
-            InflateBudget budget,
-            TransactionalWrites transaction) {
-        int count = validate(partition, batches, budget, transaction);
+    private Written store(
+            Executor waking, Partition partition, ByteBuffer batches, int count, TransactionalWrites transaction) {
         ByteBuffer stored = recompression.apply(partition, batches);
         AppendResult appended = partition.append(stored, waking, transaction.guards(partition));
         if (!appended.duplicate()) {
@@ -110,10 +146,34 @@ public final class BatchWriter {
         return new Written(count, appended);
     }
 
+    private int validate(
+            Partition partition,
+            ByteBuffer batches,
+            InflateBudget budget,
+            TransactionalWrites transaction,
+            SchemaCheck schemas)
+            throws SlowWriteException {
+        RecordRules rules = partition.rulesAt(clock);
+        if (schemas == null) {
+            return validate(partition, batches, budget, transaction, rules);
+        }
+        long leftBytes = budget.leftBytes();
+        int count = validate(partition, batches, budget, transaction, rules.and(schemas));
+        Optional<CompletableFuture<?>> answers = schemas.endPass();
+        if (answers.isPresent()) {
+            budget.renew(leftBytes); // the next pass decompresses the same bytes
+            throw new SlowWriteException(answers.get());
+        }
+        return count;
+    }
+
     /** Validates all batches before any is stored. Returns the number of records. */
     private int validate(
-            Partition partition, ByteBuffer batches, InflateBudget budget, TransactionalWrites transaction) {
-        RecordRules rules = partition.rulesAt(clock);
+            Partition partition,
+            ByteBuffer batches,
+            InflateBudget budget,
+            TransactionalWrites transaction,
+            RecordRules rules) {
         int count = 0;
         int position = 0;
         do {

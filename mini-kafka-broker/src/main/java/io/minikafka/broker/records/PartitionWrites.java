@@ -28,6 +28,7 @@ public final class PartitionWrites {
     private final FormatCheck format;
     private List<Write> pending = List.of(); // most requests of a single broker have none, and make no list
     private boolean replicated;
+    private SchemaCheck interrupted; // of the write that is to be repeated; null if there is none
 
     private record Write(int index, CompletableFuture<Void> safe) {}
 
@@ -68,9 +69,17 @@ public final class PartitionWrites {
         PartitionRole role = partition.role();
         role.requireWritable(acksAll);
         format.check(partition, batches);
-        BatchWriter.Written written = writer.write(client, partition, batches, budget, transaction);
-        addIfPending(index, partition, role, written.appended());
-        return written;
+        SchemaCheck schemas =
+                interrupted != null && interrupted.isOf(partition) ? interrupted : writer.schemaCheck(partition);
+        interrupted = null;
+        try {
+            BatchWriter.Written written = writer.write(client, partition, batches, budget, transaction, schemas);
+            addIfPending(index, partition, role, written.appended());
+            return written;
+        } catch (SlowWriteException e) {
+            interrupted = schemas;
+            throw e;
+        }
     }
 
     /** @param role of the partition before the write */

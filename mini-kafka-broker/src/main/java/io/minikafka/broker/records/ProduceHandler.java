@@ -110,6 +110,8 @@ final class ProduceHandler implements Handler<Produce.Request, Produce.Result> {
         private final List<Produce.Written> written = new ArrayList<>();
         private final PartitionWrites writes;
         private Map<String, BrokerException> notCreated = Map.of(); // by topic
+        private Map<TopicPartition, ByteBuffer> built =
+                Map.of(); // of the JSON records of the next element, not yet written
         private int next; // element of the request
         private int position; // of its batches in the attachment
 
@@ -177,6 +179,7 @@ final class ProduceHandler implements Handler<Produce.Request, Produce.Result> {
                 Produce.Partition element = request.partitions.get(next);
                 work.requireTime(element.size);
                 write(element, attachment.slice(position, element.size), work);
+                built = Map.of();
                 position += element.size;
                 next++;
             }
@@ -192,7 +195,7 @@ final class ProduceHandler implements Handler<Produce.Request, Produce.Result> {
                 String topicId = registry.topicId(element.topic).orElse(TopicNames.SCHEMAS_ID);
                 TopicNames.checkNotInternal(element.topic, topicId, "write");
                 if (element.records.isPresent()) {
-                    appendAll(jsonBatches.build(access, element, request.transaction), element.topicId, work);
+                    appendRecords(element, work);
                 } else {
                     append(new TopicPartition(element.topic, element.partition), element.topicId, batches, work);
                 }
@@ -205,18 +208,14 @@ final class ProduceHandler implements Handler<Produce.Request, Produce.Result> {
             }
         }
 
-        /** Writes the records of one element: all of them in this turn, or none. */
-        private void appendAll(Map<TopicPartition, ByteBuffer> built, Optional<String> topicId, WorkBudget work)
-                throws SlowWriteException {
-            for (Map.Entry<TopicPartition, ByteBuffer> one : built.entrySet()) {
-                TopicPartition id = one.getKey();
-                Optional<Partition> partition = registry.find(access, AclOperation.WRITE, id.topic(), id.partition());
-                if (partition.isPresent()) {
-                    writer.requireInline(partition.get(), one.getValue(), work);
-                }
+        /** Writes the records of one element. After a {@link SlowWriteException} it goes on with the same batches. */
+        private void appendRecords(Produce.Partition element, WorkBudget work) throws SlowWriteException {
+            if (built.isEmpty()) {
+                built = jsonBatches.build(access, element, request.transaction);
             }
-            for (Map.Entry<TopicPartition, ByteBuffer> one : built.entrySet()) {
-                append(one.getKey(), topicId, one.getValue(), work);
+            for (TopicPartition id : List.copyOf(built.keySet())) {
+                append(id, element.topicId, built.get(id), work);
+                built.remove(id);
             }
         }
 

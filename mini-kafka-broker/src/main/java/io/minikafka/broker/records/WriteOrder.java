@@ -44,7 +44,7 @@ public final class WriteOrder {
         /**
          * Writes everything that is not written yet. Returns a task that answers the request on the event loop.
          *
-         * @throws SlowWriteException if it must be called again on the thread for offloaded writes
+         * @throws SlowWriteException if it must be called again: on the thread for offloaded writes, or after what it awaits
          */
         Runnable write(WorkBudget work) throws SlowWriteException;
     }
@@ -81,10 +81,13 @@ public final class WriteOrder {
             failure(exchange, t).run();
             return CompletableFuture.completedFuture(null);
         }
-        return prepared.isDone()
-                ? write(exchange, writes, bytes)
-                : prepared.handle((done, failure) -> done)
-                        .thenComposeAsync(done -> write(exchange, writes, bytes), exchange.client()::onLoop);
+        return prepared.isDone() ? write(exchange, writes, bytes) : writeAfter(prepared, exchange, writes, bytes);
+    }
+
+    private CompletableFuture<?> writeAfter(
+            CompletableFuture<?> awaited, Exchange<?> exchange, Writes writes, long bytes) {
+        return awaited.handle((done, failure) -> done)
+                .thenComposeAsync(done -> write(exchange, writes, bytes), exchange.client()::later);
     }
 
     private static boolean isUnwanted(Exchange<?> exchange, Writes writes) {
@@ -96,7 +99,9 @@ public final class WriteOrder {
         try {
             writes.write(work).run();
         } catch (SlowWriteException e) {
-            return offload(exchange, writes, work.offloaded(), bytes);
+            return e.awaited().isPresent()
+                    ? writeAfter(e.awaited().get(), exchange, writes, bytes)
+                    : offload(exchange, writes, work.offloaded(), bytes);
         } catch (Throwable t) { // errors too: those behind it continue
             failure(exchange, t).run();
         }
@@ -147,7 +152,9 @@ public final class WriteOrder {
             work.begin();
             response = writes.outliveClient() || exchange.endWaiting() ? writes.write(work) : () -> {};
         } catch (SlowWriteException e) {
-            resumeLater(exchange, writes, work, written);
+            e.awaited()
+                    .orElseGet(() -> CompletableFuture.completedFuture(null))
+                    .whenComplete((done, failure) -> resumeLater(exchange, writes, work, written));
             return;
         } catch (Throwable t) { // errors too: memory that ran out for one request is there for the next
             response = failure(exchange, t);

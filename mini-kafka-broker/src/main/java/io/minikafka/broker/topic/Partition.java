@@ -19,6 +19,7 @@ import io.minikafka.common.record.TimestampType;
 import io.netty.util.concurrent.EventExecutor;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -154,6 +155,11 @@ public final class Partition {
     /** How batches are to be compressed before they are appended. */
     public TopicCompression compression() {
         return config.compression();
+    }
+
+    /** Empty unless records need the id of a schema. */
+    public Optional<TopicConfig.Validation> validation() {
+        return config.validation();
     }
 
     /** The rules for records that arrive now. */

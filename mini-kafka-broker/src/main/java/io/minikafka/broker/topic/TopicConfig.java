@@ -49,7 +49,14 @@ import java.util.function.Function;
 
 /** The configs of one topic: its own, and the broker's defaults for the rest. */
 public record TopicConfig(
-        LogConfig log, int maxMessageBytes, TopicCompression compression, TimestampBounds timestamps) {
+        LogConfig log,
+        int maxMessageBytes,
+        TopicCompression compression,
+        TimestampBounds timestamps,
+        Optional<Validation> validation) {
+    /** What needs the id of a schema, and whether it must also fit that schema. */
+    public record Validation(boolean keys, boolean values, boolean content) {}
+
     /** The longest string of Kafka's protocol. */
     static final int MAX_VALUE_CHARS = Short.MAX_VALUE;
 
@@ -99,6 +106,7 @@ public record TopicConfig(
             Settings settings = parse(configs, defaults);
             requireLagsInOrder(settings);
             requireFewGroups(settings.get(TopicOnlyConfigs.CONSUMED_BY));
+            requireValidationFits(settings);
             return of(settings);
         } catch (ConfigException e) {
             String problems = e.getMessage().replace(System.lineSeparator(), "; ");
@@ -141,6 +149,21 @@ public record TopicConfig(
         }
     }
 
+    private static void requireValidationFits(Settings settings) {
+        if (settings.get(TopicOnlyConfigs.DEAD_LETTERS) && validation(settings).isPresent()) {
+            throw new ConfigException(
+                    TopicOnlyConfigs.DEAD_LETTERS.name() + " is true, and schemas are validated; allowed: one of them,"
+                            + " because a dead letter must be written whatever it contains");
+        }
+        if (settings.get(TopicOnlyConfigs.VALIDATES_CONTENT)
+                && validation(settings).isEmpty()) {
+            throw new ConfigException(TopicOnlyConfigs.VALIDATES_CONTENT.name()
+                    + " is true, but nothing is validated; allowed: together with "
+                    + TopicOnlyConfigs.VALIDATES_VALUES.name() + "=true or " + TopicOnlyConfigs.VALIDATES_KEYS.name()
+                    + "=true");
+        }
+    }
+
     private static void requireLagsInOrder(Settings settings) {
         long minLagMs = settings.get(MIN_COMPACTION_LAG_MS.topicKey());
         long maxLagMs = settings.get(MAX_COMPACTION_LAG_MS.topicKey());
@@ -171,7 +194,20 @@ public record TopicConfig(
                 flush(settings));
         TimestampBounds timestamps = new TimestampBounds(
                 settings.get(TIMESTAMP_BEFORE_MAX_MS.topicKey()), settings.get(TIMESTAMP_AFTER_MAX_MS.topicKey()));
-        return new TopicConfig(log, settings.get(MAX_MESSAGE_BYTES.topicKey()), compression(settings), timestamps);
+        return new TopicConfig(
+                log,
+                settings.get(MAX_MESSAGE_BYTES.topicKey()),
+                compression(settings),
+                timestamps,
+                validation(settings));
+    }
+
+    private static Optional<Validation> validation(Settings settings) {
+        boolean keys = settings.get(TopicOnlyConfigs.VALIDATES_KEYS);
+        boolean values = settings.get(TopicOnlyConfigs.VALIDATES_VALUES);
+        return keys || values
+                ? Optional.of(new Validation(keys, values, settings.get(TopicOnlyConfigs.VALIDATES_CONTENT)))
+                : Optional.empty();
     }
 
     private static TopicCompression compression(Settings settings) {

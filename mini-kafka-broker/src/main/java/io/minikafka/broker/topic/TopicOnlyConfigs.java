@@ -18,15 +18,36 @@ final class TopicOnlyConfigs {
             "Up to " + MAX_CONSUMED_BY
                     + " share groups. Records are deleted when all of them have finished these and all"
                     + " earlier ones; retention.ms and retention.bytes apply as well");
-    private static final Key<Boolean> DEAD_LETTERS = new Key<>(
+    static final Key<Boolean> DEAD_LETTERS = new Key<>(
             TopicImage.TAKES_DEAD_LETTERS,
             "false",
             Parser.bool(),
             "Whether share groups may write their dead letters to this topic");
 
+    static final Key<Boolean> VALIDATES_KEYS = new Key<>(
+            "confluent.key.schema.validation",
+            "false",
+            Parser.bool(),
+            "Whether each key needs the id of a schema of the subject TOPIC-key; a record without a key passes");
+
+    static final Key<Boolean> VALIDATES_VALUES = new Key<>(
+            "confluent.value.schema.validation",
+            "false",
+            Parser.bool(),
+            "Whether each value needs the id of a schema of the subject TOPIC-value; a tombstone passes");
+
+    static final Key<Boolean> VALIDATES_CONTENT = new Key<>(
+            "schema.validation.content",
+            "false",
+            Parser.bool(),
+            "Whether the keys or values that need an id must also fit their schema. Only together with one of these two configs");
+
     static final List<Key<?>> KEYS = List.of(
             CONSUMED_BY,
             DEAD_LETTERS,
+            VALIDATES_KEYS,
+            VALIDATES_VALUES,
+            VALIDATES_CONTENT,
             ThrottledReplicas.LEADERS,
             ThrottledReplicas.FOLLOWERS,
             new Key<>(
