@@ -19,6 +19,8 @@ import io.minikafka.cli.configs.ConfigsCommand;
 import io.minikafka.cli.configs.ConfigsSet;
 import io.minikafka.cli.configs.ConfigsShow;
 import io.minikafka.cli.configs.ConfigsUnset;
+import io.minikafka.cli.connection.Contexts;
+import io.minikafka.cli.context.ContextCommand;
 import io.minikafka.cli.demo.DemoCommand;
 import io.minikafka.cli.demo.DemoConsumerCommand;
 import io.minikafka.cli.demo.DemoWorkerCommand;
@@ -94,6 +96,7 @@ final class Commands {
             "users",
             "tokens",
             "login",
+            "context",
             "acls",
             "quotas",
             "produce",
@@ -173,6 +176,7 @@ final class Commands {
                         .addSubcommand(new TokensAdd(streams))
                         .addSubcommand(new TokensRemove(streams));
             case "login" -> new CommandLine(new Login(streams));
+            case "context" -> new CommandLine(new ContextCommand(streams, Contexts.ofUser()));
             case "acls" ->
                 new CommandLine(new AclsCommand())
                         .addSubcommand(new AclsList(streams))

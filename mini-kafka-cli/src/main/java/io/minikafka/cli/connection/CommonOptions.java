@@ -29,10 +29,16 @@ public final class CommonOptions {
     @Option(
             names = {"-b", "--bootstrap-server"},
             paramLabel = "HOST:PORT",
-            defaultValue = "${env:MINI_KAFKA_BOOTSTRAP:-127.0.0.1:9092}",
             description = "Address of the broker, or several separated by commas. Default: the environment variable"
-                    + " MINI_KAFKA_BOOTSTRAP, else 127.0.0.1:9092.")
-    private String bootstrap;
+                    + " MINI_KAFKA_BOOTSTRAP, else that of the context, else 127.0.0.1:9092.")
+    private String address;
+
+    @Option(
+            names = "--context",
+            paramLabel = "CONTEXT",
+            description =
+                    "A cluster that mini-kafka context has named. Default, unless an address is given: the environment variable MINI_KAFKA_CONTEXT, else the current context.")
+    private String contextName;
 
     @Option(
             names = "--timeout",
@@ -55,6 +61,7 @@ public final class CommonOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
 
+    private Contexts.Context context; // null until a client needs it
     private ConfigFile config; // null until a client needs it
     private Map<String, String> login; // null until a client needs it
 
@@ -76,7 +83,7 @@ public final class CommonOptions {
     public CommonOptions at(String address) {
         CommonOptions other = new CommonOptions();
         other.command = command;
-        other.bootstrap = address;
+        other.context = new Contexts.Context("", address, Map.of());
         other.timeout = timeout;
         other.configFile = configFile;
         other.config = configFile == null ? null : config();
@@ -84,8 +91,16 @@ public final class CommonOptions {
         return other;
     }
 
+    /** What the options, the environment and the current context choose. */
+    public Contexts.Context context() {
+        if (context == null) {
+            context = Contexts.ofUser().choose(address, contextName, System.getenv());
+        }
+        return context;
+    }
+
     public String bootstrap() {
-        return bootstrap;
+        return context().bootstrap();
     }
 
     public long timeoutMs() {
@@ -101,7 +116,7 @@ public final class CommonOptions {
         Map<String, String> settings = new HashMap<>();
         settings.put("client.id", "mini-kafka-cli");
         settings.putAll(configFile == null ? login() : config().settings());
-        settings.put("bootstrap.servers", bootstrap);
+        settings.put("bootstrap.servers", bootstrap());
         return settings;
     }
 
@@ -136,7 +151,7 @@ public final class CommonOptions {
             keys.addAll(AdminConfig.KEYS);
             warn(read.unused(keys), "the command does not use this");
             warn(read.withoutTls(), "security.protocol does not turn TLS on");
-            warn(read.replacedBy(Map.of("bootstrap.servers", bootstrap)), "--bootstrap-server is " + bootstrap);
+            warn(read.replacedBy(Map.of("bootstrap.servers", bootstrap())), "--bootstrap-server is " + bootstrap());
             if (isAdminOnly) {
                 warn(read.replacedBy(adminTimeouts()), "--timeout sets this");
             }
@@ -171,8 +186,10 @@ public final class CommonOptions {
     private Map<String, String> login() {
         if (login == null) {
             login = new HashMap<>();
-            SavedLogin saved = SavedLogin.of(bootstrap);
-            if (saved.exists()) {
+            SavedLogin saved = SavedLogin.of(bootstrap());
+            if (!context().settings().isEmpty()) {
+                login.putAll(context().settings());
+            } else if (saved.exists()) {
                 login.putAll(ConfigFile.read(saved.settings()).settings());
             } else {
                 login.putAll(LocalBroker.settings(Reach.require(this)));

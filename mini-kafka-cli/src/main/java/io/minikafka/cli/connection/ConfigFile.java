@@ -15,6 +15,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -24,6 +25,8 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** A file with settings of clients: that of {@code --command-config}, or a saved login. */
 record ConfigFile(Path path, SortedMap<String, String> settings) {
@@ -80,6 +83,22 @@ record ConfigFile(Path path, SortedMap<String, String> settings) {
                     "--command-config: " + path + " has " + unknown + ", which is not a setting",
                     meant.map(name -> "did you mean " + name + "?").orElse(otherwise));
         }
+    }
+
+    /** Returns the checked settings, with paths that lead to the same files from any folder. */
+    Map<String, String> forAnyFolder() {
+        unused(AdminConfig.KEYS);
+        Map<String, String> copy = new HashMap<>(settings);
+        copy.replaceAll((name, value) -> name.endsWith(".location") && !value.isBlank() && !value.contains("${")
+                ? absolute(value)
+                : Pattern.compile("(?<=\\$\\{file:)[^}]+")
+                        .matcher(value)
+                        .replaceAll(path -> Matcher.quoteReplacement(absolute(path.group()))));
+        return copy;
+    }
+
+    private static String absolute(String path) {
+        return Path.of(path.strip()).toAbsolutePath().toString();
     }
 
     private static Set<String> knownNames() {

@@ -29,7 +29,7 @@ public final class Reach {
      */
     public static InetSocketAddress require(CommonOptions options) {
         List<String> failures = new ArrayList<>();
-        for (String address : addresses(options)) {
+        for (String address : addresses(options.bootstrap())) {
             try {
                 return connect(address, (int) Math.min(options.timeoutMs(), Integer.MAX_VALUE));
             } catch (IOException e) {
@@ -39,19 +39,27 @@ public final class Reach {
         throw new CliException(
                 ExitCode.UNREACHABLE,
                 String.join("; ", failures),
-                "start one with mini-kafka broker --broker-id 1, or set its address with --bootstrap-server HOST:PORT");
+                options.context().name().isEmpty()
+                        ? "start one with mini-kafka broker --broker-id 1, or set its address with --bootstrap-server HOST:PORT"
+                        : "the context is " + options.context().name() + "; mini-kafka context list shows the others");
     }
 
     /** The first of the addresses. */
     public static InetSocketAddress first(CommonOptions options) {
-        return address(addresses(options).get(0));
+        return address(addresses(options.bootstrap()).get(0));
     }
 
-    private static List<String> addresses(CommonOptions options) {
-        return COMMA.splitAsStream(options.bootstrap()).map(String::strip).toList();
+    static List<String> addresses(String bootstrap) {
+        return COMMA.splitAsStream(bootstrap).map(String::strip).toList();
     }
 
     private static InetSocketAddress address(String text) {
+        InetSocketAddress named = unresolved(text);
+        return new InetSocketAddress(named.getHostString(), named.getPort());
+    }
+
+    /** @throws CliException if the text is not HOST:PORT */
+    static InetSocketAddress unresolved(String text) {
         int colon = text.lastIndexOf(':');
         String host = colon > 0 ? text.substring(0, colon).replaceAll("^\\[|]$", "") : "";
         String port = text.substring(colon + 1);
@@ -59,7 +67,7 @@ public final class Reach {
             throw CliException.usage(
                     "--bootstrap-server is '" + text + "', which is not HOST:PORT", "for example 127.0.0.1:9092");
         }
-        return new InetSocketAddress(host, Integer.parseInt(port));
+        return InetSocketAddress.createUnresolved(host, Integer.parseInt(port));
     }
 
     private static InetSocketAddress connect(String text, int timeoutMs) throws IOException {

@@ -32,18 +32,23 @@ public record SavedLogin(Path settings, Path certificate) {
     }
 
     public void save(Map<String, String> values) throws IOException {
+        write(settings, values);
+    }
+
+    static void write(Path file, Map<String, String> values) throws IOException {
         Properties properties = new Properties();
         properties.putAll(values);
         StringWriter text = new StringWriter();
         properties.store(text, null);
-        write(settings, text.toString());
+        write(file, text.toString());
     }
 
     public void saveCertificate(String pem) throws IOException {
         write(certificate, pem);
     }
 
-    private static void write(Path file, String text) throws IOException {
+    /** Writes a file that only its owner can read. */
+    static void write(Path file, String text) throws IOException {
         Files.createDirectories(file.getParent(), mode("rwx------"));
         Files.deleteIfExists(file);
         Files.createFile(file, mode("rw-------"));

@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "completion",
         description = {
-            "Prints a script that completes commands, options, topics, groups and transactional ids in bash or zsh.",
+            "Prints a script that completes commands, options, topics, groups, subjects, contexts and transactional ids in bash or zsh.",
             "In ~/.bashrc or ~/.zshrc: source <(mini-kafka completion bash)"
         })
 public final class Completion implements Callable<Integer> {
@@ -93,7 +93,7 @@ public final class Completion implements Callable<Integer> {
         return option.arity().max() == 0;
     }
 
-    /** What a value or parameter names. Empty for anything that the broker does not know. */
+    /** What a value or parameter names. Empty for anything that no command lists. */
     private static String kind(ArgSpec arg) {
         String label = arg.paramLabel();
         if (label.startsWith("TOPIC") || label.startsWith("[TOPIC]")) {
@@ -102,6 +102,8 @@ public final class Completion implements Callable<Integer> {
         return switch (label) {
             case "GROUP" -> "groups";
             case "ID" -> "transactions";
+            case "CONTEXT" -> "context";
+            case "SUBJECT" -> "schemas";
             case "METHOD" -> "methods";
             default -> "";
         };

@@ -1,4 +1,4 @@
-# Completes the commands, options, topics, groups and transactional ids of mini-kafka in bash and zsh.
+# Completes the commands, options, topics, groups, subjects, contexts and transactional ids of mini-kafka in bash and zsh.
 # In ~/.bashrc or ~/.zshrc: source <(mini-kafka completion bash)
 
 if [ -n "${ZSH_VERSION:-}" ]; then
@@ -13,21 +13,26 @@ _mini_kafka_words() {
     esac
 }
 
-# Adds the names of topics, groups, transactional ids or methods that begin with a text. They come from the broker, so they are quoted.
+# Adds the names of topics, groups, subjects, contexts, transactional ids or methods that begin with a text. They come from the broker, so they are quoted.
 _mini_kafka_names() {
-    local program=${COMP_WORDS[0]/#\~/$HOME} kind=$1 begin=$2 broker name
+    local program=${COMP_WORDS[0]/#\~/$HOME} kind=$1 begin=$2 broker context name
     broker=$(echo "$COMP_LINE" | sed -n -e 's/.* -b *\([^ ]*\) .*/\1/p' -e 's/.* --bootstrap-server[ =]*\([^ ]*\) .*/\1/p')
+    context=$(echo "$COMP_LINE" | sed -n -e 's/.* --context[ =]*\([^ ]*\) .*/\1/p')
     case $kind in
-        topics | groups | transactions) set -- "$kind" list --names ;;
+        topics | groups | transactions | schemas | context) set -- "$kind" list --names ;;
         methods) set -- rpc ;;
         *) return ;;
     esac
-    [ -z "$broker" ] || set -- "$@" --bootstrap-server "$broker"
+    if [ "$kind" != context ]; then
+        [ -z "$broker" ] || set -- "$@" --bootstrap-server "$broker"
+        [ -z "$context" ] || set -- "$@" --context "$context"
+        set -- "$@" --timeout 3
+    fi
     while IFS= read -r name; do
         case $name in
             "$begin"*) COMPREPLY+=("$(printf %q "$name")") ;;
         esac
-    done < <("$program" "$@" --timeout 3 2>/dev/null </dev/null)
+    done < <("$program" "$@" 2>/dev/null </dev/null)
 }
 
 _mini_kafka() {

@@ -1,0 +1,2 @@
+/** The commands {@code context …}, which give names to clusters. */
+package io.minikafka.cli.context;
