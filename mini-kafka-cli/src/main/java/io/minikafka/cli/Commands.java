@@ -50,6 +50,15 @@ import io.minikafka.cli.quotas.QuotasSet;
 import io.minikafka.cli.quotas.QuotasUnset;
 import io.minikafka.cli.records.Consume;
 import io.minikafka.cli.records.Produce;
+import io.minikafka.cli.schemas.SchemasAdd;
+import io.minikafka.cli.schemas.SchemasCommand;
+import io.minikafka.cli.schemas.SchemasDelete;
+import io.minikafka.cli.schemas.SchemasDiff;
+import io.minikafka.cli.schemas.SchemasExport;
+import io.minikafka.cli.schemas.SchemasImport;
+import io.minikafka.cli.schemas.SchemasList;
+import io.minikafka.cli.schemas.SchemasSet;
+import io.minikafka.cli.schemas.SchemasShow;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.tokens.TokensAdd;
 import io.minikafka.cli.tokens.TokensCommand;
@@ -91,6 +100,7 @@ final class Commands {
             "topics",
             "groups",
             "queues",
+            "schemas",
             "transactions",
             "configs",
             "users",
@@ -153,6 +163,16 @@ final class Commands {
                         .addSubcommand(new QueuesDelete(streams))
                         .addSubcommand(new QueuesWork(streams))
                         .addSubcommand(new QueuesRedrive(streams));
+            case "schemas" ->
+                new CommandLine(new SchemasCommand())
+                        .addSubcommand(new SchemasAdd(streams))
+                        .addSubcommand(new SchemasList(streams))
+                        .addSubcommand(new SchemasShow(streams))
+                        .addSubcommand(new SchemasDiff(streams))
+                        .addSubcommand(new SchemasDelete(streams))
+                        .addSubcommand(new SchemasSet(streams))
+                        .addSubcommand(new SchemasExport(streams))
+                        .addSubcommand(new SchemasImport(streams));
             case "transactions" ->
                 new CommandLine(new TransactionsCommand())
                         .addSubcommand(new TransactionsList(streams))

@@ -32,10 +32,10 @@ final class CliDocTest {
                     -Dsurefire.failIfNoSpecifiedTests=false -Dminikafka.writeDocs=true
 
             `./mini-kafka` builds what is missing, prepares fast starts for this Java, and runs a command. The option
-            `--bootstrap-server` sets the address of the broker. Its default is `MINI_KAFKA_BOOTSTRAP` in the environment, else
-            `127.0.0.1:9092`. `MINI_KAFKA_OPTS` may have options for the Java virtual machine.
+            `--bootstrap-server` sets the address of the broker. Its default is `MINI_KAFKA_BOOTSTRAP` in the environment, else that of a
+            [context](#context), else `127.0.0.1:9092`. `MINI_KAFKA_OPTS` may have options for the Java virtual machine.
 
-            `source <(./mini-kafka completion bash)` completes commands, options, and the names of topics and groups in bash and zsh.
+            `source <(./mini-kafka completion bash)` completes commands, options, and the names of topics, groups, subjects and contexts in bash and zsh.
 
             Settings and configs in milliseconds also take durations such as `500ms`, `90s`, `30m`, `2h` or `7d`, and those in bytes take
             sizes such as `512KiB`, `10MB` or `1GiB`: `./mini-kafka configs set orders retention.ms=7d segment.bytes=64MiB`.
@@ -48,14 +48,21 @@ final class CliDocTest {
             An error is one line on standard error, with the next thing to try. `--verbose` adds its stack trace.
 
             On a terminal, control characters in records and names are shown as `\\n`, `\\x1b` or `\\u202e`, so they cannot do any
-            harm. Keys and values are written unchanged to a pipe or file.
+            harm. Keys and values that are not decoded are written unchanged to a pipe or file.
 
-            `topics delete`, `topics trim`, `groups delete`, `groups reset-offsets`, `queues delete`, `queues reset` and `users remove` ask for confirmation.
+            `topics delete`, `topics trim`, `groups delete`, `groups reset-offsets`, `queues delete`, `queues reset`, `schemas delete` and `users remove` ask for confirmation.
             `--yes` does not ask, and `--dry-run` only shows the effect. A script has to use one of them.
+
+            ## Decoded records
+
+            `consume` prints a key or value as JSON if it names a schema of the registry and decodes to its last byte. `--raw` prints the bytes, which a copy through a pipe needs.
+            `--value-as` and `--key-as` read numbers, UUIDs and other bytes. What does not decode is printed as it is, with one warning if its schema is known or its length is wrong.
+
+            With `--json`, `key` and `value` are always the stored bytes. What is decoded is beside them, in `keyAsJson` and `valueAsJson`, and the ids of its schemas in `keySchemaId` and `valueSchemaId`.
 
             ## Files and standard input
 
-            Records, JSON, settings, certificates, passwords and tokens are read in the same way, by the commands, the clients and the broker. A byte-order mark is skipped,
+            Records, JSON, schemas, settings, certificates, passwords and tokens are read in the same way, by the commands, the clients and the broker. A byte-order mark is skipped,
             and UTF-16 or UTF-32 that has one is decoded. CRLF and a lone CR end a line. UTF-16 without a mark, gzip and ZIP are refused by name.
 
             | input | blank lines | a line that is not UTF-8 | limit |
@@ -63,13 +70,17 @@ final class CliDocTest {
             | `produce` | empty records | stays as it is, with one warning | 64 MiB a line |
             | `produce -k` | skipped | stays as it is, with one warning | 64 MiB a line |
             | `produce --json` | skipped | refused | a record: 64 MiB, 1,000 levels, 2,000,000 names, values and brackets |
+            | `produce --schema`, `produce --tombstone` | skipped | refused with a schema, else as `produce` | 64 MiB a line |
+            | `produce --whole` | kept, like all bytes | stays as it is | 64 MiB |
+            | `schemas add` | kept in `.proto` | refused | 512 KiB |
+            | `schemas import` | skipped | refused | 128 MiB |
             | settings, PEM | skipped | read as Windows-1252, which has the characters of ISO 8859-1 | 16 MiB |
             | passwords, tokens, `${file:…}`, `rpc METHOD -` | skipped around the text | refused | 16 MiB |
 
             `produce --raw` keeps the bytes as they are: only a line feed ends a line, and nothing is decoded. In `-k` and in `consume --separator`, `\\t` is a tab, and `\\\\t` is those two characters.
 
             `produce --json` reads what `consume --json` writes: objects, each beginning on a line of its own, or an array of them. The fields are `value`, `key`, `headers` and `timestamp`;
-            `topic`, `partition` and `offset` are skipped. A key or value is text, null, `{"base64":"…"}` for bytes, or another object or an array, which is written as JSON without white space.
+            `topic`, `partition`, `offset` and what `consume` has decoded are skipped. A key or value is text, null, `{"base64":"…"}` for bytes, or another object or an array, which is written as JSON without white space.
             An unknown field is an error if it resembles one that is missing, such as `Key`. Any other gets a warning, and is not written.
 
             `produce` reads a file twice: it checks the form of each record and its size against `max.request.size`, and writes only if all pass. That holds for `-F FILE`, and except on
@@ -83,7 +94,7 @@ final class CliDocTest {
             | 1 | The broker has refused the request, or the command has failed. `doctor` has found a problem. `demo` has lost an event |
             | 2 | The command line is wrong, or nobody can be asked. Nothing was changed |
             | 3 | No broker can be reached |
-            | 4 | The topic, group, queue, config or method does not exist |
+            | 4 | The topic, group, queue, subject, version, context, config or method does not exist |
             | 5 | The user has not confirmed. Nothing was changed |
             | 130 | Ctrl-C has ended the command early |
 

@@ -10,6 +10,7 @@ import io.minikafka.cli.connection.ReadinessPage;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.Failures;
+import io.minikafka.cli.schemas.ParsedSchemas;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.ApiVersions;
@@ -59,6 +60,9 @@ final class BrokerChecks {
         }
         if (broker.methods.contains(ApiMethod.DESCRIBE_QUEUES.wireName())) { // not in older brokers
             findings.addAll(QueueChecks.findings(session));
+        }
+        if (topics.stream().anyMatch(topic -> topic.name().equals(ParsedSchemas.TOPIC))) {
+            findings.addAll(SchemaChecks.findings(session));
         }
         findings.add(exposure());
     }

@@ -62,6 +62,10 @@ public final class Failures {
             case UNKNOWN_TOPIC_OR_PARTITION ->
                 as(ExitCode.NOT_FOUND, failure, "mini-kafka topics list shows all topics");
             case GROUP_ID_NOT_FOUND -> as(ExitCode.NOT_FOUND, failure, "mini-kafka groups list shows all groups");
+            case SUBJECT_NOT_FOUND, VERSION_NOT_FOUND, SCHEMA_NOT_FOUND ->
+                as(ExitCode.NOT_FOUND, failure, "mini-kafka schemas list shows all subjects, or the versions of one");
+            case INCOMPATIBLE_SCHEMA ->
+                as(ExitCode.FAILED, failure, "mini-kafka schemas set SUBJECT --compatibility LEVEL changes the rule");
             case RESOURCE_NOT_FOUND ->
                 as(
                         ExitCode.NOT_FOUND,

@@ -44,6 +44,15 @@ final class AssignedSource implements Source {
     }
 
     @Override
+    public long remaining() {
+        return ends.isEmpty()
+                ? 0
+                : unfinished.stream()
+                        .mapToLong(partition -> ends.get(partition) - consumer.position(partition))
+                        .sum();
+    }
+
+    @Override
     public void processed(Map<TopicPartition, Long> nextOffsets) {
         // there is no group to commit for
     }

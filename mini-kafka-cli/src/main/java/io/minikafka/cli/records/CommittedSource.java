@@ -61,6 +61,11 @@ final class CommittedSource implements Source {
     }
 
     @Override
+    public long remaining() {
+        return source.remaining();
+    }
+
+    @Override
     public void processed(Map<TopicPartition, Long> nextOffsets) {
         source.processed(nextOffsets);
     }

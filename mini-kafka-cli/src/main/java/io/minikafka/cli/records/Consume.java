@@ -7,11 +7,14 @@ import io.minikafka.cli.connection.PartitionNumber;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.connection.StartPlace;
 import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.failure.Failures;
+import io.minikafka.cli.terminal.Progress;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.serialization.ByteArrayDeserializer;
 import io.minikafka.consumer.ConsumerConfig;
 import io.minikafka.consumer.MiniKafkaConsumer;
@@ -33,6 +36,7 @@ import picocli.CommandLine.Parameters;
         name = "consume",
         description = {
             "Prints the records of topics, one on each line. Ends at the end of the topics, or reads on with --follow.",
+            "A key or value that has a schema in the registry is printed as JSON.",
             "With --group it reads as a member of that group, and commits the offsets of the records that it has printed."
         })
 public final class Consume implements Callable<Integer> {
@@ -48,6 +52,9 @@ public final class Consume implements Callable<Integer> {
 
     @Mixin
     private PrintOptions print;
+
+    @Mixin
+    private FilterOptions filter;
 
     @Parameters(arity = "1..*", paramLabel = "TOPIC", description = "Topics to read.")
     private List<String> topics;
@@ -67,11 +74,11 @@ public final class Consume implements Callable<Integer> {
     private Integer last;
 
     @Option(
-            names = "--filter",
-            paramLabel = "TEXT",
-            defaultValue = "",
-            description = "Prints only records whose key, value or headers contain this text.")
-    private String filter;
+            names = "--until",
+            paramLabel = "PLACE",
+            description =
+                    "Ends before this place of each partition; it has the forms of --from. With --last, prints the last records before it. With --follow, it must be an offset, and is waited for.")
+    private String until;
 
     @Option(
             names = {"-p", "--partition"},
@@ -113,39 +120,57 @@ public final class Consume implements Callable<Integer> {
     public Integer call() {
         StartPlace place = StartPlace.parse(
                 "--from", from == null ? EARLIEST : from, InstantSource.system(), ZoneId.systemDefault());
-        check(place);
+        StartPlace end = until == null
+                ? StartPlace.LATEST
+                : StartPlace.parse("--until", until, InstantSource.system(), ZoneId.systemDefault());
+        check(place, end);
         Map<String, String> clientSettings = settings.over(common, ownSettings(place), ConsumerConfig.KEYS);
+        Decoder decoder = new Decoder(common, new InputWarnings(streams.err(), "consume"));
+        RecordPrinter printer = print.printer(streams.out(), common.json(), decoder);
         List<TopicPartition> chosen = choosePartitions();
         ByteArrayDeserializer bytes = new ByteArrayDeserializer();
-        try (MiniKafkaConsumer<byte[], byte[]> consumer = new MiniKafkaConsumer<>(clientSettings, bytes, bytes)) {
+        try (decoder;
+                MiniKafkaConsumer<byte[], byte[]> consumer = new MiniKafkaConsumer<>(clientSettings, bytes, bytes)) {
             streams.interrupts().on(consumer::wakeup);
-            RecordFilter accepted = new RecordFilter(filter);
             Source all = group == null
-                    ? assigned(consumer, chosen, place, accepted)
-                    : new GroupSource(consumer, topics, follow, Duration.ofMillis(common.timeoutMs()));
+                    ? assigned(consumer, chosen, place, end)
+                    : new GroupSource(
+                            consumer, topics, follow, Duration.ofMillis(common.timeoutMs()), filter.isInBroker());
             boolean isCommitted = "read_committed".equals(clientSettings.get("isolation.level"));
             Source source = isCommitted ? new CommittedSource(streams, common, consumer, all) : all;
-            RecordPrinter printer = print.printer(streams.out(), common.json());
-            return new ConsumeLoop(streams, source, accepted, printer, max == null ? Long.MAX_VALUE : max, follow)
-                    .run();
+            return new ConsumeLoop(streams, source, filter, printer, max == null ? Long.MAX_VALUE : max, follow).run();
         } catch (BrokerException e) {
-            throw Failures.of(e, AclOperation.READ);
+            throw e.code() == ErrorCode.INVALID_PARAMS && filter.isInBroker()
+                    ? new CliException(ExitCode.USAGE, e.getMessage(), "", e)
+                    : Failures.of(e, AclOperation.READ);
         }
     }
 
     private Source assigned(
-            MiniKafkaConsumer<byte[], byte[]> consumer,
-            List<TopicPartition> chosen,
-            StartPlace place,
-            RecordFilter accepted) {
+            MiniKafkaConsumer<byte[], byte[]> consumer, List<TopicPartition> chosen, StartPlace place, StartPlace end) {
         consumer.assign(chosen);
-        Map<TopicPartition, Long> ends = consumer.endOffsets(chosen);
-        new StartOffsets(consumer, ends).seek(last == null ? place : StartPlace.LATEST);
-        Source source = new AssignedSource(consumer, follow ? Map.of() : ends);
-        return last == null ? source : new LastSource(new LastRecords(consumer, last, accepted), ends, source);
+        StartOffsets offsets = new StartOffsets(consumer, consumer.endOffsets(chosen));
+        offsets.seek(last == null ? place : StartPlace.LATEST);
+        Map<TopicPartition, Long> ends = offsets.of(end);
+        Map<TopicPartition, Long> awaited = new HashMap<>();
+        if (follow && until != null) {
+            chosen.forEach(partition -> awaited.put(partition, end.number()));
+        }
+        Source source = new AssignedSource(consumer, follow ? awaited : ends);
+        return last == null
+                ? source
+                : new LastSource(
+                        new LastRecords(consumer, last, filter.inThisProcess(), new Progress(streams)), ends, source);
     }
 
-    private void check(StartPlace place) {
+    private void check(StartPlace place, StartPlace end) {
+        if (until != null && group != null) {
+            throw CliException.usage("--until cannot be combined with --group", "--max ends a member of a group early");
+        }
+        if (until != null && follow && end.kind() != StartPlace.Kind.OFFSET) {
+            throw CliException.usage(
+                    "--follow can wait only for an offset, but --until is " + until, "use only one of the two");
+        }
         if (max != null && max < 1) {
             throw CliException.usage("--max is " + max, "allowed: 1 and above");
         }
@@ -170,6 +195,7 @@ public final class Consume implements Callable<Integer> {
 
     private Map<String, String> ownSettings(StartPlace place) {
         Map<String, String> own = new HashMap<>();
+        filter.addTo(own);
         own.put("enable.auto.commit", "false");
         own.put("isolation.level", isolationLevel);
         own.put("auto.offset.reset", place.kind() == StartPlace.Kind.LATEST ? "latest" : EARLIEST);

@@ -1,6 +1,8 @@
 package io.minikafka.cli.records;
 
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.Amount;
+import io.minikafka.cli.terminal.Progress;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.consumer.ConsumerRecord;
@@ -14,15 +16,20 @@ final class ConsumeLoop {
     private final Streams streams;
     private final Source source;
     private final RecordFilter filter;
+    private final boolean showsProgress;
+    private final Progress progress;
     private final RecordPrinter printer;
     private final long max;
     private final boolean follow;
     private long printed;
+    private long toSearch; // the most offsets that have remained
 
-    ConsumeLoop(Streams streams, Source source, RecordFilter filter, RecordPrinter printer, long max, boolean follow) {
+    ConsumeLoop(Streams streams, Source source, FilterOptions filter, RecordPrinter printer, long max, boolean follow) {
         this.streams = streams;
         this.source = source;
-        this.filter = filter;
+        this.filter = filter.inThisProcess();
+        this.showsProgress = filter.isGiven() && !follow && streams.terminals().err();
+        this.progress = new Progress(streams);
         this.printer = printer;
         this.max = max;
         this.follow = follow;
@@ -32,15 +39,27 @@ final class ConsumeLoop {
     int run() {
         try {
             while (printed < max && !source.isDone()) {
+                if (showsProgress) {
+                    showProgress();
+                }
                 print(source.next());
             }
         } catch (WakeupException e) {
             return follow ? ExitCode.OK : ExitCode.INTERRUPTED; // Ctrl-C is the normal end of --follow
+        } finally {
+            progress.clear();
         }
         if (printed == 0 && streams.terminals().out() && streams.terminals().err()) {
             streams.err().println("no records");
         }
         return ExitCode.OK;
+    }
+
+    private void showProgress() {
+        long remaining = source.remaining();
+        toSearch = Math.max(toSearch, remaining);
+        progress.show(() -> Progress.bar(toSearch - remaining, toSearch) + "  " + Amount.count(toSearch - remaining)
+                + " searched, " + Amount.count(printed) + " found; Ctrl-C stops");
     }
 
     private void print(List<ConsumerRecord<byte[], byte[]>> records) {
@@ -50,6 +69,7 @@ final class ConsumeLoop {
                 break;
             }
             if (filter.test(record)) {
+                progress.clear();
                 printer.print(record);
                 printed++;
             }

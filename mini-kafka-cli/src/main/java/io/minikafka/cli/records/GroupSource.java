@@ -23,17 +23,23 @@ final class GroupSource implements Source {
 
     private final MiniKafkaConsumer<byte[], byte[]> consumer;
     private final boolean endless;
+    private final boolean isFiltered;
     private final long assignmentTimeoutNanos;
     private final long startNanos = System.nanoTime();
     private final Map<TopicPartition, Long> ends = new HashMap<>(); // of the assigned partitions
     private final Map<TopicPartition, Long> committed = new HashMap<>(); // by this member, of assigned partitions
 
-    /** @param assignmentTimeout for the first partition, since other members may own all of them */
+    /**
+     * @param assignmentTimeout for the first partition, since other members may own all of them
+     * @param isFiltered whether the broker leaves out records, which count as processed
+     */
     GroupSource(
             MiniKafkaConsumer<byte[], byte[]> consumer,
             List<String> topics,
             boolean endless,
-            Duration assignmentTimeout) {
+            Duration assignmentTimeout,
+            boolean isFiltered) {
+        this.isFiltered = isFiltered;
         this.consumer = consumer;
         this.endless = endless;
         this.assignmentTimeoutNanos = assignmentTimeout.toNanos();
@@ -97,13 +103,21 @@ final class GroupSource implements Source {
     /** Markers of transactions are no records, but would count as lag. All records that were polled are processed now. */
     private void commitMarkers() {
         Map<TopicPartition, Long> passed = new HashMap<>();
-        committed.forEach((partition, next) -> {
+        for (TopicPartition partition : (isFiltered ? ends : committed).keySet()) {
             long position = consumer.position(partition);
-            if (position > next) {
+            if (position > committed.getOrDefault(partition, 0L)) {
                 passed.put(partition, position);
             }
-        });
+        }
         processed(passed);
+    }
+
+    @Override
+    public long remaining() {
+        return ends.entrySet().stream()
+                .filter(end -> end.getValue() != UNKNOWN)
+                .mapToLong(end -> Math.max(0, end.getValue() - consumer.position(end.getKey())))
+                .sum();
     }
 
     @Override

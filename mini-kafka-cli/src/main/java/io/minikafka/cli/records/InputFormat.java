@@ -5,6 +5,8 @@ import io.minikafka.common.text.TextInput;
 import io.minikafka.common.text.UserText;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.stream.Stream;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of {@code produce} that say how its input is read. */
@@ -15,7 +17,7 @@ final class InputFormat {
             names = {"-k", "--key-separator"},
             paramLabel = "TEXT",
             description = "Text between key and value in each line; \\t is a tab. Blank lines are skipped then. Without"
-                    + " this option, records have no keys.")
+                    + " this option or --key, records have no keys.")
     private String separator;
 
     @Option(
@@ -24,10 +26,39 @@ final class InputFormat {
                     + " CRLF and CR end a line too, a byte-order mark is skipped, and UTF-16 with one becomes UTF-8.")
     private boolean raw;
 
+    @Option(
+            names = "--whole",
+            description =
+                    "Writes all of the input as one record, byte for byte. With --schema it is one value in JSON.")
+    private boolean whole;
+
+    @Option(
+            names = "--tombstone",
+            description =
+                    "Writes records without a value, which delete their keys in a compacted topic: one for --key, or else one for the key on each line that is not blank.")
+    private boolean tombstone;
+
+    @Mixin
+    private SchemaOptions schemas = new SchemaOptions();
+
     /** Turns bytes into records. */
     interface Reader {
         /** Messages call the input {@code name}. */
         RecordSource open(String name, InputStream bytes) throws IOException;
+    }
+
+    SchemaOptions schemas() {
+        return schemas;
+    }
+
+    /** Whether the options alone make the record. */
+    boolean needsNoInput(RecordTemplate template) {
+        return tombstone && template.key() != null;
+    }
+
+    /** Whether a record takes several lines. */
+    boolean isWhole() {
+        return whole;
     }
 
     /** @param json whether the input is JSON, as {@code consume --json} prints it */
@@ -36,13 +67,34 @@ final class InputFormat {
             throw CliException.usage(
                     "--json and --key-separator cannot be combined", "the key is \"key\" in the JSON object");
         }
+        if (Stream.of(json, separator != null, whole, tombstone)
+                        .filter(given -> given)
+                        .count()
+                > 1) {
+            throw CliException.usage(
+                    "--json, --key-separator, --whole and --tombstone read the input in different ways",
+                    "use only one of them");
+        }
+        if (separator != null && template.key() != null) {
+            throw CliException.usage("--key and --key-separator cannot be combined", "use only one of the two");
+        }
+        if (needsNoInput(template)) {
+            return (name, bytes) -> new OneRecord(null, template);
+        }
+        if (whole) {
+            return (name, bytes) ->
+                    new OneRecord(schemas.encodesValues() && !raw ? new TextInput(name, bytes) : bytes, template);
+        }
+        LineRecords.Kind kind = tombstone
+                ? LineRecords.Kind.KEY_OF_TOMBSTONE
+                : schemas.encodesValues() ? LineRecords.Kind.VALUE_UNLESS_BLANK : LineRecords.Kind.VALUE;
         String between = separator == null ? null : Separator.of(separator);
         return (name, bytes) -> {
             InputStream in = raw ? bytes : new TextInput(name, bytes);
             if (json) {
                 return new JsonRecords(in, template, warnings);
             }
-            return new LineRecords(in, template, between, (place, line) -> {
+            return new LineRecords(in, template, between, kind, (place, line) -> {
                 if (!raw && !UserText.isUtf8Text(line)) {
                     warnings.tell(
                             place,

@@ -5,21 +5,28 @@ import java.io.PrintStream;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Tells of input that can be written, but may not be what the user meant. Names each cause once, however often it is read. */
+/** Tells of input that a command can take, but that may not be what the user meant. Names each cause once, however often it is read. */
 final class InputWarnings {
     private static final int MAX_CAUSES = 20;
 
     private final PrintStream err;
+    private final String command;
     private final Set<String> told = new HashSet<>();
 
-    InputWarnings(PrintStream err) {
+    InputWarnings(PrintStream err, String command) {
+        this.command = command;
         this.err = err;
     }
 
     /** @param cause goes on from the place, such as "is not UTF-8" */
     void tell(RecordSource.Place place, String cause) {
+        tell(place.toString(), cause, "");
+    }
+
+    /** @param detail goes on from the cause, and does not make it another one */
+    void tell(String place, String cause, String detail) {
         if (told.size() < MAX_CAUSES && told.add(cause)) {
-            err.println(SafeText.of("mini-kafka produce: " + place + " " + cause));
+            err.println(SafeText.of("mini-kafka " + command + ": " + place + " " + cause + detail));
         }
     }
 }

@@ -27,8 +27,9 @@ final class JsonFields {
     private static final List<String> OF_RECORD = List.of("key", "value", "headers", "timestamp");
     private static final List<String> OF_HEADER = List.of("key", "value");
 
-    /** With these {@code consume --json} says where it has found a record. */
-    private static final Set<String> OF_ORIGIN = Set.of("topic", "partition", "offset");
+    /** With these {@code consume --json} says where it has found a record, and how it has decoded it. */
+    private static final Set<String> OF_ORIGIN =
+            Set.of("topic", "partition", "offset", "keyAsJson", "keySchemaId", "valueAsJson", "valueSchemaId");
 
     private static final int MAX_TOKENS = 2_000_000;
     private static final int SHOWN_CHARS = 80;

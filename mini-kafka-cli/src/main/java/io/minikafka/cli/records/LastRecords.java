@@ -1,5 +1,7 @@
 package io.minikafka.cli.records;
 
+import io.minikafka.cli.terminal.Amount;
+import io.minikafka.cli.terminal.Progress;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.consumer.ConsumerRecord;
 import io.minikafka.consumer.MiniKafkaConsumer;
@@ -28,8 +30,10 @@ final class LastRecords {
     private final MiniKafkaConsumer<byte[], byte[]> consumer;
     private final int count;
     private final RecordFilter filter;
+    private final Progress progress;
 
-    LastRecords(MiniKafkaConsumer<byte[], byte[]> consumer, int count, RecordFilter filter) {
+    LastRecords(MiniKafkaConsumer<byte[], byte[]> consumer, int count, RecordFilter filter, Progress progress) {
+        this.progress = progress;
         this.consumer = consumer;
         this.count = count;
         this.filter = filter;
@@ -41,12 +45,16 @@ final class LastRecords {
         ends.forEach(consumer::seek);
         consumer.pause(ends.keySet());
         PriorityQueue<Deque<ConsumerRecord<byte[], byte[]>>> newestFirst = new PriorityQueue<>(NEWEST_FIRST);
-        ends.forEach((partition, end) -> {
-            Deque<ConsumerRecord<byte[], byte[]>> found = lastOf(partition, first.get(partition), end);
-            if (!found.isEmpty()) {
-                newestFirst.add(found);
-            }
-        });
+        try {
+            ends.forEach((partition, end) -> {
+                Deque<ConsumerRecord<byte[], byte[]>> found = lastOf(partition, first.get(partition), end);
+                if (!found.isEmpty()) {
+                    newestFirst.add(found);
+                }
+            });
+        } finally {
+            progress.clear();
+        }
         ends.forEach(consumer::seek);
         consumer.resume(ends.keySet());
         return merged(newestFirst);
@@ -72,6 +80,7 @@ final class LastRecords {
         Deque<ConsumerRecord<byte[], byte[]>> last = new ArrayDeque<>();
         consumer.seek(partition, from);
         while (consumer.position(partition) < to) {
+            progress.show(() -> "searching " + partition + " backwards, at offset " + Amount.count(from));
             for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
                 if (record.offset() < to && filter.test(record)) {
                     last.addLast(record);

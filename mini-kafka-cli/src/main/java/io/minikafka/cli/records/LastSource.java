@@ -34,6 +34,11 @@ final class LastSource implements Source {
     }
 
     @Override
+    public long remaining() {
+        return then.remaining();
+    }
+
+    @Override
     public void processed(Map<TopicPartition, Long> nextOffsets) {
         then.processed(nextOffsets);
     }

@@ -11,11 +11,19 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * Records as lines. Without a separator each line is a value, also an empty one. With a separator a line is a key and a value, and
+ * Records as lines. Without a separator, {@link Kind} says what a line is. With a separator a line is a key and a value, and
  * blank lines are skipped.
  */
 final class LineRecords implements RecordSource {
+    /** What a line without a separator is. */
+    enum Kind {
+        VALUE,
+        VALUE_UNLESS_BLANK,
+        KEY_OF_TOMBSTONE
+    }
+
     private final LineReader lines;
+    private final Kind kind;
     private final RecordTemplate template;
     private final byte[] separator;
     private final BiConsumer<Place, byte[]> inspector;
@@ -24,7 +32,9 @@ final class LineRecords implements RecordSource {
      * @param separator between key and value; null for lines without keys
      * @param inspector sees each line
      */
-    LineRecords(InputStream in, RecordTemplate template, String separator, BiConsumer<Place, byte[]> inspector) {
+    LineRecords(
+            InputStream in, RecordTemplate template, String separator, Kind kind, BiConsumer<Place, byte[]> inspector) {
+        this.kind = kind;
         this.lines = new LineReader(in, MAX_BYTES);
         this.template = template;
         this.separator = separator == null ? null : separator.getBytes(StandardCharsets.UTF_8);
@@ -36,14 +46,20 @@ final class LineRecords implements RecordSource {
         for (byte[] line = lines.next(); line != null; line = lines.next()) {
             inspector.accept(place(), line);
             if (separator == null) {
-                return Optional.of(template.with(null, null, line, List.of()));
+                if (kind != Kind.VALUE && isBlank(line)) {
+                    continue;
+                }
+                return Optional.of(
+                        kind == Kind.KEY_OF_TOMBSTONE
+                                ? template.with(null, line, null, List.of())
+                                : template.with(null, null, line, List.of()));
             }
             int at = ByteSearch.indexOf(line, separator);
             if (at >= 0) {
                 byte[] value = Arrays.copyOfRange(line, at + separator.length, line.length);
                 return Optional.of(template.with(null, Arrays.copyOf(line, at), value, List.of()));
             }
-            if (!new String(line, StandardCharsets.UTF_8).isBlank()) {
+            if (!isBlank(line)) {
                 throw CliException.usage(
                         place() + " has no key, because the separator is missing",
                         "--key-separator sets the text between key and value");
@@ -55,5 +71,9 @@ final class LineRecords implements RecordSource {
     @Override
     public Place place() {
         return new Place("line", lines.lineNumber());
+    }
+
+    private static boolean isBlank(byte[] line) {
+        return new String(line, StandardCharsets.UTF_8).isBlank();
     }
 }

@@ -1,9 +1,8 @@
 package io.minikafka.cli.records;
 
-import io.minikafka.cli.records.RecordPrinter.Part;
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.terminal.Choice;
 import io.minikafka.cli.terminal.Output;
-import java.util.EnumSet;
-import java.util.Set;
 import picocli.CommandLine.Option;
 
 /** The options that say what {@code consume} prints of each record. */
@@ -23,24 +22,63 @@ final class PrintOptions {
     @Option(
             names = "--separator",
             paramLabel = "TEXT",
-            defaultValue = "\t",
             description = "Separates the parts of a line; \\t is a tab. Default: a tab.")
     private String separator;
 
-    RecordPrinter printer(Output out, boolean json) {
-        Set<Part> parts = EnumSet.noneOf(Part.class);
+    @Option(
+            names = "--format",
+            paramLabel = "TEMPLATE",
+            description = "Prints this line for each record, such as '{offset} {key} {value.total}'. It may have "
+                    + LineFormat.NAMES + ". What is missing is null. \\t is a tab, \\n a line feed, \\{ a brace.")
+    private String template;
+
+    @Option(
+            names = "--value-as",
+            paramLabel = "TYPE",
+            description =
+                    "Reads values as number (a big-endian integer of 1, 2, 4 or 8 bytes), float (4 or 8 bytes), uuid (16 bytes), hex, base64 or raw. Default: auto, which decodes those that have a schema.")
+    private String valueType;
+
+    @Option(names = "--key-as", paramLabel = "TYPE", description = "The same for keys.")
+    private String keyType;
+
+    @Option(names = "--raw", description = "Decodes nothing by its schema, and prints the bytes.")
+    private boolean raw;
+
+    RecordPrinter printer(Output out, boolean json, Decoder decoder) {
+        if (template != null && (json || key || headers || timestamps || positions || separator != null)) {
+            throw CliException.usage(
+                    "--format already says what a line has",
+                    "use it without --json, --key, --headers, --timestamps, --positions and --separator");
+        }
+        LineFormat format = json ? null : template == null ? columns() : LineFormat.of(template);
+        return new RecordPrinter(out, format, decoder, type("--key-as", keyType), type("--value-as", valueType));
+    }
+
+    private ValueType type(String option, String typed) {
+        return typed != null ? Choice.of(option, typed, ValueType.class, "") : raw ? ValueType.RAW : ValueType.AUTO;
+    }
+
+    private LineFormat columns() {
+        String between = separator == null ? "\t" : Separator.of(separator);
+        LineFormat format = new LineFormat();
         if (timestamps) {
-            parts.add(Part.TIMESTAMP);
+            format.name("time").text(between);
         }
         if (positions) {
-            parts.add(Part.POSITION);
+            format.name("topic")
+                    .text("-")
+                    .name("partition")
+                    .text(":")
+                    .name("offset")
+                    .text(between);
         }
         if (key) {
-            parts.add(Part.KEY);
+            format.name("key").text(between);
         }
         if (headers) {
-            parts.add(Part.HEADERS);
+            format.name("headers").text(between);
         }
-        return new RecordPrinter(out, parts, Separator.of(separator), json);
+        return format.name("value");
     }
 }

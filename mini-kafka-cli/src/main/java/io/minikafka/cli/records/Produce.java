@@ -61,6 +61,12 @@ public final class Produce implements Callable<Integer> {
     private InputFormat format;
 
     @Option(
+            names = "--key",
+            paramLabel = "TEXT",
+            description = "The key of all records; with --json, of those that have none.")
+    private String key;
+
+    @Option(
             names = {"-H", "--header"},
             paramLabel = "NAME=VALUE",
             description = "A header for all records. May be repeated.")
@@ -81,8 +87,15 @@ public final class Produce implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        InputFormat.Reader reader = format.reader(
-                new RecordTemplate(topic, partition, parsedHeaders()), common.json(), new InputWarnings(streams.err()));
+        RecordTemplate template = new RecordTemplate(
+                topic, partition, key == null ? null : key.getBytes(StandardCharsets.UTF_8), parsedHeaders());
+        if (file != null && format.needsNoInput(template)) {
+            throw CliException.usage(
+                    "--tombstone with --key reads no file", "without --key, each line of the file is a key");
+        }
+        InputFormat.Reader plain = format.reader(template, common.json(), new InputWarnings(streams.err(), "produce"));
+        InputFormat.Reader reader = format.schemas().encoding(plain, common, topic);
+        boolean readsTypedLines = file == null && !format.needsNoInput(template) && !format.isWhole();
         Map<String, String> producerSettings = settings.over(common, common.producerTimeouts(), ProducerConfig.KEYS);
         try (ProduceInput input = file == null ? ProduceInput.standard(streams.in()) : ProduceInput.open(file)) {
             if (input.isRegularFile()) {
@@ -93,7 +106,7 @@ public final class Produce implements Callable<Integer> {
             ByteArraySerializer bytes = new ByteArraySerializer();
             try (MiniKafkaProducer<byte[], byte[]> producer = new MiniKafkaProducer<>(producerSettings, bytes, bytes)) {
                 SentRecords records = new SentRecords(producer, Duration.ofMillis(common.timeoutMs()));
-                return new ProduceLoop(streams, new Prompt(streams, file == null), records)
+                return new ProduceLoop(streams, new Prompt(streams, readsTypedLines), records)
                         .run(input.records(reader), input);
             }
         }

@@ -1,97 +1,41 @@
 package io.minikafka.cli.records;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import io.minikafka.cli.terminal.Output;
-import io.minikafka.cli.terminal.SafeText;
+import io.minikafka.common.formats.WireFormat;
 import io.minikafka.common.record.Header;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.consumer.ConsumerRecord;
-import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import java.util.EnumSet;
-import java.util.Set;
+import java.io.IOException;
 
 /**
- * Prints records, one on each line. Keys and values are written unchanged to a pipe or file. On a terminal, control
+ * Prints records, one on each line. Keys and values that are not decoded are written unchanged to a pipe or file. On a terminal, control
  * characters are escaped. JSON keeps all data in both cases.
+ *
+ * @param format null for JSON
  */
-final class RecordPrinter {
-    /** The parts of a line before the value, in this order. */
-    enum Part {
-        TIMESTAMP,
-        POSITION,
-        KEY,
-        HEADERS
-    }
-
-    private static final byte[] NULL = "null".getBytes(StandardCharsets.UTF_8);
-
-    private final Output out;
-    private final Set<Part> parts;
-    private final byte[] separator;
-    private final boolean json;
-
-    /** @param separator between the parts of a line */
-    RecordPrinter(Output out, Set<Part> parts, String separator, boolean json) {
-        this.out = out;
-        this.parts = parts.isEmpty() ? EnumSet.noneOf(Part.class) : EnumSet.copyOf(parts);
-        this.separator = separator.getBytes(StandardCharsets.UTF_8);
-        this.json = json;
-    }
-
+record RecordPrinter(Output out, LineFormat format, Decoder decoder, ValueType keyType, ValueType valueType) {
     void print(ConsumerRecord<byte[], byte[]> record) {
-        if (json) {
-            printJson(record);
-            return;
-        }
-        for (Part part : parts) {
-            switch (part) {
-                case TIMESTAMP -> text(time(record.timestamp()));
-                case POSITION -> text(record.topicPartition() + ":" + record.offset());
-                case KEY -> untrusted(record.key());
-                case HEADERS -> headers(record.headers());
-            }
-            out.bytes(separator);
-        }
-        untrusted(record.value());
-        out.bytes(new byte[] {'\n'});
-    }
-
-    private static String time(long timestampMs) {
-        return timestampMs < 0 ? "-" : Instant.ofEpochMilli(timestampMs).toString();
-    }
-
-    private void headers(Iterable<Header> headers) {
-        String comma = "";
-        for (Header header : headers) {
-            text(comma);
-            untrusted(header.key().getBytes(StandardCharsets.UTF_8));
-            text("=");
-            untrusted(header.value());
-            comma = ",";
-        }
-    }
-
-    private void text(String text) {
-        out.bytes(text.getBytes(StandardCharsets.UTF_8));
-    }
-
-    private void untrusted(byte[] bytes) {
-        if (bytes == null) {
-            out.bytes(NULL);
+        LineFormat.Line line = new LineFormat.Line(
+                record,
+                () -> decoder.decode(record, WireFormat.KEY, keyType),
+                () -> decoder.decode(record, WireFormat.VALUE, valueType));
+        if (format == null) {
+            printJson(record, line.key().get(), line.value().get());
         } else {
-            out.bytes(out.isTerminal() ? SafeText.of(bytes).getBytes(StandardCharsets.UTF_8) : bytes);
+            format.print(line, out);
         }
     }
 
-    private void printJson(ConsumerRecord<byte[], byte[]> record) {
+    private void printJson(ConsumerRecord<byte[], byte[]> record, Decoder.Data key, Decoder.Data value) {
         out.json(to -> {
             to.writeStartObject();
             to.writeStringField("topic", record.topic());
             to.writeNumberField("partition", record.partition());
             to.writeNumberField("offset", record.offset());
             to.writeNumberField("timestamp", record.timestamp());
-            Json.writeBytes(to, "key", record.key());
-            Json.writeBytes(to, "value", record.value());
+            write(to, "key", key);
+            write(to, "value", value);
             to.writeArrayFieldStart("headers");
             for (Header header : record.headers()) {
                 to.writeStartObject();
@@ -102,5 +46,16 @@ final class RecordPrinter {
             to.writeEndArray();
             to.writeEndObject();
         });
+    }
+
+    private static void write(JsonGenerator to, String name, Decoder.Data data) throws IOException {
+        Json.writeBytes(to, name, data.bytes());
+        if (data.json() != null) {
+            to.writeFieldName(name + "AsJson");
+            to.writeRawValue(data.json());
+        }
+        if (data.schemaId() != null) {
+            to.writeNumberField(name + "SchemaId", data.schemaId());
+        }
     }
 }

@@ -9,13 +9,15 @@ import java.util.List;
  * What the options of {@code produce} give to all records.
  *
  * @param partition null to let the partitioner choose
+ * @param key of records without their own; null for none
  * @param headers come before those of the input
  */
-record RecordTemplate(String topic, Integer partition, List<Header> headers) {
+@SuppressWarnings("ArrayRecordComponent") // never compared
+record RecordTemplate(String topic, Integer partition, byte[] key, List<Header> headers) {
     /** @param timestamp null for the time of sending */
-    ProducerRecord<byte[], byte[]> with(Long timestamp, byte[] key, byte[] value, List<Header> ownHeaders) {
+    ProducerRecord<byte[], byte[]> with(Long timestamp, byte[] ownKey, byte[] value, List<Header> ownHeaders) {
         List<Header> all = new ArrayList<>(headers);
         all.addAll(ownHeaders);
-        return new ProducerRecord<>(topic, partition, timestamp, key, value, all);
+        return new ProducerRecord<>(topic, partition, timestamp, ownKey == null ? key : ownKey, value, all);
     }
 }

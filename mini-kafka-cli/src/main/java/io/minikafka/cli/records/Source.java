@@ -17,6 +17,9 @@ interface Source {
     /** Whether {@link #next} has returned all records. */
     boolean isDone();
 
+    /** How many offsets lie between the positions and the ends that are known. */
+    long remaining();
+
     /** All records before these offsets were printed or skipped. A member of a group commits them. */
     void processed(Map<TopicPartition, Long> nextOffsets);
 }

@@ -8,9 +8,10 @@ import io.minikafka.consumer.OffsetAndTimestamp;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
-/** Moves a consumer of assigned partitions to the place at which {@code consume --from} begins. */
+/** Finds the places of {@code --from} and {@code --until} in assigned partitions, and moves the consumer to its start. */
 final class StartOffsets {
     private static final int SHOWN_PARTITIONS = 5;
 
@@ -25,24 +26,29 @@ final class StartOffsets {
 
     /** @throws CliException if no partition has the offset */
     void seek(StartPlace place) {
-        switch (place.kind()) {
-            case EARLIEST -> consumer.seekToBeginning(ends.keySet());
-            case LATEST -> ends.forEach(consumer::seek);
-            case OFFSET -> seekToOffset(place.number());
-            case TIME -> seekToTime(place.number());
+        if (place.kind() == StartPlace.Kind.OFFSET && ends.values().stream().allMatch(end -> place.number() > end)) {
+            throw CliException.usage(
+                    "--from is " + place.number() + ", which is past the end: " + shownEnds(),
+                    "--from latest --follow waits for new records");
+        }
+        if (place.kind() == StartPlace.Kind.EARLIEST) {
+            consumer.seekToBeginning(ends.keySet());
+        } else {
+            of(place).forEach(consumer::seek);
         }
     }
 
-    /** A partition that begins later or ends earlier is read from there. */
-    private void seekToOffset(long offset) {
-        if (ends.values().stream().allMatch(end -> offset > end)) {
-            throw CliException.usage(
-                    "--from is " + offset + ", which is past the end: " + shownEnds(),
-                    "--from latest --follow waits for new records");
-        }
-        Map<TopicPartition, Long> first = consumer.beginningOffsets(ends.keySet());
-        ends.forEach(
-                (partition, end) -> consumer.seek(partition, Math.max(first.get(partition), Math.min(offset, end))));
+    /** The offset of a place in each partition. One that begins later or ends earlier gives its beginning or its end. */
+    Map<TopicPartition, Long> of(StartPlace place) {
+        return switch (place.kind()) {
+            case EARLIEST -> consumer.beginningOffsets(ends.keySet());
+            case LATEST -> ends;
+            case OFFSET -> {
+                Map<TopicPartition, Long> first = consumer.beginningOffsets(ends.keySet());
+                yield each((partition, end) -> Math.max(first.get(partition), Math.min(place.number(), end)));
+            }
+            case TIME -> ofTime(place.number());
+        };
     }
 
     private String shownEnds() {
@@ -55,13 +61,17 @@ final class StartOffsets {
                 + (more > 0 ? " and " + more + " more partitions" : "");
     }
 
-    private void seekToTime(long timestampMs) {
+    private Map<TopicPartition, Long> ofTime(long timestampMs) {
         Map<TopicPartition, Long> times = new HashMap<>();
         ends.keySet().forEach(partition -> times.put(partition, timestampMs));
         Map<TopicPartition, OffsetAndTimestamp> found = consumer.offsetsForTimes(times);
-        ends.forEach((partition, end) -> {
-            OffsetAndTimestamp at = found.get(partition);
-            consumer.seek(partition, at == null ? end : at.offset());
-        });
+        return each((partition, end) ->
+                found.get(partition) == null ? end : found.get(partition).offset());
+    }
+
+    private Map<TopicPartition, Long> each(BiFunction<TopicPartition, Long, Long> ofEnd) {
+        Map<TopicPartition, Long> offsets = new HashMap<>(ends);
+        offsets.replaceAll(ofEnd);
+        return offsets;
     }
 }

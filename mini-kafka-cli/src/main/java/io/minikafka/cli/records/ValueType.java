@@ -7,18 +7,18 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.UUID;
 
-/** How {@code consume} reads the bytes of a key or value. The names are those that users type. */
+/** How {@code consume} reads the bytes of a key or value.   */
 enum ValueType {
     /** By its schema if it has one. */
-    auto,
-    raw,
+    AUTO,
+    RAW,
     /** A signed big-endian integer, as Kafka's serializers write it. */
-    number,
+    NUMBER,
     /** IEEE 754, big-endian. */
-    real,
-    uuid,
-    hex,
-    base64;
+    FLOAT,
+    UUID,
+    HEX,
+    BASE64;
 
     /** Returns the bytes as JSON; empty if they have another length than this type, or it decodes nothing by itself. */
     Optional<String> json(byte[] bytes) {
@@ -26,16 +26,17 @@ enum ValueType {
         int length = bytes.length;
         return Optional.ofNullable(
                 switch (this) {
-                    case auto, raw -> null;
-                    case number ->
+                    case AUTO, RAW -> null;
+                    case NUMBER ->
                         length <= Long.BYTES && Integer.bitCount(length) == 1 ? new BigInteger(bytes).toString() : null;
-                    case real ->
+                    case FLOAT ->
                         length == Float.BYTES
                                 ? real(in.getFloat())
                                 : length == Double.BYTES ? real(in.getDouble()) : null;
-                    case uuid -> length == 2 * Long.BYTES ? quoted(new UUID(in.getLong(), in.getLong())) : null;
-                    case hex -> quoted(HexFormat.of().formatHex(bytes));
-                    case base64 -> quoted(Base64.getEncoder().encodeToString(bytes));
+                    case UUID ->
+                        length == 2 * Long.BYTES ? quoted(new java.util.UUID(in.getLong(), in.getLong())) : null;
+                    case HEX -> quoted(HexFormat.of().formatHex(bytes));
+                    case BASE64 -> quoted(Base64.getEncoder().encodeToString(bytes));
                 });
     }
 

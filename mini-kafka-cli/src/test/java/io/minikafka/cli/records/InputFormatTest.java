@@ -46,6 +46,18 @@ final class InputFormatTest {
     }
 
     @Test
+    void aWholeInputIsOneRecordWithAllItsBytes() throws IOException {
+        assertThat(pairs("\uFEFFa\r\n\nb\n", "--whole")).containsExactly("null|\uFEFFa\r\n\nb\n");
+        assertThat(pairs("", "--whole")).containsExactly("null|");
+        assertThat(pairs("\uFEFF{\r\n}", "--whole", "--schema")).containsExactly("null|{\n}");
+    }
+
+    @Test
+    void blankLinesAreNoValuesOfASchema() throws IOException {
+        assertThat(pairs("1\r\n \n2\n\n", "--schema")).containsExactly("null|1", "null|2");
+    }
+
+    @Test
     void aTabIsWrittenAsInJava() throws IOException {
         assertThat(pairs("a\\tb\tc\n\t\n", "-k", "\\t")).containsExactly("a\\tb|c", "|");
         assertThat(pairs("a\\tb\tc", "-k", "\\\\t")).containsExactly("a|b\tc");
@@ -288,8 +300,8 @@ final class InputFormatTest {
     private RecordSource open(InputStream in, String... options) throws IOException {
         boolean json = List.of(options).contains(JSON);
         InputFormat format = json ? new InputFormat() : CommandLine.populateCommand(new InputFormat(), options);
-        InputWarnings told = new InputWarnings(new PrintStream(warnings, true, UTF_8));
-        return format.reader(new RecordTemplate("orders", null, List.of(ALWAYS)), json, told)
+        InputWarnings told = new InputWarnings(new PrintStream(warnings, true, UTF_8), "produce");
+        return format.reader(new RecordTemplate("orders", null, null, List.of(ALWAYS)), json, told)
                 .open("input", in);
     }
 }

@@ -28,6 +28,8 @@ final class CliProcessTest extends CliTestBase {
     private final List<Process> started = new ArrayList<>();
     private final List<Path> errorFiles = new ArrayList<>(); // one for each of them
 
+    private final List<String> javaOptions = new ArrayList<>();
+
     @AfterEach
     void endsWhatATestLeft() {
         started.forEach(process -> process.destroyForcibly().onExit().join());
@@ -45,6 +47,19 @@ final class CliProcessTest extends CliTestBase {
         assertThat(new String(consume.getInputStream().readAllBytes(), UTF_8)).isEqualTo("k\tv\nl\tw\n");
         assertThat(endOf(consume)).isZero();
         assertThat(errors(consume)).isEmpty();
+    }
+
+    @Test
+    void plainRecordsLoadNoFormat() throws Exception {
+        create("plain", 1);
+        produce("plain", "text\n{\"a\":1}\n\0\0\0\0\0\0\0\1\n");
+        javaOptions.add("-verbose:class");
+
+        String printed = new String(start("consume", "plain").getInputStream().readAllBytes(), UTF_8);
+
+        assertThat(printed)
+                .contains("{\"a\":1}", "records.Consume ")
+                .doesNotContain("formats.Formats ", "io.minikafka.formats.");
     }
 
     @Test
@@ -154,10 +169,9 @@ final class CliProcessTest extends CliTestBase {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx64m",
                 "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Main.class.getName()));
+                "-XX:TieredStopAtLevel=1"));
+        command.addAll(javaOptions);
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
         command.addAll(List.of(args));
         ProcessBuilder builder = new ProcessBuilder(command).redirectInput(input);
         builder.environment().put("MINI_KAFKA_BOOTSTRAP", address());

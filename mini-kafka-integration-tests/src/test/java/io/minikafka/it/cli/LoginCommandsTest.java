@@ -54,6 +54,35 @@ final class LoginCommandsTest {
     }
 
     @Test
+    void aContextLogsInFromAnyFolder() throws Exception {
+        Path elsewhere = Files.createDirectory(folder.resolve("elsewhere"));
+        Files.writeString(folder.resolve("admin.properties"), """
+security.protocol=SASL_SSL
+ssl.truststore.location=data/broker-1/tls/broker.pem
+user=admin
+password=${file:data/broker-1/admin-password}
+""");
+
+        Ended added = run(
+                folder,
+                "",
+                "context",
+                "add",
+                "prod",
+                "-b",
+                TestBroker.addressOf(broker),
+                "--command-config",
+                "admin.properties");
+        Ended used = run(elsewhere, "", "topics", "list", "--context", "prod");
+
+        assertThat(added.status).as(added.output).isZero();
+        assertThat(used.status).as(used.output).isZero();
+        assertThat(run(elsewhere, "", "context", "list").output)
+                .contains("prod", "password")
+                .doesNotContain("admin");
+    }
+
+    @Test
     void elsewhereOneLoginIsEnough() throws Exception {
         Path elsewhere = Files.createDirectory(folder.resolve("elsewhere"));
         assertThat(run(elsewhere, "", "topics", "list"))

@@ -1,0 +1,150 @@
+package io.minikafka.cli.records;
+
+import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.failure.Failures;
+import io.minikafka.cli.schemas.ParsedSchemas;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.formats.FormatException;
+import io.minikafka.common.formats.SchemaId;
+import io.minikafka.common.formats.WireFormat;
+import io.minikafka.consumer.ConsumerRecord;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** Decodes keys and values for {@code consume}. It asks the registry only when a record names a schema. What it cannot decode stays as it is. */
+final class Decoder implements AutoCloseable {
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final int MAX_UNKNOWN = 10_000;
+    private static final int MAX_CACHED_BYTES = 4 << 20;
+
+    private final CommonOptions common;
+    private final InputWarnings warnings;
+    private final Map<SchemaId, ParsedSchemas.Found> known = new HashMap<>();
+    private final Set<SchemaId> unknown = new HashSet<>(); // since askedNanos
+    private long askedNanos = System.nanoTime();
+    private boolean isAway; // no registry has answered since askedNanos
+    private int cachedBytes;
+    private Session session; // null until a record names a schema
+    private ParsedSchemas schemas; // null until the broker has a registry
+
+    /**
+     * A key or value.
+     *
+     * @param bytes as they are stored; null for none
+     * @param json null if it is not decoded
+     * @param schemaId null if no schema has decoded it
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Data(byte[] bytes, String json, Integer schemaId) {
+        /** What a line shows. A UUID and the like need no quotes there. */
+        byte[] shown() {
+            return json == null
+                    ? bytes
+                    : (schemaId == null ? json.replace("\"", "") : json).getBytes(StandardCharsets.UTF_8);
+        }
+    }
+
+    Decoder(CommonOptions common, InputWarnings warnings) {
+        this.common = common;
+        this.warnings = warnings;
+    }
+
+    Data decode(ConsumerRecord<byte[], byte[]> record, WireFormat part, ValueType type) {
+        byte[] bytes = part == WireFormat.KEY ? record.key() : record.value();
+        if (bytes == null || type == ValueType.RAW) {
+            return new Data(bytes, null, null);
+        }
+        if (type != ValueType.AUTO) {
+            Optional<String> json = type.json(bytes);
+            if (json.isEmpty()) {
+                warn(record, part, "does not have the length of that type", "");
+            }
+            return new Data(bytes, json.orElse(null), null);
+        }
+        Optional<WireFormat.Framed> framed = part.read(bytes, record.headers());
+        Optional<ParsedSchemas.Found> found = framed.isEmpty() ? Optional.empty() : find(framed.get().schema);
+        try {
+            if (found.isPresent()) {
+                return new Data(
+                        bytes,
+                        found.get().schema().decode(framed.get().payload),
+                        found.get().id());
+            }
+        } catch (FormatException e) {
+            warn(record, part, "does not fit the schema with id " + found.get().id(), " (" + e.getMessage() + ")");
+        }
+        return new Data(bytes, null, null);
+    }
+
+    private void warn(ConsumerRecord<byte[], byte[]> record, WireFormat part, String cause, String detail) {
+        warnings.tell(
+                "the " + part.name().toLowerCase(Locale.ROOT) + " at " + record.topicPartition() + ":"
+                        + record.offset(),
+                cause,
+                detail + "; it and others like it are printed as they are");
+    }
+
+    private Optional<ParsedSchemas.Found> find(SchemaId id) {
+        if (known.containsKey(id)) {
+            return Optional.of(known.get(id));
+        }
+        if (System.nanoTime() - askedNanos > RETRY_NANOS || unknown.size() == MAX_UNKNOWN) {
+            askedNanos = System.nanoTime();
+            unknown.clear();
+            isAway = false;
+        }
+        if (isAway || unknown.contains(id)) {
+            return Optional.empty();
+        }
+        Optional<ParsedSchemas.Found> found = ask(id);
+        found.ifPresentOrElse(schema -> remember(id, schema), () -> unknown.add(id));
+        return found;
+    }
+
+    private Optional<ParsedSchemas.Found> ask(SchemaId id) {
+        try {
+            if (schemas == null) {
+                session = session == null ? new Session(common) : session;
+                session.getIfAllowed(session.admin().describeTopic(ParsedSchemas.TOPIC));
+                schemas = new ParsedSchemas(session);
+            }
+            return schemas.find(id);
+        } catch (CliException | BrokerException | FormatException e) {
+            CliException failure = Failures.of(e);
+            isAway = e instanceof CliException;
+            askedNanos = System.nanoTime();
+            if (failure.exitCode() != ExitCode.NOT_FOUND) {
+                warnings.tell(
+                        "the schema with " + id,
+                        "cannot be had",
+                        " (" + failure.getMessage() + "); its records are printed as they are");
+            }
+            return Optional.empty();
+        }
+    }
+
+    private void remember(SchemaId id, ParsedSchemas.Found found) {
+        if (cachedBytes > MAX_CACHED_BYTES) {
+            known.clear();
+            cachedBytes = 0;
+        }
+        cachedBytes += found.schema().textBytes();
+        known.put(id, found);
+    }
+
+    @Override
+    public void close() {
+        if (session != null) {
+            session.close();
+        }
+    }
+}

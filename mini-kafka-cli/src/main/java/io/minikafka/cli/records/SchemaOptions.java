@@ -1,0 +1,116 @@
+package io.minikafka.cli.records;
+
+import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.schemas.ParsedSchemas;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.formats.FormatException;
+import io.minikafka.common.formats.SchemaType;
+import io.minikafka.common.formats.WireFormat;
+import io.minikafka.common.record.Header;
+import io.minikafka.common.text.UserText;
+import io.minikafka.producer.ProducerRecord;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** The options with which {@code produce} encodes keys and values that are given as JSON. */
+final class SchemaOptions {
+    @Option(
+            names = "--schema",
+            description =
+                    "Reads each value as JSON, and encodes it with the latest schema of TOPIC-value. Blank lines are skipped.")
+    private boolean value;
+
+    @Option(names = "--key-schema", description = "The same for keys, with TOPIC-key. A string needs its quotes.")
+    private boolean key;
+
+    @Option(
+            names = "--message",
+            paramLabel = "NAME",
+            defaultValue = "",
+            description = "The Protobuf message of the values. Default: the first of the schema.")
+    private String message;
+
+    @Option(names = "--key-message", paramLabel = "NAME", defaultValue = "", description = "The same for keys.")
+    private String keyMessage;
+
+    /** @param found null to leave the bytes as they are */
+    private record Encoder(WireFormat part, String subject, ParsedSchemas.Found found, String message) {
+        byte[] encode(byte[] json, RecordSource.Place place) {
+            if (found == null || json == null) {
+                return json;
+            }
+            try {
+                if (!UserText.isUtf8Text(json)) {
+                    throw new FormatException("it is not JSON in UTF-8");
+                }
+                return WireFormat.write(
+                        found.id(), found.schema().encode(new String(json, StandardCharsets.UTF_8), message));
+            } catch (FormatException e) {
+                throw CliException.usage(
+                        place + " does not fit " + subject + ": " + e.getMessage(),
+                        "mini-kafka schemas show " + subject + " prints the schema");
+            }
+        }
+
+        /** Readers would believe such a header, and not the new prefix. */
+        boolean replaces(Header header) {
+            return found != null && header.key().equals(part.headerName());
+        }
+    }
+
+    boolean encodesValues() {
+        return value;
+    }
+
+    /** Gets the schemas from the registry, if any is needed. */
+    InputFormat.Reader encoding(InputFormat.Reader reader, CommonOptions common, String topic) {
+        if ((!message.isEmpty() && !value) || (!keyMessage.isEmpty() && !key)) {
+            throw CliException.usage("--message needs --schema, and --key-message needs --key-schema", "");
+        }
+        if (!key && !value) {
+            return reader;
+        }
+        try (Session session = new Session(common, AclOperation.WRITE)) {
+            ParsedSchemas schemas = new ParsedSchemas(session);
+            Encoder keys = encoder(WireFormat.KEY, topic + "-key", key ? schemas : null, keyMessage);
+            Encoder values = encoder(WireFormat.VALUE, topic + "-value", value ? schemas : null, message);
+            return (name, bytes) -> new Encoded(reader.open(name, bytes), keys, values);
+        }
+    }
+
+    private static Encoder encoder(WireFormat part, String subject, ParsedSchemas schemas, String message) {
+        ParsedSchemas.Found found = schemas == null ? null : schemas.latest(subject);
+        if (found != null && !message.isEmpty() && found.schema().type() != SchemaType.PROTOBUF) {
+            throw CliException.usage(
+                    "only Protobuf has messages, and " + subject + " is "
+                            + found.schema().type(),
+                    "");
+        }
+        return new Encoder(part, subject, found, message);
+    }
+
+    private record Encoded(RecordSource source, Encoder keys, Encoder values) implements RecordSource {
+        @Override
+        public Optional<ProducerRecord<byte[], byte[]>> next() throws IOException {
+            return source.next()
+                    .map(read -> new ProducerRecord<>(
+                            read.topic(),
+                            read.partition(),
+                            read.timestamp(),
+                            keys.encode(read.key(), place()),
+                            values.encode(read.value(), place()),
+                            read.headers().toList().stream()
+                                    .filter(header -> !keys.replaces(header) && !values.replaces(header))
+                                    .toList()));
+        }
+
+        @Override
+        public Place place() {
+            return source.place();
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package io.minikafka.cli.schemas;
+
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.common.schema.SchemaReference;
+import io.minikafka.common.schema.SchemaVersion;
+import io.minikafka.common.schema.SubjectSettings;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What an import has to do.
+ *
+ * @param steps a version is added after those to which it refers, and deleted before them
+ * @param settings those that change, by subject
+ */
+record ImportPlan(List<Step> steps, Map<String, SubjectSettings> settings) {
+    /** Adds a version, or soft-deletes it. */
+    record Step(SchemaVersion version, boolean isDelete) {}
+
+    /** Fails if the two contradict each other, or a reference leads nowhere. */
+    static ImportPlan of(Export wanted, Export present) {
+        requireAgreement(Stream.concat(present.versions().stream(), wanted.versions().stream())
+                .toList());
+        Map<String, SchemaVersion> there = new HashMap<>();
+        present.versions().forEach(one -> there.put(name(one), one));
+        Set<String> usable = new HashSet<>(there.keySet());
+        wanted.versions().forEach(one -> usable.remove(name(one)));
+        Set<String> referenced = wanted.versions().stream()
+                .flatMap(one -> one.schema.references.stream())
+                .map(to -> Versions.name(to.subject, to.version))
+                .collect(Collectors.toSet());
+        List<Step> steps = new ArrayList<>();
+        Deque<Step> last = new ArrayDeque<>();
+        for (SchemaVersion one : ordered(wanted.versions(), usable)) {
+            SchemaVersion before = there.put(name(one), one);
+            if (before == null) {
+                steps.add(new Step(one, false));
+            }
+            boolean toDelete = one.deleted && (before == null || !before.deleted);
+            if (toDelete && referenced.contains(name(one))) {
+                last.addFirst(new Step(one, true));
+            } else if (toDelete) {
+                steps.add(new Step(one, true)); // at once, since a later version may have the same schema
+            }
+        }
+        steps.addAll(last);
+        Map<String, SubjectSettings> settings = new TreeMap<>(wanted.settings());
+        settings.entrySet().removeIf(own -> {
+            SubjectSettings now = present.settings().getOrDefault(own.getKey(), SubjectSettings.NONE);
+            return own.getValue().or(now).equals(now);
+        });
+        return new ImportPlan(steps, settings);
+    }
+
+    private static void requireAgreement(List<SchemaVersion> all) {
+        Map<String, SchemaVersion> byName = new HashMap<>();
+        Map<Integer, SchemaVersion> byId = new HashMap<>();
+        for (SchemaVersion one : all) {
+            SchemaVersion sameName = byName.computeIfAbsent(name(one), name -> one);
+            if (sameName.id != one.id) {
+                throw refusal(one + " cannot be imported, because there is " + sameName);
+            }
+            SchemaVersion sameId = byId.computeIfAbsent(one.id, id -> one);
+            if (!sameId.schema.equals(one.schema)) {
+                throw refusal(one + " cannot be imported, because its id means another schema in " + sameId);
+            }
+        }
+    }
+
+    long deletes() {
+        return steps.stream().filter(Step::isDelete).count();
+    }
+
+    long adds() {
+        return steps.size() - deletes();
+    }
+
+    private static List<SchemaVersion> ordered(List<SchemaVersion> all, Set<String> there) {
+        List<SchemaVersion> ordered = new ArrayList<>();
+        for (List<SchemaVersion> waiting = all; !waiting.isEmpty(); ) {
+            Map<Boolean, List<SchemaVersion>> isReady = waiting.stream()
+                    .collect(
+                            Collectors.partitioningBy(one -> lacking(one, there).isEmpty()));
+            if (isReady.get(true).isEmpty()) {
+                throw refusal(waiting.get(0) + " has the reference "
+                        + lacking(waiting.get(0), there).orElseThrow() + ", which is missing or cannot be imported");
+            }
+            ordered.addAll(isReady.get(true));
+            isReady.get(true).forEach(one -> there.add(name(one)));
+            waiting = isReady.get(false);
+        }
+        return ordered;
+    }
+
+    private static Optional<SchemaReference> lacking(SchemaVersion one, Set<String> there) {
+        return one.schema.references.stream()
+                .filter(to -> !there.contains(Versions.name(to.subject, to.version)))
+                .findFirst();
+    }
+
+    private static String name(SchemaVersion one) {
+        return Versions.name(one.subject, one.version);
+    }
+
+    private static CliException refusal(String message) {
+        return new CliException(ExitCode.FAILED, message + "; nothing was changed", "");
+    }
+}

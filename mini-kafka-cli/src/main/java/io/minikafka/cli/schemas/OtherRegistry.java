@@ -1,0 +1,213 @@
+package io.minikafka.cli.schemas;
+
+import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.SafeText;
+import io.minikafka.common.config.References;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.rpc.Json;
+import io.minikafka.common.rpc.JsonObject;
+import io.minikafka.common.schema.Compatibility;
+import io.minikafka.common.schema.SchemaMode;
+import io.minikafka.common.schema.SubjectSettings;
+import io.minikafka.common.text.UserText;
+import io.minikafka.common.tls.TrustStore;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.TreeMap;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
+import picocli.CommandLine.Option;
+
+/** The options that name a registry with Confluent's REST API, and a client that only reads it. It follows no redirect. */
+final class OtherRegistry {
+    private static final String BASIC = "basic.auth.user.info";
+    private static final String BEARER = "bearer.auth.token";
+    private static final String TRUSTED = "ssl.truststore.location";
+
+    @Option(
+            names = "--from",
+            paramLabel = "URL",
+            description =
+                    "Reads the registry at this address, such as http://localhost:8081, and changes nothing there.")
+    private String url;
+
+    @Option(
+            names = "--from-config",
+            paramLabel = "FILE",
+            description = "File with what that registry needs: " + BASIC + "=USER:PASSWORD or " + BEARER + ", and "
+                    + TRUSTED + " for a certificate in PEM.")
+    private Path configFile;
+
+    private final Map<String, String> config = new HashMap<>();
+    private SSLContext tls; // null for the certificates that Java trusts
+    private int timeoutMs;
+
+    boolean isNamed() {
+        if (url == null && configFile != null) {
+            throw CliException.usage("--from-config needs --from", "");
+        }
+        return url != null;
+    }
+
+    Export read(CommonOptions common, PrintStream err) throws IOException, GeneralSecurityException {
+        if (!url.matches(
+                "(?i)https?://[\\w.:\\[\\]-]+(/[\\w.~%/-]*)?")) { // the text is not shown, since it may have a password
+            throw CliException.usage(
+                    "--from is not http://HOST:PORT or https://HOST:PORT, with or without a path",
+                    "user and password belong in the file of --from-config");
+        }
+        timeoutMs = (int) Math.min(common.timeoutMs(), Integer.MAX_VALUE);
+        if (configFile != null) {
+            configure();
+        }
+        Export export = new Export(new ArrayList<>(), new TreeMap<>());
+        try {
+            List<String> subjects = get("/subjects?deleted=true")
+                    .orElseThrow(() -> failure("/subjects", "it answers 404, so it is no schema registry"))
+                    .strings("body");
+            addSettings("", export);
+            for (String subject : subjects) {
+                if (subject.startsWith(":.")) {
+                    err.println(SafeText.of(
+                            "skipping " + subject + ": it is in a context of that registry, which has ids of its own"));
+                } else {
+                    addVersions(subject, export);
+                    addSettings(subject, export);
+                }
+            }
+        } catch (BrokerException e) {
+            throw new CliException(ExitCode.FAILED, url + ": " + e.getMessage(), "", e);
+        }
+        return export;
+    }
+
+    private void configure() throws IOException, GeneralSecurityException {
+        Properties read = UserText.readSettings(configFile);
+        for (String name : read.stringPropertyNames()) {
+            if (!List.of(BASIC, BEARER, TRUSTED).contains(name)) {
+                throw CliException.usage(
+                        "--from-config: " + configFile + " has " + name,
+                        "allowed: " + String.join(", ", BASIC, BEARER, TRUSTED));
+            }
+            config.put(name, read.getProperty(name).strip());
+        }
+        References.resolve(config);
+        if (!config.getOrDefault(BEARER, "").matches("\\p{Graph}*")) {
+            throw CliException.usage("--from-config: " + BEARER + " has a character that is not visible ASCII", "");
+        }
+        if (config.containsKey(TRUSTED)) {
+            tls = SSLContext.getInstance("TLS");
+            tls.init(
+                    null,
+                    new TrustStore(Path.of(config.get(TRUSTED)), TrustStore.PEM, "")
+                            .trustManagers()
+                            .getTrustManagers(),
+                    null);
+        }
+    }
+
+    private void addVersions(String subject, Export export) {
+        String path = "/subjects/" + encoded(subject) + "/versions";
+        List<Integer> live = get(path).map(answer -> answer.int32s("body")).orElse(List.of());
+        for (int number : require(path + "?deleted=true").int32s("body")) {
+            JsonObject version = require(path + "/" + number + "?deleted=true").object("body");
+            export.versions().add(Export.version(version.with("deleted", !live.contains(number))));
+        }
+    }
+
+    private void addSettings(String subject, Export export) {
+        String of = subject.isEmpty() ? "" : "/" + encoded(subject) + "?defaultToGlobal=false";
+        SubjectSettings own = new SubjectSettings(
+                get("/config" + of)
+                        .map(answer -> answer.object("body"))
+                        .filter(body -> body.has("compatibilityLevel"))
+                        .map(body -> body.oneOf("compatibilityLevel", Compatibility.class)),
+                get("/mode" + of)
+                        .map(answer -> answer.object("body"))
+                        .filter(body -> body.has("mode"))
+                        .map(body -> body.string("mode").equals("READONLY_OVERRIDE")
+                                ? SchemaMode.READONLY
+                                : body.oneOf("mode", SchemaMode.class)));
+        if (!own.equals(SubjectSettings.NONE)) {
+            export.settings().put(subject, own);
+        }
+    }
+
+    private static String encoded(String subject) {
+        return URLEncoder.encode(subject, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    private JsonObject require(String path) {
+        return get(path).orElseThrow(() -> failure(path, "it answers 404, although it has listed this"));
+    }
+
+    /** Returns the answer, which may be an array, as the field {@code body}; empty for a 404. */
+    private Optional<JsonObject> get(String path) {
+        try {
+            HttpURLConnection http = open(path);
+            int status = http.getResponseCode();
+            try (InputStream in =
+                    status < HttpURLConnection.HTTP_BAD_REQUEST ? http.getInputStream() : http.getErrorStream()) {
+                if (status == HttpURLConnection.HTTP_NOT_FOUND) {
+                    return Optional.empty();
+                }
+                if (status != HttpURLConnection.HTTP_OK) {
+                    boolean wantsLogin =
+                            status == HttpURLConnection.HTTP_UNAUTHORIZED || status == HttpURLConnection.HTTP_FORBIDDEN;
+                    throw failure(
+                            path,
+                            "it answers " + status + (wantsLogin ? "; --from-config names a file with a login" : ""));
+                }
+                byte[] wrapped =
+                        ("{\"body\":" + UserText.read("the answer", in) + "}").getBytes(StandardCharsets.UTF_8);
+                return Optional.of(Json.readTrustedObject(path, new ByteArrayInputStream(wrapped)));
+            }
+        } catch (IOException e) {
+            throw new CliException(
+                    ExitCode.UNREACHABLE, "cannot read " + path + " of " + url + ": " + e.getMessage(), "", e);
+        }
+    }
+
+    private HttpURLConnection open(String path) throws IOException {
+        HttpURLConnection http = (HttpURLConnection)
+                URI.create(url.replaceFirst("/+$", "") + path).toURL().openConnection();
+        http.setInstanceFollowRedirects(false);
+        http.setConnectTimeout(timeoutMs);
+        http.setReadTimeout(timeoutMs);
+        http.setRequestProperty("Accept", "application/vnd.schemaregistry.v1+json, application/json");
+        if (config.containsKey(BASIC)) {
+            http.setRequestProperty(
+                    "Authorization",
+                    "Basic "
+                            + Base64.getEncoder()
+                                    .encodeToString(config.get(BASIC).getBytes(StandardCharsets.UTF_8)));
+        } else if (config.containsKey(BEARER)) {
+            http.setRequestProperty("Authorization", "Bearer " + config.get(BEARER));
+        }
+        if (tls != null && http instanceof HttpsURLConnection https) {
+            https.setSSLSocketFactory(tls.getSocketFactory());
+        }
+        return http;
+    }
+
+    private CliException failure(String path, String reason) {
+        return new CliException(ExitCode.FAILED, "cannot read " + path + " of " + url + ": " + reason, "");
+    }
+}

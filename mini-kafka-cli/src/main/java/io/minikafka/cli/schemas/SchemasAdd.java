@@ -1,0 +1,147 @@
+package io.minikafka.cli.schemas;
+
+import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.Choice;
+import io.minikafka.cli.terminal.SafeText;
+import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.formats.SchemaType;
+import io.minikafka.common.rpc.JsonObject;
+import io.minikafka.common.schema.Schema;
+import io.minikafka.common.schema.SchemaReference;
+import io.minikafka.common.schema.SchemaVersion;
+import io.minikafka.common.text.UserText;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code schemas add}. */
+@Command(
+        name = "add",
+        description =
+                "Adds a schema as the next version of a subject, if it is compatible. The subjects of a topic are TOPIC-value and TOPIC-key.",
+        footer = "Example: mini-kafka schemas add orders-value order.avsc")
+public final class SchemasAdd implements Callable<Integer> {
+    private static final Map<String, SchemaType> ENDINGS =
+            Map.of("avsc", SchemaType.AVRO, "proto", SchemaType.PROTOBUF, "json", SchemaType.JSON);
+    private static final Pattern REFERENCE = Pattern.compile("([^=]+)=(.+):([^:]+)");
+
+    private final Streams streams;
+
+    @Mixin
+    private CommonOptions common;
+
+    @Parameters(index = "0", paramLabel = "SUBJECT", description = "The subject.")
+    private String subject;
+
+    @Parameters(index = "1", paramLabel = "FILE", description = "The file with the schema; - is standard input.")
+    private String file;
+
+    @Option(
+            names = "--type",
+            paramLabel = "TYPE",
+            description = "avro, protobuf or json. Default: by the ending .avsc, .proto or .json.")
+    private String type;
+
+    @Option(
+            names = "--reference",
+            paramLabel = "NAME=SUBJECT:VERSION",
+            description =
+                    "A schema that this one uses. NAME is the full name of the Avro type, the file in the import, or the address in the $ref. VERSION may be latest. May be repeated.")
+    private List<String> references = List.of();
+
+    @Option(
+            names = "--check",
+            description = "Only tests whether the schema is valid and compatible; the exit code is 1 if not.")
+    private boolean check;
+
+    public SchemasAdd(Streams streams) {
+        this.streams = streams;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        Versions.checked(subject);
+        Schema schema = new Schema(
+                type(),
+                InputFile.read(streams, file, UserText.MAX_BYTES),
+                references.stream().map(SchemasAdd::reference).toList());
+        try (Session session = new Session(common, check ? AclOperation.DESCRIBE : AclOperation.WRITE)) {
+            return check ? check(session, schema) : add(session, schema);
+        } catch (CliException e) {
+            if (e.getCause() instanceof BrokerException refusal
+                    && refusal.code() == ErrorCode.INVALID_SCHEMA
+                    && type == null) {
+                throw new CliException(
+                        e.exitCode(),
+                        e.getMessage(),
+                        file + " was read as " + schema.type + " because of its ending; --type chooses another",
+                        e);
+            }
+            throw e;
+        }
+    }
+
+    private int add(Session session, Schema schema) {
+        SchemaVersion added = session.get(session.admin().schemas().registerSchema(subject, schema));
+        if (common.json()) {
+            streams.out().json(added);
+        } else {
+            streams.out()
+                    .line(SafeText.of(
+                            "the schema is version " + added.version + " of " + subject + ", with id " + added.id));
+        }
+        return ExitCode.OK;
+    }
+
+    private int check(Session session, Schema schema) {
+        List<String> reasons = session.get(session.admin().schemas().checkSchema(subject, schema));
+        if (common.json()) {
+            streams.out()
+                    .json(JsonObject.EMPTY
+                            .with("subject", subject)
+                            .with("compatible", reasons.isEmpty())
+                            .with("reasons", reasons));
+        } else {
+            streams.out()
+                    .line(SafeText.of(
+                            "the schema is " + (reasons.isEmpty() ? "" : "not ") + "compatible with " + subject));
+            reasons.forEach(reason -> streams.out().line("  " + SafeText.of(reason)));
+        }
+        return reasons.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    private SchemaType type() {
+        if (type != null) {
+            return Choice.of("--type", type, SchemaType.class, "");
+        }
+        SchemaType byEnding =
+                ENDINGS.get(file.substring(file.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT));
+        if (byEnding == null) {
+            throw CliException.usage("'" + file + "' does not end in .avsc, .proto or .json", "--type says what it is");
+        }
+        return byEnding;
+    }
+
+    private static SchemaReference reference(String typed) {
+        Matcher parts = REFERENCE.matcher(typed);
+        if (!parts.matches()) {
+            throw CliException.usage(
+                    "--reference: '" + typed + "' is not NAME=SUBJECT:VERSION", "for example money.proto=money:1");
+        }
+        return new SchemaReference(parts.group(1), parts.group(2), Versions.number(parts.group(3)));
+    }
+}

@@ -1,0 +1,99 @@
+package io.minikafka.cli.schemas;
+
+import io.minikafka.admin.SchemaAdmin;
+import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.Confirmation;
+import io.minikafka.cli.terminal.SafeText;
+import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.rpc.JsonObject;
+import io.minikafka.common.schema.SchemaOption;
+import io.minikafka.common.schema.SchemaVersion;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code schemas delete}. */
+@Command(
+        name = "delete",
+        description =
+                "Soft-deletes a version, or all versions of a subject. They are hidden then, but their records can still be decoded.")
+public final class SchemasDelete implements Callable<Integer> {
+    private final Streams streams;
+
+    @Mixin
+    private CommonOptions common;
+
+    @Mixin
+    private Confirmation consent;
+
+    @Parameters(index = "0", paramLabel = "SUBJECT", description = "The subject.")
+    private String subject;
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "VERSION", description = "A number, or latest. Default: all.")
+    private String version;
+
+    @Option(
+            names = "--permanent",
+            description =
+                    "Deletes for good, also what is soft-deleted. Records with a schema that no other subject has cannot be decoded any more.")
+    private boolean permanent;
+
+    public SchemasDelete(Streams streams) {
+        this.streams = streams;
+    }
+
+    @Override
+    public Integer call() {
+        try (Session session = new Session(common, AclOperation.DELETE)) {
+            SchemaAdmin registry = session.admin().schemas();
+            List<SchemaVersion> found = version != null
+                    ? List.of(Versions.get(session, subject, Versions.number(version)))
+                    : Versions.await(
+                            session,
+                            subject,
+                            permanent
+                                    ? registry.listSchemas(Versions.checked(subject), SchemaOption.DELETED)
+                                    : registry.listSchemas(Versions.checked(subject)));
+            String what = (found.size() == 1 ? "version " : "versions ")
+                    + found.stream().map(one -> Integer.toString(one.version)).collect(Collectors.joining(", "))
+                    + " of " + subject;
+            if (!consent.isDryRun()) {
+                consent.ask(
+                        streams,
+                        "Delete " + what + (permanent ? " for good, although records may need the schema?" : "?"));
+                int number = version == null ? SchemaVersion.ALL : found.get(0).version;
+                if (!permanent || found.stream().anyMatch(one -> !one.deleted)) {
+                    session.get(registry.deleteSchemas(subject, number));
+                }
+                if (permanent) {
+                    session.get(registry.deleteSchemas(subject, number, SchemaOption.PERMANENT));
+                }
+            }
+            String done = permanent ? "deleted for good" : "soft-deleted";
+            if (common.json()) {
+                streams.out()
+                        .json(JsonObject.EMPTY
+                                .with("subject", subject)
+                                .with(
+                                        "versions",
+                                        found.stream()
+                                                .map(one -> (long) one.version)
+                                                .toList())
+                                .with("permanent", permanent)
+                                .with("dryRun", consent.isDryRun()));
+            } else {
+                streams.out()
+                        .line(SafeText.of(what
+                                + (consent.isDryRun() ? " would be " + done + "; nothing was changed" : " " + done)));
+            }
+        }
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,41 @@
+package io.minikafka.cli.schemas;
+
+import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.Streams;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code schemas export}. */
+@Command(
+        name = "export",
+        description =
+                "Prints all versions that this user may see, also soft-deleted ones, with their ids, guids and references, and all settings: one JSON object on each line.",
+        footer = "Example: mini-kafka schemas export > schemas.jsonl")
+public final class SchemasExport implements Callable<Integer> {
+    private final Streams streams;
+
+    @Mixin
+    private CommonOptions common;
+
+    @Mixin
+    private OtherRegistry other;
+
+    public SchemasExport(Streams streams) {
+        this.streams = streams;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        if (other.isNamed()) {
+            other.read(common, streams.err()).printTo(streams.out());
+            return ExitCode.OK;
+        }
+        try (Session session = new Session(common)) {
+            Export.of(session).printTo(streams.out());
+        }
+        return ExitCode.OK;
+    }
+}

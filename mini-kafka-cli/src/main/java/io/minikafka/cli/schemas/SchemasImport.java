@@ -1,0 +1,151 @@
+package io.minikafka.cli.schemas;
+
+import io.minikafka.admin.SchemaAdmin;
+import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.Amount;
+import io.minikafka.cli.terminal.Progress;
+import io.minikafka.cli.terminal.SafeText;
+import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.rpc.JsonObject;
+import io.minikafka.common.schema.SchemaMode;
+import io.minikafka.common.schema.SchemaOption;
+import io.minikafka.common.schema.SchemaVersion;
+import io.minikafka.common.schema.SubjectSettings;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code schemas import}. */
+@Command(
+        name = "import",
+        description =
+                "Adds the schemas of an export or of another registry with their versions, ids, guids and references, and takes over the settings. Changes nothing if an id or a version means another schema here. Skips what is there, so it can be run again.",
+        footer = "Example: mini-kafka schemas import --from http://localhost:8081")
+public final class SchemasImport implements Callable<Integer> {
+    private final Streams streams;
+
+    @Mixin
+    private CommonOptions common;
+
+    @Mixin
+    private OtherRegistry other;
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "FILE",
+            description = "What schemas export has printed, at most 128 MiB; - is standard input.")
+    private String file;
+
+    @Option(names = "--dry-run", description = "Shows what it would do, and changes nothing.")
+    private boolean dryRun;
+
+    public SchemasImport(Streams streams) {
+        this.streams = streams;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        if (other.isNamed() == (file != null)) {
+            throw CliException.usage("name either a file or --from", "- is standard input");
+        }
+        Export export = file == null
+                ? other.read(common, streams.err())
+                : Export.parse(InputFile.name(file), InputFile.read(streams, file, Export.MAX_BYTES));
+        try (Session session = new Session(common, AclOperation.WRITE)) {
+            SchemaAdmin registry = session.admin().schemas();
+            ImportPlan plan = ImportPlan.of(export, Export.of(session));
+            if (!dryRun) {
+                addVersions(session, plan);
+                plan.settings()
+                        .forEach(
+                                (subject, own) -> session.get(registry.alterSubject(subject, own, SchemaOption.FORCE)));
+            }
+            report(plan, export.versions().size() - plan.adds());
+        }
+        return ExitCode.OK;
+    }
+
+    /** Only the subjects that get versions are in the mode IMPORT, and only meanwhile. */
+    private void addVersions(Session session, ImportPlan plan) {
+        SchemaAdmin registry = session.admin().schemas();
+        Map<String, Optional<SchemaMode>> modes = new HashMap<>();
+        Progress progress = new Progress(streams);
+        try {
+            int done = 0;
+            for (ImportPlan.Step step : plan.steps()) {
+                SchemaVersion one = step.version();
+                modes.computeIfAbsent(
+                        one.subject,
+                        subject -> session.get(registry.alterSubject(
+                                        subject, SubjectSettings.of(SchemaMode.IMPORT), SchemaOption.FORCE))
+                                .mode
+                                .filter(mode ->
+                                        mode != SchemaMode.IMPORT)); // an import that was killed has left this one
+                take(session, step);
+                int count = ++done;
+                progress.show(() -> Progress.bar(count, plan.steps().size()));
+            }
+        } finally {
+            progress.clear();
+            modes.forEach((subject, mode) -> session.get(
+                    mode.isPresent()
+                            ? registry.alterSubject(subject, SubjectSettings.of(mode.get()))
+                            : registry.alterSubject(subject, SubjectSettings.NONE, SchemaOption.RESET_MODE)));
+        }
+    }
+
+    private void take(Session session, ImportPlan.Step step) {
+        SchemaAdmin registry = session.admin().schemas();
+        SchemaVersion one = step.version();
+        try {
+            if (step.isDelete()) {
+                session.get(registry.deleteSchemas(one.subject, one.version));
+                return;
+            }
+            SchemaVersion stored = session.get(registry.importSchema(one.subject, one.version, one.id, one.schema));
+            if (stored.id != one.id || stored.version != one.version) {
+                throw new CliException(ExitCode.FAILED, "the registry has this schema as " + stored, "");
+            }
+            if (!one.guid.isEmpty() && !one.guid.equals(stored.guid)) {
+                streams.err()
+                        .println(SafeText.of(one + " had the guid " + one.guid + " and has " + stored.guid
+                                + " here; records that name the old one cannot be decoded"));
+            }
+        } catch (CliException e) {
+            throw new CliException(
+                    e.exitCode(),
+                    one + ": " + e.getMessage(),
+                    "what came before it is imported, and another import skips that",
+                    e);
+        }
+    }
+
+    private void report(ImportPlan plan, long skipped) {
+        if (common.json()) {
+            streams.out()
+                    .json(JsonObject.EMPTY
+                            .with("imported", plan.adds())
+                            .with("deleted", plan.deletes())
+                            .with("skipped", skipped)
+                            .with("settings", (long) plan.settings().size())
+                            .with("dryRun", dryRun));
+            return;
+        }
+        plan.settings().forEach((subject, own) -> streams.out().line(SafeText.of(Export.describe(subject, own))));
+        streams.out()
+                .line(Amount.count(plan.adds(), "version")
+                        + (dryRun ? " would be imported" : " imported")
+                        + (plan.deletes() > 0 ? ", " + plan.deletes() + " soft-deleted as in the source" : "")
+                        + (skipped > 0 ? ", " + skipped + " already there" : "")
+                        + (dryRun ? "; nothing was changed" : ""));
+    }
+}

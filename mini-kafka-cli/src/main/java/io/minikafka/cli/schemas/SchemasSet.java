@@ -1,0 +1,97 @@
+package io.minikafka.cli.schemas;
+
+import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.Choice;
+import io.minikafka.cli.terminal.SafeText;
+import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.schema.Compatibility;
+import io.minikafka.common.schema.SchemaMode;
+import io.minikafka.common.schema.SchemaOption;
+import io.minikafka.common.schema.SubjectSettings;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code schemas set}. */
+@Command(
+        name = "set",
+        description =
+                "Changes the compatibility or the mode of a subject, or the global ones, and prints what holds then.",
+        footer = "Example: mini-kafka schemas set orders-value --compatibility full")
+public final class SchemasSet implements Callable<Integer> {
+    private static final String DEFAULT = "default";
+
+    private final Streams streams;
+
+    @Mixin
+    private CommonOptions common;
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "SUBJECT",
+            description = "Default: the global settings, which hold for subjects without their own.")
+    private String subject;
+
+    @Option(
+            names = "--compatibility",
+            paramLabel = "LEVEL",
+            description =
+                    "backward (a new version reads what the latest wrote), forward (the reverse), full (both), each also with _transitive (against all versions), or none. default removes the setting.")
+    private String compatibility;
+
+    @Option(
+            names = "--mode",
+            paramLabel = "MODE",
+            description = "readwrite, readonly or import. default removes the setting.")
+    private String mode;
+
+    @Option(names = "--force", description = "Sets the mode import although there are versions.")
+    private boolean force;
+
+    public SchemasSet(Streams streams) {
+        this.streams = streams;
+    }
+
+    @Override
+    public Integer call() {
+        String name = subject == null ? "" : Versions.checked(subject);
+        SubjectSettings wanted = new SubjectSettings(
+                chosen("--compatibility", compatibility, Compatibility.class),
+                chosen("--mode", mode, SchemaMode.class));
+        SchemaOption[] options = Stream.of(
+                        force ? SchemaOption.FORCE : null,
+                        DEFAULT.equalsIgnoreCase(compatibility) ? SchemaOption.RESET_COMPATIBILITY : null,
+                        DEFAULT.equalsIgnoreCase(mode) ? SchemaOption.RESET_MODE : null)
+                .filter(Objects::nonNull)
+                .toArray(SchemaOption[]::new);
+        try (Session session = new Session(common, AclOperation.ALTER_CONFIGS)) {
+            if (compatibility != null || mode != null) {
+                session.get(session.admin().schemas().alterSubject(name, wanted, options));
+            }
+            Map<String, SubjectSettings> all =
+                    session.get(session.admin().schemas().describeSubjects());
+            SubjectSettings now = all.getOrDefault(name, SubjectSettings.NONE).or(all.get(""));
+            if (common.json()) {
+                streams.out().json(Export.line(name, now));
+            } else {
+                streams.out().line(SafeText.of(Export.describe(name, now)));
+            }
+        }
+        return ExitCode.OK;
+    }
+
+    private static <E extends Enum<E>> Optional<E> chosen(String option, String typed, Class<E> type) {
+        return Optional.ofNullable(typed)
+                .filter(word -> !word.equalsIgnoreCase(DEFAULT))
+                .map(word -> Choice.of(option, word, type, ", " + DEFAULT));
+    }
+}

@@ -1,0 +1,66 @@
+package io.minikafka.cli.schemas;
+
+import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.SafeText;
+import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.schema.SchemaVersion;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code schemas show}. */
+@Command(name = "show", description = "Prints the text of a schema. With --json, also its id, guid and references.")
+public final class SchemasShow implements Callable<Integer> {
+    private final Streams streams;
+
+    @Mixin
+    private CommonOptions common;
+
+    @Parameters(index = "0", arity = "0..1", paramLabel = "SUBJECT", description = "The subject.")
+    private String subject;
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "VERSION",
+            defaultValue = "latest",
+            description = "Default: ${DEFAULT-VALUE}.")
+    private String version;
+
+    @Option(names = "--id", paramLabel = "N", description = "Finds the schema by its id instead.")
+    private Integer id;
+
+    public SchemasShow(Streams streams) {
+        this.streams = streams;
+    }
+
+    @Override
+    public Integer call() {
+        if ((subject == null) == (id == null)) {
+            throw CliException.usage("name either a subject or --id", "mini-kafka schemas list shows both");
+        }
+        int number = Versions.number(version);
+        try (Session session = new Session(common)) {
+            SchemaVersion found = id == null
+                    ? Versions.get(session, subject, number)
+                    : session.get(session.admin().schemas().getSchemaById(id));
+            if (common.json()) {
+                streams.out().json(found);
+                return ExitCode.OK;
+            }
+            if (streams.terminals().err()) {
+                streams.err()
+                        .println(SafeText.of(found + ", " + found.schema.type + (found.deleted ? ", deleted" : "")));
+                found.schema.references.forEach(
+                        reference -> streams.err().println(SafeText.of("reference " + reference)));
+            }
+            Versions.lines(found.schema).forEach(line -> Versions.print(streams.out(), line));
+        }
+        return ExitCode.OK;
+    }
+}

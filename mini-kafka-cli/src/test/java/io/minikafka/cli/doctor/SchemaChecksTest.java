@@ -1,0 +1,26 @@
+package io.minikafka.cli.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minikafka.common.api.DescribeSubjects;
+import io.minikafka.common.schema.SchemaMode;
+import io.minikafka.common.schema.SubjectSettings;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class SchemaChecksTest {
+    @Test
+    void aJumpOfTheIdsAndAnUnfinishedImportAreExplained() {
+        DescribeSubjects.Result described = new DescribeSubjects.Result(
+                SubjectSettings.DEFAULTS, Map.of("orders-value", SubjectSettings.of(SchemaMode.IMPORT)), 41);
+
+        List<Finding> findings = SchemaChecks.of(List.of(), described);
+
+        assertThat(findings)
+                .extracting(Finding::level)
+                .containsExactly(Finding.Level.OK, Finding.Level.WARN, Finding.Level.WARN);
+        assertThat(findings.get(1).found()).startsWith("the ids jumped after 41, because __schemas has lost records");
+        assertThat(findings.get(2).found()).startsWith("orders-value is in the mode IMPORT");
+    }
+}
