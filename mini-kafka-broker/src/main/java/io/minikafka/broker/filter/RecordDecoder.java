@@ -1,9 +1,11 @@
 package io.minikafka.broker.filter;
 
+import io.minikafka.broker.schema.KnownSchema;
+import io.minikafka.broker.schema.SchemaLookup;
+import io.minikafka.broker.security.Access;
 import io.minikafka.common.api.DecodeRecords;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.formats.FormatException;
-import io.minikafka.common.formats.ParsedSchema;
 import io.minikafka.common.formats.SchemaId;
 import io.minikafka.common.formats.WireFormat;
 import io.minikafka.common.record.RecordCursor;
@@ -14,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Decodes keys and values that name a schema, for one client. It never waits: its methods throw {@link SchemaPending}, and a
@@ -24,10 +27,10 @@ import java.util.function.Function;
 public final class RecordDecoder {
     private static final int MAX_REMEMBERED = 8;
 
-    private final Function<SchemaId, CompletableFuture<Optional<ParsedSchema>>> schemas;
+    private final Function<SchemaId, CompletableFuture<Optional<KnownSchema>>> schemas;
 
     /** So what a caller has waited for is there when it comes back, however late. */
-    private final Map<SchemaId, CompletableFuture<Optional<ParsedSchema>>> remembered = new HashMap<>();
+    private final Map<SchemaId, CompletableFuture<Optional<KnownSchema>>> remembered = new HashMap<>();
 
     /** A schema is being looked up. The caller tries the record again after that. There is no stack trace. */
     public static final class SchemaPending extends RuntimeException {
@@ -47,8 +50,19 @@ public final class RecordDecoder {
     }
 
     /** @param schemas empty for a schema that is unknown, or that the client may not read */
-    public RecordDecoder(Function<SchemaId, CompletableFuture<Optional<ParsedSchema>>> schemas) {
+    RecordDecoder(Function<SchemaId, CompletableFuture<Optional<KnownSchema>>> schemas) {
         this.schemas = schemas;
+    }
+
+    /**
+     * Decodes with the schemas that the client may read.
+     *
+     * @param registry called only for a record that names a schema; null if there is none
+     */
+    public static RecordDecoder of(Supplier<SchemaLookup> registry, Supplier<Access> client) {
+        return new RecordDecoder(id -> registry == null
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : registry.get().known(client.get(), id));
     }
 
     /** Has the next records ask again, since schemas and permissions change. */
@@ -84,22 +98,17 @@ public final class RecordDecoder {
         try {
             return (isKey ? WireFormat.KEY : WireFormat.VALUE)
                     .read(stored, record.headers())
-                    .flatMap(framed -> schema(framed.schema)
-                            .map(schema -> new DecodeRecords.Part(
-                                    framed.schema.id(),
-                                    schema.type(),
-                                    Optional.empty(),
-                                    schema.decode(framed.payload))));
+                    .flatMap(framed -> schema(framed.schema).map(schema -> schema.decode(framed.payload)));
         } catch (FormatException e) { // it only looks as if it had this schema
             return Optional.empty();
         }
     }
 
-    private Optional<ParsedSchema> schema(SchemaId id) {
+    private Optional<KnownSchema> schema(SchemaId id) {
         if (remembered.size() >= MAX_REMEMBERED && !remembered.containsKey(id)) {
             forget();
         }
-        CompletableFuture<Optional<ParsedSchema>> lookup = remembered.computeIfAbsent(id, schemas);
+        CompletableFuture<Optional<KnownSchema>> lookup = remembered.computeIfAbsent(id, schemas);
         if (!lookup.isDone()) {
             throw new SchemaPending(lookup);
         }

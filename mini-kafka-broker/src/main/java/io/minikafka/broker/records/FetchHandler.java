@@ -8,6 +8,7 @@ import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.Offload;
 import io.minikafka.broker.request.WaitingFetch;
+import io.minikafka.broker.schema.SchemaLookup;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
@@ -21,9 +22,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * {@code fetch}: answers at once if there are enough records or an error. Otherwise the request waits. Making records in
@@ -38,6 +39,7 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
     private final Offload offload;
     private final LongSupplier nanos;
     private final Handler<Fetch.Request, Fetch.Result> followers;
+    private final Supplier<SchemaLookup> schemas;
 
     /** @param followers serves the other brokers of a cluster */
     FetchHandler(
@@ -45,7 +47,9 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
             JsonRecords jsonRecords,
             Offload offload,
             LongSupplier nanos,
-            Handler<Fetch.Request, Fetch.Result> followers) {
+            Handler<Fetch.Request, Fetch.Result> followers,
+            Supplier<SchemaLookup> schemas) {
+        this.schemas = schemas;
         this.followers = followers;
         this.topics = topics;
         this.jsonRecords = jsonRecords;
@@ -96,10 +100,7 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
             offload.run(
                     exchange,
                     Cost.FEW_RECORDS,
-                    () -> search(
-                            request,
-                            exchange,
-                            new RecordDecoder(id -> CompletableFuture.completedFuture(Optional.empty()))));
+                    () -> search(request, exchange, RecordDecoder.of(schemas, exchange.client()::access)));
             return;
         }
         offload.run(exchange, Cost.ofRecords(fetched.bytes()), () -> {

@@ -3,6 +3,7 @@ package io.minikafka.broker.records;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.HandlerSet;
+import io.minikafka.broker.schema.SchemaLookup;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.topic.Topics;
 import io.minikafka.broker.transaction.TransactionEntry;
@@ -12,6 +13,7 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.time.InstantSource;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** The methods that write and read records: {@code produce}, {@code fetch}, {@code listOffsets}. */
 public final class RecordHandlers implements HandlerSet {
@@ -21,6 +23,7 @@ public final class RecordHandlers implements HandlerSet {
     private final TransactionEntry coordinator;
     private final RecordLimits limits;
     private final InstantSource clock;
+    private Supplier<SchemaLookup> schemas; // null without a registry
     private Handler<Fetch.Request, Fetch.Result> followers = (request, exchange) -> exchange.fail(
             new BrokerException(ErrorCode.INVALID_PARAMS, "params.replica is there; this broker is in no cluster"));
 
@@ -54,6 +57,12 @@ public final class RecordHandlers implements HandlerSet {
         return this;
     }
 
+    /** Searches decode records with these. */
+    public RecordHandlers withSchemas(Supplier<SchemaLookup> lookup) {
+        schemas = lookup;
+        return this;
+    }
+
     @Override
     public void addTo(Dispatcher dispatcher) {
         JsonRecords json = new JsonRecords(limits.maxAnswerBytes(), limits.responseCapacity());
@@ -69,7 +78,8 @@ public final class RecordHandlers implements HandlerSet {
                                 limits.autoCreateTopics()))
                 .with(
                         ApiMethod.FETCH,
-                        new FetchHandler(registry, json, dispatcher.offload(), dispatcher.requests()::nanos, followers))
+                        new FetchHandler(
+                                registry, json, dispatcher.offload(), dispatcher.requests()::nanos, followers, schemas))
                 .with(ApiMethod.LIST_OFFSETS, new ListOffsetsHandler(new OffsetLookup(registry), dispatcher.offload()));
     }
 }

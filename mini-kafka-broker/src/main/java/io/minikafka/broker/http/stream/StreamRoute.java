@@ -14,6 +14,7 @@ import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.Responder;
+import io.minikafka.broker.schema.SchemaLookup;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
@@ -31,8 +32,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** {@code GET /topics/{t}/stream}. Limits the number of streams of all connections together. */
@@ -49,6 +50,7 @@ public final class StreamRoute implements RouteHandler {
     private final LongSupplier nanoTime;
     private final StreamLimiter limiter;
     private final StreamHeap heap = new StreamHeap(HeapBudgets.STREAMS.bytes());
+    private Supplier<SchemaLookup> schemas; // null without a registry
 
     /** Every request for a stream passes {@code dispatcher}, as all other requests for records do. */
     public StreamRoute(Dispatcher dispatcher, TopicRegistry topics, HttpConfig config, LongSupplier nanoTime) {
@@ -57,6 +59,12 @@ public final class StreamRoute implements RouteHandler {
         this.config = config;
         this.nanoTime = nanoTime;
         this.limiter = new StreamLimiter(config.maxStreams());
+    }
+
+    /** Searches decode records with these. */
+    public StreamRoute withSchemas(Supplier<SchemaLookup> registry) {
+        schemas = registry;
+        return this;
     }
 
     /**
@@ -190,12 +198,7 @@ public final class StreamRoute implements RouteHandler {
                 call.attach(stream);
                 boolean isPlain = !request.isSearch() && !request.decode();
                 stream.start(
-                        tails,
-                        isPlain
-                                ? null
-                                : new StreamFilter(
-                                        request,
-                                        new RecordDecoder(id -> CompletableFuture.completedFuture(Optional.empty()))));
+                        tails, isPlain ? null : new StreamFilter(request, RecordDecoder.of(schemas, client::access)));
                 permit.started(() -> call.onLoop(stream::drain));
                 if (call.isDraining()) { // the broker has begun to stop during the search
                     stream.drain();
