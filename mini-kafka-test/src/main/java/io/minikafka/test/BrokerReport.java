@@ -30,8 +30,8 @@ final class BrokerReport {
             return line("There is no topic " + name + "; there are: "
                     + (others.isEmpty() ? "none" : String.join(", ", others)));
         }
-        List<TestRecord> records =
-                StoredRecords.of(broker.registry().topics(Access.BROKER).get(name));
+        List<TestRecord> records = new StoredRecords(broker)
+                .of(broker.registry().topics(Access.BROKER).get(name));
         line("Topic " + name + " has " + counted(records.size(), "record") + " in " + counted(partitions, "partition")
                 + (records.size() > MAX_RECORDS ? ", the last:" : ""));
         records.stream().skip(Math.max(0, records.size() - MAX_RECORDS)).forEach(record -> line("  " + record));

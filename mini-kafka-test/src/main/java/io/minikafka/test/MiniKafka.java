@@ -2,8 +2,11 @@ package io.minikafka.test;
 
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Topics;
+import io.minikafka.common.formats.SchemaType;
+import io.minikafka.common.schema.Schema;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -68,6 +71,32 @@ public final class MiniKafka implements AutoCloseable {
         return "127.0.0.1:" + broker.address().getPort();
     }
 
+    /** The address of the broker's schema registry, for {@code schema.registry.url}. */
+    public String schemaRegistryUrl() {
+        return new TestSchemas(broker).url();
+    }
+
+    /**
+     * Adds a version to a subject, unless it has the schema, and returns the schema's id. Schemas stay from one test to the next. A name
+     * in quotes, a union, and a schema with a record, enum or fixed are Avro, unless they have {@code $schema}. Other JSON is a JSON
+     * Schema, and the rest is Protobuf.
+     *
+     * @throws IllegalStateException if the schema is invalid or incompatible
+     */
+    public int registerSchema(String subject, String text) {
+        return registerSchema(subject, TestSchemas.typeOf(text).name(), text);
+    }
+
+    /** The same for a schema of the type {@code AVRO}, {@code PROTOBUF} or {@code JSON}. */
+    public int registerSchema(String subject, String type, String text) {
+        SchemaType known = Arrays.stream(SchemaType.values())
+                .filter(one -> one.name().equals(type))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "the type of a schema is " + type + "; allowed: " + Arrays.toString(SchemaType.values())));
+        return new TestSchemas(broker).register(subject, new Schema(known, text));
+    }
+
     /**
      * Properties for any Kafka client. Keys and values are text, and consumers read topics from the beginning. Kafka
      * Streams commits often and begins without state.
@@ -76,7 +105,10 @@ public final class MiniKafka implements AutoCloseable {
      */
     public Properties properties(String... namesAndValues) {
         return TestSettings.ofClients(
-                bootstrapServers(), folder.newStreamsState().toString(), namesAndValues);
+                bootstrapServers(),
+                schemaRegistryUrl(),
+                folder.newStreamsState().toString(),
+                namesAndValues);
     }
 
     /** Creates a topic with one partition. */

@@ -6,6 +6,7 @@ import io.minikafka.broker.BrokerState;
 import io.minikafka.broker.clock.TestClock;
 import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.group.GroupCoordinator;
+import io.minikafka.broker.schema.SchemaLookup;
 import io.minikafka.broker.topic.ConfigViews;
 import io.minikafka.broker.topic.GroupChanges;
 import io.minikafka.broker.topic.TopicRegistry;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 
 /**
  * The broker of a test. It can end and start again, at the same port and with the same records.
@@ -165,6 +167,10 @@ final class RunningBroker implements AutoCloseable {
 
     BrokerQueues queues() {
         return new BrokerQueues(state(), clock);
+    }
+
+    Supplier<SchemaLookup> schemas() {
+        return state().schemas();
     }
 
     ConfigViews configs() {

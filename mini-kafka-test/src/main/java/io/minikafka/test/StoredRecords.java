@@ -13,13 +13,17 @@ import java.util.List;
 final class StoredRecords {
     private static final int READ_BYTES = 1 << 20;
 
-    private StoredRecords() {}
+    private final TestSchemas schemas;
+
+    StoredRecords(RunningBroker broker) {
+        this.schemas = new TestSchemas(broker);
+    }
 
     /** A record, and the highest timestamp of its partition up to it, so that a sort keeps the order of each partition. */
     private record Placed(TestRecord record, long atMs) {}
 
     /** All records, in the order of their timestamps where they are in different partitions. */
-    static List<TestRecord> of(List<Partition> partitions) {
+    List<TestRecord> of(List<Partition> partitions) {
         List<Placed> records = new ArrayList<>();
         partitions.forEach(partition -> read(partition, records));
         return records.stream()
@@ -28,7 +32,7 @@ final class StoredRecords {
                 .toList();
     }
 
-    private static void read(Partition partition, List<Placed> records) {
+    private void read(Partition partition, List<Placed> records) {
         long end = partition.highWatermark();
         long offset = partition.logStartOffset();
         long atMs = Long.MIN_VALUE;
@@ -45,7 +49,7 @@ final class StoredRecords {
         }
     }
 
-    private static long read(Partition partition, long from, RecordBatch batch, long latestMs, List<Placed> records) {
+    private long read(Partition partition, long from, RecordBatch batch, long latestMs, List<Placed> records) {
         long atMs = latestMs;
         try (RecordCursor record = batch.records()) {
             while (record.next()) {
@@ -53,7 +57,7 @@ final class StoredRecords {
                     atMs = Math.max(atMs, record.timestamp());
                     records.add(new Placed(
                             new TestRecord(
-                                    partition.id().topic(), partition.id().partition(), record),
+                                    partition.id().topic(), partition.id().partition(), record, schemas),
                             atMs));
                 }
             }

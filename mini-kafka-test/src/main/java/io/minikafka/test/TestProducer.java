@@ -28,7 +28,8 @@ final class TestProducer {
 
     TestProducer(RunningBroker broker) {
         this.broker = broker;
-        this.writer = new BatchWriter(MAX_BYTES, broker.clock(), Runnable::run, Runnable::run, Long.MAX_VALUE);
+        this.writer = new BatchWriter(MAX_BYTES, broker.clock(), Runnable::run, Runnable::run, Long.MAX_VALUE)
+                .withSchemas(() -> broker.schemas().get());
     }
 
     void send(String topic, byte[] key, byte[] value, Map<String, String> headers) {
@@ -39,11 +40,9 @@ final class TestProducer {
         batch.append(System.currentTimeMillis(), key, value, all); // as a client: it does not know the broker's time
         try {
             Partition partition = partition(topic, key);
-            writer.write(
-                    Runnable::run,
+            writer.writeBlocking(
                     partition,
-                    batch.build(RecordBatch.NO_PRODUCER_ID, RecordBatch.NO_PRODUCER_EPOCH, RecordBatch.NO_SEQUENCE),
-                    writer.newBudget());
+                    batch.build(RecordBatch.NO_PRODUCER_ID, RecordBatch.NO_PRODUCER_EPOCH, RecordBatch.NO_SEQUENCE));
         } catch (BrokerException e) {
             throw Answers.refused(e);
         }

@@ -1,5 +1,6 @@
 package io.minikafka.test;
 
+import io.minikafka.common.formats.WireFormat;
 import io.minikafka.common.record.Header;
 import io.minikafka.common.record.RecordCursor;
 import java.nio.charset.StandardCharsets;
@@ -9,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A record of a topic. Text is read as UTF-8. Immutable, unless somebody writes into its byte arrays. */
+/** A record of a topic. Text is read as UTF-8; a key or value with the id of a schema is decoded to JSON. Immutable, unless somebody writes into its byte arrays. */
 public final class TestRecord {
     private final String topic;
     private final int partition;
@@ -18,8 +19,10 @@ public final class TestRecord {
     private final byte[] key;
     private final byte[] value;
     private final List<Header> headers;
+    private final String keyText;
+    private final String valueText;
 
-    TestRecord(String topic, int partition, RecordCursor record) {
+    TestRecord(String topic, int partition, RecordCursor record, TestSchemas schemas) {
         this.topic = topic;
         this.partition = partition;
         this.offset = record.offset();
@@ -27,20 +30,22 @@ public final class TestRecord {
         this.key = record.key();
         this.value = record.value();
         this.headers = record.headers();
+        this.keyText = schemas.text(WireFormat.KEY, key, headers);
+        this.valueText = schemas.text(WireFormat.VALUE, value, headers);
     }
 
-    private static String text(byte[] bytes) {
+    static String text(byte[] bytes) {
         return bytes == null ? null : new String(bytes, StandardCharsets.UTF_8);
     }
 
     /** Null if the record has none. */
     public String key() {
-        return text(key);
+        return keyText;
     }
 
     /** Null if the record has none, which deletes its key from a compacted topic. */
     public String value() {
-        return text(value);
+        return valueText;
     }
 
     /** The key as it was sent; null if the record has none. */

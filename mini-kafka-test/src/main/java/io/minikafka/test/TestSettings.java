@@ -67,7 +67,8 @@ final class TestSettings {
     }
 
     /** For all clients: producers, consumers and Kafka Streams each ignore what is for the others. */
-    static Properties ofClients(String bootstrapServers, String streamsFolder, String[] namesAndValues) {
+    static Properties ofClients(
+            String bootstrapServers, String registryUrl, String streamsFolder, String[] namesAndValues) {
         Properties properties = new Properties();
         properties.putAll(Map.of(
                 "bootstrap.servers", bootstrapServers,
@@ -80,6 +81,7 @@ final class TestSettings {
                 "auto.offset.reset", "earliest",
                 "commit.interval.ms", "100",
                 "state.dir", streamsFolder));
+        properties.put("schema.registry.url", registryUrl);
         properties.putAll(pairs(namesAndValues));
         return properties;
     }

@@ -28,7 +28,7 @@ public final class TestTopic {
             throw new AssertionError(
                     kafka.report("records() of topic " + name + ":").withTopic(name));
         }
-        return StoredRecords.of(partitions);
+        return new StoredRecords(kafka.broker()).of(partitions);
     }
 
     /**
@@ -80,7 +80,7 @@ public final class TestTopic {
                         return Optional.empty();
                     }
                     readUpTo[0] = end;
-                    return wanted.apply(StoredRecords.of(partitions));
+                    return wanted.apply(new StoredRecords(kafka.broker()).of(partitions));
                 },
                 () -> kafka.report(call + " of topic " + name + ": " + Await.limitText() + " later they are not there.")
                         .withTopic(name)
