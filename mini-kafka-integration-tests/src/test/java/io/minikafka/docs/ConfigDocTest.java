@@ -9,6 +9,7 @@ import io.minikafka.broker.topic.TopicConfig;
 import io.minikafka.common.client.ClientConfig;
 import io.minikafka.common.config.ConfigTable;
 import io.minikafka.common.config.Key;
+import io.minikafka.common.serialization.SchemaSettings;
 import io.minikafka.consumer.ConsumerConfig;
 import io.minikafka.consumer.ShareConsumerConfig;
 import io.minikafka.producer.ProducerConfig;
@@ -24,7 +25,7 @@ final class ConfigDocTest {
             # Settings
 
             This file is made from the tables in the code (`BrokerConfig.KEYS`, `TopicConfig.KEYS`, `GroupConfigKeys.ALL`, `ClientConfig.KEYS`,
-            `ProducerConfig.KEYS`, `ConsumerConfig.KEYS`, `ShareConsumerConfig.KEYS`, `AdminConfig.KEYS`); a test fails where it differs. Do not edit it. To write it anew:
+            `ProducerConfig.KEYS`, `ConsumerConfig.KEYS`, `ShareConsumerConfig.KEYS`, `AdminConfig.KEYS`, `SchemaSettings.KEYS`); a test fails where it differs. Do not edit it. To write it anew:
 
                 mvn -B -pl mini-kafka-integration-tests -am test -Dtest=ConfigDocTest \\
                     -Dsurefire.failIfNoSpecifiedTests=false -Dminikafka.writeDocs=true
@@ -63,7 +64,11 @@ final class ConfigDocTest {
                 + chapter("Producer", "", without(ClientConfig.KEYS, ProducerConfig.KEYS))
                 + chapter("Consumer", "", without(ClientConfig.KEYS, ConsumerConfig.KEYS))
                 + chapter("Share consumer", "", without(ClientConfig.KEYS, ShareConsumerConfig.KEYS))
-                + chapter("Admin client", "", without(ClientConfig.KEYS, AdminConfig.KEYS));
+                + chapter("Admin client", "", without(ClientConfig.KEYS, AdminConfig.KEYS))
+                + chapter(
+                        "Serializers for schemas",
+                        "Settings of a producer or consumer, for the [classes](clients.md#avro-protobuf-and-json-schema) of `mini-kafka-serializers`.",
+                        SchemaSettings.KEYS);
 
         if (Boolean.getBoolean("minikafka.writeDocs")) {
             Files.createDirectories(Papers.file("docs"));
