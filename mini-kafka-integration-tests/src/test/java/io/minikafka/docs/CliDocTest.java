@@ -134,7 +134,7 @@ final class CliDocTest {
         }
         String name = command.getCommandSpec().qualifiedName().replaceFirst("^mini-kafka ", "");
         text.append("\n").append(level).append(" ").append(name).append("\n\n");
-        if (command.getCommandSpec().findOption("--bootstrap-server") != null) {
+        if (command.getCommandSpec().findOption("--context") != null) {
             common.forEach(option -> hide(command.getCommandSpec(), option.longestName()));
         }
         appendLines(command.getUsageMessage(), text);

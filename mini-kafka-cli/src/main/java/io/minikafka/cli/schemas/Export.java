@@ -45,13 +45,13 @@ record Export(List<SchemaVersion> versions, Map<String, SubjectSettings> setting
             try {
                 if (!lines.get(i).isBlank()) {
                     export.add(Json.readObject(
-                            "line " + (i + 1),
-                            new ByteArrayInputStream(lines.get(i).getBytes(StandardCharsets.UTF_8))));
+                            "object", new ByteArrayInputStream(lines.get(i).getBytes(StandardCharsets.UTF_8))));
                 }
             } catch (BrokerException e) {
                 throw new CliException(
                         ExitCode.USAGE,
-                        name + ": " + e.getMessage() + "; nothing was changed",
+                        name + ", line " + (i + 1) + ": " + e.getMessage().replace("(line 1, ", "(")
+                                + "; nothing was changed",
                         "mini-kafka schemas export writes such a file, with one object on each line",
                         e);
             }

@@ -52,7 +52,7 @@ final class CliProcessTest extends CliTestBase {
     @Test
     void plainRecordsLoadNoFormat() throws Exception {
         create("plain", 1);
-        produce("plain", "text\n{\"a\":1}\n\0\0\0\0\0\0\0\1\n");
+        produce("plain", "text\n{\"a\":1}\n\0\0\0\0\0\0\0\1\n", "--raw");
         javaOptions.add("-verbose:class");
 
         String printed = new String(start("consume", "plain").getInputStream().readAllBytes(), UTF_8);

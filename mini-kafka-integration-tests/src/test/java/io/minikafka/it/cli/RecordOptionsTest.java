@@ -60,6 +60,44 @@ final class RecordOptionsTest extends CliTestBase {
     }
 
     @Test
+    void theBrokerFilters() {
+        create("found", 1);
+        produce(
+                "found",
+                "{\"state\":\"FAILED\",\"total\":200}\n{\"state\":\"failed\",\"total\":5}\n{\"state\":\"ok\"}\n");
+
+        assertThat(consume("found", "--search", "failed")).hasLineCount(2);
+        assertFails(run("consume", "found", "--search", "${env:PATH}"), 2, "consume: --search cannot have");
+        assertThat(consume("found", "--search", "failed", "--match-case", "--format", "{offset}"))
+                .isEqualTo("1\n");
+        assertThat(consume("found", "--filter", "failed", "--format", "{offset}"))
+                .isEqualTo("1\n");
+        assertThat(consume("found", "--where", "value.total > 100", "--last", "1", "--format", "{offset}"))
+                .isEqualTo("0\n");
+        assertThat(run("consume", "found", "--where", "value.total = 1"))
+                .returns(2, Ran::status)
+                .extracting(Ran::err)
+                .asString()
+                .contains("at column 13")
+                .hasLineCount(1);
+    }
+
+    @Test
+    void aGroupCommitsWhatTheBrokerHasLeftOut() {
+        create("passed", 1);
+        produce("passed", "a\nb\n");
+
+        assertThat(consume("passed", "--search", "nothing", "-g", "searchers")).isEmpty();
+
+        assertThat(ok(run("groups", "describe", "searchers", "--json"))
+                        .json()
+                        .get(0)
+                        .at("/partitions/0/committedOffset")
+                        .asLong())
+                .isEqualTo(2);
+    }
+
+    @Test
     void aFieldStaysTextInATerminal() {
         produce("hostile", "{\"a\":\"\\u001b[31m\"}", "--create");
 
