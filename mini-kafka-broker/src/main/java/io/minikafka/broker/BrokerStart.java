@@ -224,6 +224,7 @@ final class BrokerStart {
                 context.threads.start("mini-kafka-writer"),
                 context.threads.start("mini-kafka-compressor"),
                 port.memory().forOffloadedRequests());
+        writer.withSchemas(schemas);
         QueueStart queues = new QueueStart(context, metadata, registry, groups, writer, cluster);
         return new BrokerState(
                 topics,
@@ -293,7 +294,7 @@ final class BrokerStart {
             cluster.serveFollowers(records, state.registry());
         }
         context.dispatcher
-                .with(records)
+                .with(records.withSchemas(schemas))
                 .withOnDemand(
                         () -> QueueHandlers.of(state.registry(), state.queues().get(), limits),
                         ApiMethod.RECEIVE,
@@ -350,7 +351,8 @@ final class BrokerStart {
                 .createWith(() -> new HttpServer(
                         config.http(),
                         new JsonRpc(context.dispatcher),
-                        new StreamRoute(context.dispatcher, registry, config.http(), System::nanoTime),
+                        new StreamRoute(context.dispatcher, registry, config.http(), System::nanoTime)
+                                .withSchemas(schemas),
                         new HttpServer.Monitoring(readiness, context.metrics),
                         security.logins(),
                         context.clock));

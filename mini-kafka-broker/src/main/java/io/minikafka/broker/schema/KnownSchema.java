@@ -6,7 +6,6 @@ import io.minikafka.common.formats.FormatException;
 import io.minikafka.common.formats.ParsedSchema;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * A schema that {@link SchemaLookup} has found. Any number of threads may use it.
@@ -20,7 +19,7 @@ public record KnownSchema(int id, ParsedSchema parsed, List<String> subjects, Li
     /** Throws a {@link FormatException} unless the payload decodes to its last byte */
     public DecodeRecords.Part decode(ByteBuffer payload) {
         String json = parsed.decode(payload);
-        return new DecodeRecords.Part(id, parsed.type(), Optional.empty(), json);
+        return new DecodeRecords.Part(id, parsed.type(), parsed.messageName(payload), json);
     }
 
     boolean isVisibleTo(Access access) {

@@ -137,7 +137,7 @@ record SchemaReads(SchemaState state, Access access) {
         boolean withDeleted = deletedOnly || request.has(SchemaOption.DELETED);
         Stream<Version> versions = visible(candidates(request, withDeleted))
                 .filter(version -> version.subject().startsWith(request.subjectPrefix))
-                .filter(version -> state.isLive(version) ? !deletedOnly : withDeleted);
+                .filter(version -> withDeleted || state.isLive(version));
         if (request.has(SchemaOption.LATEST_ONLY)) {
             versions =
                     versions
@@ -146,7 +146,8 @@ record SchemaReads(SchemaState state, Access access) {
                             .stream()
                             .map(this::latest);
         }
-        return new ListSchemas.Result(versions.skip(request.offset)
+        return new ListSchemas.Result(versions.filter(version -> !deletedOnly || !state.isLive(version))
+                .skip(request.offset)
                 .limit(request.limit)
                 .map(state::describe)
                 .map(version -> request.has(SchemaOption.WITH_SCHEMAS) ? version : version.withoutText())
