@@ -18,6 +18,9 @@ final class PermissionRows {
     private static final String PRODUCER = "transactionalId:'NAME',producerId:1,producerEpoch:0";
     private static final String ACL =
             "{type:'topic',pattern:'literal',name:'NAME',principal:'User:NAME',host:'*',operation:'read',permission:'allow'}";
+    static final String IMPORTS = "in the mode IMPORT";
+    static final String SUBJECT = "subject:'NAME-value'";
+    static final String SCHEMA = "schema:'\"int\"'";
     private static final String BROKER = "clusterId:'c',brokerId:2,brokerEpoch:1";
 
     enum Kind {
@@ -45,6 +48,15 @@ final class PermissionRows {
         /** Whether its group is a share group. */
         boolean isOfQueues() {
             return toString().matches("(?i).*(share|queue|receive|acknowledge).*");
+        }
+
+        boolean isOfSchemas() {
+            return entry.matches(".*(Schema|Subject|codeRecords).*");
+        }
+
+        /** What the response has of a list's element. */
+        String shown(String name) {
+            return entry.equals("decodeRecords") ? "\"json\"" : '"' + name + (isOfSchemas() ? "-value\"" : "\"");
         }
 
         boolean isList() {
@@ -168,6 +180,39 @@ final class PermissionRows {
                     "{groupId:'NAME',memberId:'m',memberEpoch:0,subscribedTopics:['NAME']}"),
             json("describeQueues", "", "DESCRIBE group", "{groups:['NAME']}"),
             json("deleteShareGroupOffsets", "", "DELETE group, READ topic", "{groupId:'NAME',topics:['NAME']}"),
+            json(
+                    "registerSchema",
+                    "a new version",
+                    "WRITE topic, DESCRIBE topic",
+                    "{" + SUBJECT + ",schema:'\"long\"'}"),
+            json("registerSchema", "a version that exists", "DESCRIBE topic", "{" + SUBJECT + "," + SCHEMA + "}"),
+            json(
+                    "registerSchema",
+                    IMPORTS,
+                    "WRITE topic, DESCRIBE topic, ALTER cluster",
+                    "{" + SUBJECT + ",schema:'\"double\"',id:1000}"),
+            json("findSchema", "", "DESCRIBE topic", "{" + SUBJECT + "," + SCHEMA + "}"),
+            json("checkSchema", "", "DESCRIBE topic", "{" + SUBJECT + "," + SCHEMA + "}"),
+            json("getSchema", "", "DESCRIBE topic", "{" + SUBJECT + "}"),
+            json("getSchema", "by id: for one of its subjects", "DESCRIBE topic", "{id:1}"),
+            json("listSchemas", "", "DESCRIBE topic", "{" + SUBJECT + "}"),
+            json("listSchemas", "all subjects", "DESCRIBE topic of each", "{}"),
+            json("deleteSchemas", "", "DELETE topic", "{" + SUBJECT + "}"),
+            json("describeSubjects", "", "DESCRIBE topic", "{" + SUBJECT + "}"),
+            json("describeSubjects", "all subjects", "DESCRIBE topic of each", "{}"),
+            json("alterSubjects", "of a subject", "ALTER_CONFIGS topic", "{" + SUBJECT + ",compatibility:'NONE'}"),
+            json("alterSubjects", "global settings", "ALTER_CONFIGS cluster", "{compatibility:'NONE'}"),
+            json(
+                    "alterSubjects",
+                    "the mode IMPORT",
+                    "ALTER_CONFIGS topic, ALTER cluster",
+                    "{" + SUBJECT + ",mode:'IMPORT',force:true}"),
+            json(
+                    "decodeRecords",
+                    "for one of the schema's subjects",
+                    "DESCRIBE topic of each",
+                    "{records:[{value:{base64:'AAAAAAEC'}}]}"),
+            json("encodeRecords", "", "DESCRIBE topic", "{" + SUBJECT + ",values:['1']}"),
             json("describeBroker", "", "DESCRIBE cluster", "{}"),
             json("describeHistory", "", "DESCRIBE cluster", "{}"),
             json(

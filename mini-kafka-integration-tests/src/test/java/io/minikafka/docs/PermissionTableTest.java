@@ -71,6 +71,9 @@ final class PermissionTableTest {
             Each element of a request is refused alone; the others succeed. Lists leave out what the client may not see. A topic that
             is refused has the same error whether it exists or not.
 
+            The subjects `X-key` and `X-value` count as the topic X, and any other subject as a topic of its own name. Every user may read
+            such another subject. Each route of the [schema registry](protocol.md#the-schema-registry) needs what its method needs.
+
             This file is made from `PermissionRows`; a test compares it with a broker. Do not edit it. To write it anew:
 
                 mvn -B -pl mini-kafka-integration-tests -am test -Dtest=PermissionTableTest \\
@@ -161,6 +164,13 @@ final class PermissionTableTest {
                 assertThat(client.call(call[0], filled(call[1])).result().toString())
                         .doesNotContain("\"error\"");
             }
+            if (row.isOfSchemas()) {
+                client.call("registerSchema", filled("{" + PermissionRows.SUBJECT + "," + PermissionRows.SCHEMA + "}"))
+                        .result();
+                String mode = row.use().equals(PermissionRows.IMPORTS) ? "IMPORT" : "READWRITE";
+                client.call("alterSubjects", filled("{" + PermissionRows.SUBJECT + ",force:true,mode:'" + mode + "'}"))
+                        .result();
+            }
         }
     }
 
@@ -184,7 +194,7 @@ final class PermissionTableTest {
                 .forEach((topic, partitions) -> partitions.forEach(partition -> all.add(partition.id() + " "
                         + partition.logStartOffset() + "-" + partition.log().logEndOffset() + " "
                         + partition.maxMessageBytes())));
-        all.removeIf(line -> line.startsWith("__"));
+        all.removeIf(line -> line.startsWith("__") && !line.startsWith("__schemas"));
         state.groups().list(Access.BROKER).get().groups.forEach(group -> all.add(group.groupId + " " + group.state));
         state.groups()
                 .fetch(Access.BROKER, new OffsetFetch.Request(name, Optional.empty()))
@@ -208,7 +218,7 @@ final class PermissionTableTest {
             String answer =
                     client.call(row.entry(), filled(row.request())).envelope().toString();
             return row.isList()
-                    ? !answer.contains('"' + name + '"')
+                    ? !answer.contains(row.shown(name))
                     : REFUSED.matcher(answer).find();
         }
     }

@@ -70,7 +70,8 @@ final class ChangeAuditTest extends KafkaTestBase {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
 
     /** What only reads, by its name. */
-    private static final String READS = "(?i)(.*describe|list|explain|find|fetch|follow|metadata|apiVersions).*";
+    private static final String READS =
+            "(?i)(.*describe|list|explain|find|fetch|follow|get|check|..code|metadata|apiVersions).*";
 
     /** What producers, consumers and brokers do all the time, and logins, which have lines of their own. */
     private static final Set<String> NO_ADMINISTRATION = Set.of(
@@ -116,7 +117,10 @@ final class ChangeAuditTest extends KafkaTestBase {
             ApiMethod.CHANGE_PASSWORD,
             ApiMethod.DELETE_USER,
             ApiMethod.CREATE_TOKEN,
-            ApiMethod.DELETE_TOKEN);
+            ApiMethod.DELETE_TOKEN,
+            ApiMethod.REGISTER_SCHEMA,
+            ApiMethod.DELETE_SCHEMAS,
+            ApiMethod.ALTER_SUBJECTS);
 
     /** @param named what the line has to show of the request */
     private record Line(String event, String named, String result) {}
@@ -208,7 +212,10 @@ final class ChangeAuditTest extends KafkaTestBase {
                 json("deleteToken", tokenId, OK, "{id:'" + tokenId + "'}"),
                 json("createAcls", "User:ann", OK, "{acls:[" + ACL + "]}"),
                 json("deleteAcls", "User:ann", OK, "{filters:[" + ACL + "]}"),
-                json("alterQuotas", "ann", OK, "{changes:[{user:'ann',set:{producer_byte_rate:5000}}]}"));
+                json("alterQuotas", "ann", OK, "{changes:[{user:'ann',set:{producer_byte_rate:5000}}]}"),
+                json("registerSchema", "orders-value", OK, "{subject:'orders-value',schema:'\"int\"'}"),
+                json("alterSubjects", "FULL", OK, "{subject:'orders-value',compatibility:'FULL'}"),
+                json("deleteSchemas", "orders-value", OK, "{subject:'orders-value'}"));
     }
 
     private static JsonCase json(String method, String named, String result, String params) {
@@ -377,6 +384,23 @@ final class ChangeAuditTest extends KafkaTestBase {
                 http.read();
                 assertLogged(one.line());
             }
+        }
+    }
+
+    @Test
+    void overTheRegistrysRoutesOnlyANewVersionIsAChange() throws IOException {
+        String login = Base64.getEncoder().encodeToString(("admin:" + PASSWORD).getBytes(StandardCharsets.UTF_8));
+        try (RawHttp http = new RawHttp(broker().address())) {
+            String request = http.posted(
+                            "/subjects/orders-value/versions", "application/json", "{\"schema\":\"\\\"int\\\"\"}")
+                    .replaceFirst("\r\n", "\r\nAuthorization: Basic " + login + "\r\n");
+
+            for (int i = 0; i < 2; i++) {
+                http.send(request);
+                assertThat(http.read().status()).isEqualTo(200);
+            }
+
+            assertLogged(new Line("registerSchema", "orders-value", OK));
         }
     }
 
