@@ -10,6 +10,10 @@ import java.io.IOException;
 public final class AlterSubjects {
     private AlterSubjects() {}
 
+    public static SubjectSettings result(SubjectSettings before) {
+        return before;
+    }
+
     public static final class Request extends SchemaRequest<SubjectSettings> {
         /** What is empty here stays as it is. */
         public final SubjectSettings settings;

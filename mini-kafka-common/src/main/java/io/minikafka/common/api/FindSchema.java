@@ -11,6 +11,10 @@ import java.io.IOException;
 public final class FindSchema {
     private FindSchema() {}
 
+    public static SchemaVersion result(SchemaVersion version) {
+        return version;
+    }
+
     public static final class Request extends SchemaRequest<SchemaVersion> {
         public final Schema schema;
 

@@ -12,6 +12,10 @@ import java.util.OptionalInt;
 public final class RegisterSchema {
     private RegisterSchema() {}
 
+    public static SchemaVersion result(SchemaVersion version) {
+        return version;
+    }
+
     public static final class Request extends SchemaRequest<SchemaVersion> {
         public final Schema schema;
         /** Only for the mode IMPORT. */
