@@ -19,7 +19,8 @@ import java.util.Set;
  * steps: a filter may skip many records, and compaction leaves gaps between offsets.
  */
 final class LastRecords {
-    private static final Duration POLL = Duration.ofSeconds(1);
+    private static final Duration POLL =
+            Duration.ofMillis(20); // a poll takes all of it if the broker's filter passes nothing
 
     /** Of equally new records, each partition gives the same number. */
     private static final Comparator<Deque<ConsumerRecord<byte[], byte[]>>> NEWEST_FIRST =

@@ -111,6 +111,9 @@ final class SchemasCommandsTest extends CliTestBase {
         produce(topic, "plain");
 
         assertThat(ok(run("consume", topic)).out()).isEqualTo(line + "plain\n");
+        assertThat(ok(run("consume", topic, "--where", "value.customer.startsWith('zo')"))
+                        .out())
+                .isEqualTo(line);
         assertThat(run("", PERSON, "consume", topic).out()).startsWith("{\"customer\":\"Zoë\\u202e\"}");
         assertThat(ok(run("consume", topic, "--raw")).out()).startsWith("\0\0\0\0" + (char) id);
         JsonNode record = ok(run("consume", topic, "--json")).json().get(0);
