@@ -5,6 +5,7 @@ import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.AlterConfigs;
 import io.minikafka.common.api.AlterOffsets;
 import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +72,9 @@ record SeenRequest(String api, Set<String> topics, Set<String> groups, String cl
     }
 
     private static Collection<?> values(Field field, Object message) {
+        if (Modifier.isStatic(field.getModifiers())) { // a constant may be of its own class
+            return List.of();
+        }
         try {
             Object value = field.get(message);
             if (value instanceof Optional<?> optional) {

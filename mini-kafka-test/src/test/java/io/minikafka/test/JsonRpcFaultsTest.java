@@ -38,6 +38,18 @@ final class JsonRpcFaultsTest {
     }
 
     @Test
+    void aFetchIsServedThoughItsClassesHaveConstants() throws IOException {
+        kafka.send("orders", "ann", "one coffee");
+        try (RawClient client = connect()) {
+            RawClient.Answer fetched =
+                    client.call("fetch", "{partitions:[{topic:'orders',partition:0,offset:" + (written() - 1) + "}]}");
+
+            assertThat(fetched.result().at("/partitions/0/highWatermark").asInt())
+                    .isPositive();
+        }
+    }
+
+    @Test
     void anErrorIsThatOfEachElement() throws IOException {
         kafka.faults().on("Produce").topic("orders").fail(KafkaError.NOT_ENOUGH_REPLICAS);
         kafka.faults().on("Metadata").topic("orders").fail(KafkaError.TOPIC_AUTHORIZATION_FAILED);
