@@ -18,6 +18,7 @@
         <module>junit-5</module>
         <module>junit-6</module>
         <module>effect-once</module>
+        <module>schemas</module>
     </modules>
 
     <properties>
