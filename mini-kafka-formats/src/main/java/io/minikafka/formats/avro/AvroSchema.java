@@ -42,6 +42,11 @@ final class AvroSchema extends ParsedSchema {
                     : parser.parse("[" + compact + "]").getTypes().get(0);
             AvroSchema parsed = new AvroSchema(
                     compact, references, schema, List.copyOf(parser.getTypes().values()));
+            for (Schema type : parsed.namedTypes) {
+                if (type.getType() == Schema.Type.ENUM && type.hasEnumSymbol(null)) {
+                    throw new FormatException("a symbol of " + type.getFullName() + " is no text");
+                }
+            }
             parsed.normalForm(false); // refuses here what has no fingerprint
             return parsed;
         } catch (StackOverflowError e) {

@@ -9,6 +9,7 @@ import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.Specification;
 import com.networknt.schema.SpecificationVersion;
 import com.networknt.schema.dialect.Dialect;
+import com.networknt.schema.keyword.AnnotationKeyword;
 import com.networknt.schema.keyword.FormatKeyword;
 import com.networknt.schema.keyword.Keyword;
 import com.networknt.schema.keyword.KeywordType;
@@ -92,6 +93,7 @@ record CountedKeyword(Keyword keyword) implements Keyword {
         standard.getKeywords().values().stream()
                 .filter(KeywordType.class::isInstance)
                 .forEach(keyword -> dialect.keyword(new CountedKeyword(keyword)));
+        dialect.keyword(new AnnotationKeyword("id")); // the library refuses it after draft 4
         return dialect.formatKeywordFactory(formats -> new FormatKeyword(formats) {
                     @Override
                     public KeywordValidator newValidator(

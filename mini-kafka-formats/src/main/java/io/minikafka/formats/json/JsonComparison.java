@@ -210,7 +210,7 @@ final class JsonComparison {
                 : candidates.stream()
                         .filter(choice -> siblings.stream()
                                 .noneMatch(other -> other != writer
-                                        && reads(choice, other, kind, at).isEmpty()))
+                                        && reads(other, choice, kind, at).isEmpty()))
                         .toList();
         return overlapping.size() <= 1
                         && overlapping.stream()
@@ -260,9 +260,9 @@ final class JsonComparison {
         Validation.take(1);
         DataPath.checkComparisonDepth(level);
         return values(schema, kind).filter(List::isEmpty).isEmpty()
-                && schema.conjuncts().stream().allMatch(part -> allows(part, kind, level + 8))
+                && schema.conjuncts().stream().allMatch(part -> allows(part, kind, level + 2))
                 && schema.choices().stream()
-                        .allMatch(list -> list.stream().anyMatch(part -> allows(part, kind, level + 8)));
+                        .allMatch(list -> list.stream().anyMatch(part -> allows(part, kind, level + 2)));
     }
 
     /** A list that has all of the schema's values of a kind, if they are so few. */

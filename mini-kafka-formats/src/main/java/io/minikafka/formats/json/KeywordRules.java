@@ -62,7 +62,7 @@ final class KeywordRules {
         JsonNode wanted = reader.get(keyword);
         JsonNode given = writer.get(keyword);
         return switch (keyword) {
-            case "readOnly", "writeOnly", "id", "minContains", "maxContains" -> true;
+            case "readOnly", "writeOnly", "minContains", "maxContains" -> true;
             case "const", "enum" -> false; // the writer has more values than any list
             case "pattern", "format", "contentEncoding", "contentMediaType" -> wanted.equals(given);
             case "minLength", "minItems", "minProperties" ->
