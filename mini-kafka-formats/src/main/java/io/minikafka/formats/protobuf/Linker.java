@@ -8,15 +8,19 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
+import com.google.protobuf.Message;
 import io.minikafka.common.formats.FormatException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Has the library resolve the names of a file, and writes what it found into the descriptor, as protoc would. */
 final class Linker {
@@ -31,6 +35,12 @@ final class Linker {
             BiFunction<String, String, FormatException> error) {
         this.file = file;
         this.error = error;
+        Set<String> names = new HashSet<>();
+        Stream.concat(file.getDependencyList().stream(), file.getOptionDependencyList().stream())
+                .filter(name -> !names.add(name))
+                .forEach(name -> {
+                    throw error.apply('"' + name, name + " is imported twice");
+                });
         for (String name : file.getDependencyList()) {
             imports.add(files.apply(name)
                     .orElseThrow(() -> error.apply(
@@ -46,7 +56,7 @@ final class Linker {
      * result serves under every name by which it is imported.
      */
     FileDescriptor link() {
-        Elements.walk(file, (element, name) -> {});
+        Elements.walk(file, Linker::check);
         FileDescriptorProto.Builder bare = Symbols.NONE.interpret(file.buildPartial()).toBuilder();
         bare.clearDependency()
                 .addAllDependency(imports.stream().map(FileDescriptor::getName).toList());
@@ -59,6 +69,23 @@ final class Linker {
         } catch (DescriptorValidationException e) {
             String name = e.getProblemSymbolName();
             throw error.apply(name, (name.equals(bare.getName()) ? "" : name + ": ") + e.getDescription());
+        }
+    }
+
+    /** Refuses what only a descriptor can have, and what the library would crash on or spend seconds with. */
+    private static void check(Message.Builder element, String name) {
+        if (element instanceof FieldDescriptorProto.Builder field) {
+            boolean text = field.getType() == FieldDescriptorProto.Type.TYPE_STRING
+                    || field.getType() == FieldDescriptorProto.Type.TYPE_BYTES;
+            if (!field.hasType() && !field.hasTypeName()) {
+                throw new FormatException("the field " + name + " has no type");
+            }
+            if (!text && field.getDefaultValue().length() > Elements.MAX_NAME_LENGTH + 1) {
+                throw new FormatException("the default of " + name + " is too long for its type");
+            }
+        } else if (element instanceof FileDescriptorProto.Builder whole
+                && whole.getPublicDependencyList().stream().anyMatch(i -> i >= whole.getDependencyCount())) {
+            throw new FormatException("a public import is not among the imports");
         }
     }
 

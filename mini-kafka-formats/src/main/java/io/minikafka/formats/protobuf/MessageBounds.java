@@ -1,11 +1,13 @@
 package io.minikafka.formats.protobuf;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.WireFormat;
 import io.minikafka.common.formats.Steps;
+import io.minikafka.formats.JsonText;
 import java.io.IOException;
 
 /**
@@ -15,6 +17,16 @@ import java.io.IOException;
 record MessageBounds(Symbols symbols, Steps steps) {
     /** The library looks at each declared field of each message that it builds. */
     private static final int FIELDS_PER_STEP = 32;
+
+    /** The library's parser of JSON is lenient and has no bounds. Any object may stand for the largest message. */
+    void check(String json) {
+        objects(JsonText.read(json, steps));
+    }
+
+    private void objects(JsonNode value) {
+        steps.take(value.isObject() ? symbols.mostFields() / FIELDS_PER_STEP : 0);
+        value.forEach(this::objects);
+    }
 
     void check(Descriptor type, ByteString message, int depth) throws IOException {
         CodedInputStream in = message.newCodedInput();

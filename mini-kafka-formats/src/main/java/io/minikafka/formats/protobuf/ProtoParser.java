@@ -119,9 +119,7 @@ final class ProtoParser {
         }
         int position = tokens.position();
         String name = tokens.string().toStringUtf8();
-        if (positions.put('"' + name, position) != null) {
-            throw tokens.error(position, name + " is imported twice");
-        }
+        positions.put('"' + name, position);
         if (forOptions) {
             file.addOptionDependency(name);
         } else {

@@ -104,9 +104,11 @@ final class ProtoRules {
                 field,
                 "has a default, which proto3 does not allow");
         refuseIf(
-                syntax.equals("proto3") && closed && !field.isExtension(),
+                closed
+                        && !field.isExtension()
+                        && (syntax.equals("proto3") || (!field.hasPresence() && !field.isRepeated())),
                 field,
-                "has a closed enum, as those of proto2 are, which proto3 does not allow");
+                "has a closed enum, as those of proto2 are; proto3 and implicit presence need an open one");
         refuseIf(
                 !field.hasPresence() && field.hasDefaultValue(), field, "has a default, which needs explicit presence");
         refuseIf(

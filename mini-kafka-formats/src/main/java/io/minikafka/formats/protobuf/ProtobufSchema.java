@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** A valid {@code .proto} file. */
 final class ProtobufSchema extends ParsedSchema {
@@ -45,6 +46,11 @@ final class ProtobufSchema extends ParsedSchema {
     @Override
     public String decode(ByteBuffer payload) {
         return codec().toJson(codec().read(payload));
+    }
+
+    @Override
+    public Optional<String> messageName(ByteBuffer payload) {
+        return Optional.of(codec().read(payload).getDescriptorForType().getFullName());
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.minikafka.formats.protobuf;
 
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DiscardUnknownFieldsParser;
@@ -10,26 +11,36 @@ import com.google.protobuf.ExtensionRegistry;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.TypeRegistry;
 import io.minikafka.common.formats.FormatException;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
-/** The extensions and the messages of some files, and of all that these import. */
-record Symbols(ExtensionRegistry registry, TypeRegistry types) {
-    static final Symbols NONE = new Symbols(ExtensionRegistry.getEmptyRegistry(), TypeRegistry.getEmptyTypeRegistry());
+/** The extensions and the messages of a file and of all that it imports, and how many fields the largest message has. */
+record Symbols(ExtensionRegistry registry, TypeRegistry types, int mostFields) {
+    static final Symbols NONE =
+            new Symbols(ExtensionRegistry.getEmptyRegistry(), TypeRegistry.getEmptyTypeRegistry(), 0);
 
     static Symbols of(FileDescriptor file) {
         ExtensionRegistry registry = ExtensionRegistry.newInstance();
         TypeRegistry.Builder types = TypeRegistry.newBuilder();
-        add(List.of(file), registry, types, new HashSet<>());
-        return new Symbols(registry, types.build());
+        Map<String, FileDescriptor> files = new HashMap<>();
+        add(List.of(file), registry, types, files);
+        int mostFields = files.values().stream()
+                .flatMap(one -> Elements.messages(one).stream())
+                .mapToInt(Descriptor::getFieldCount)
+                .max()
+                .orElse(0);
+        return new Symbols(registry, types.build(), mostFields);
     }
 
     private static void add(
-            List<FileDescriptor> files, ExtensionRegistry registry, TypeRegistry.Builder types, Set<String> seen) {
+            List<FileDescriptor> files,
+            ExtensionRegistry registry,
+            TypeRegistry.Builder types,
+            Map<String, FileDescriptor> seen) {
         for (FileDescriptor file : files) {
-            if (seen.add(file.getName())) {
+            if (seen.putIfAbsent(file.getName(), file) == null) {
                 add(file.getDependencies(), registry, types, seen);
                 types.add(file.getMessageTypes());
                 for (FieldDescriptor extension : Elements.extensions(file)) {

@@ -146,6 +146,9 @@ final class Tokens {
         int end = start;
         if (wordOrNumber.region(start, text.length()).lookingAt()) {
             end = wordOrNumber.end();
+            if (end - start > Elements.MAX_NAME_LENGTH) {
+                throw error(start, "a name or a number may have at most " + Elements.MAX_NAME_LENGTH + " characters");
+            }
         } else if (start < text.length()) {
             char first = text.charAt(start);
             if (first < ' ' || first > '~') {
