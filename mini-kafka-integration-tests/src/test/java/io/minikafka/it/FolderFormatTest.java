@@ -93,6 +93,12 @@ final class FolderFormatTest extends BrokerTestBase {
     }
 
     @Test
+    void aTopicThatValidatesSchemasRaisesIt() throws Exception {
+        assertRaises(
+                "validation", () -> createTopic(client, "checked", 1, "{'confluent.key.schema.validation':'true'}"));
+    }
+
+    @Test
     void aTopicConfigForQueuesRaisesIt() throws Exception {
         assertRaises(
                 "retention.consumed.by", () -> createTopic(client, "jobs", 1, "{'retention.consumed.by':'mailers'}"));

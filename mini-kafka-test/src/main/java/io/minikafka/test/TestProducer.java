@@ -41,6 +41,7 @@ final class TestProducer {
         try {
             Partition partition = partition(topic, key);
             writer.writeBlocking(
+                    Access.BROKER,
                     partition,
                     batch.build(RecordBatch.NO_PRODUCER_ID, RecordBatch.NO_PRODUCER_EPOCH, RecordBatch.NO_SEQUENCE));
         } catch (BrokerException e) {

@@ -5,6 +5,7 @@ import io.minikafka.broker.log.AppendResult;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.SlowWriteException;
 import io.minikafka.broker.schema.SchemaLookup;
+import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicConfig;
 import io.minikafka.common.error.BrokerException;
@@ -30,9 +31,7 @@ public final class BatchWriter {
     private final int maxRequestBytes;
     private final BrokerClock clock;
     private final WriteOrder order;
-    private Supplier<SchemaLookup> registry = () -> { // set before the first write
-        throw new IllegalStateException("this writer has no schema registry");
-    };
+    private Supplier<SchemaLookup> registry; // set before the first write to a topic that validates schemas
 
     /** What was written: the number of records, and where they are in the log. */
     public record Written(int count, AppendResult appended) {}
@@ -118,8 +117,8 @@ public final class BatchWriter {
     }
 
     /** The same with all the checks of a client's records. It may wait for the schema registry, so no thread of the broker calls it. */
-    public Written writeBlocking(Partition partition, ByteBuffer batches) {
-        SchemaCheck schemas = schemaCheck(partition);
+    public Written writeBlocking(Access access, Partition partition, ByteBuffer batches) {
+        SchemaCheck schemas = schemaCheck(access, partition);
         while (true) {
             try {
                 int count = validate(partition, batches, newBudget(), TransactionalWrites.NONE, schemas);
@@ -131,9 +130,9 @@ public final class BatchWriter {
     }
 
     /** For one write. Null unless the topic validates schemas. */
-    SchemaCheck schemaCheck(Partition partition) {
+    SchemaCheck schemaCheck(Access access, Partition partition) {
         Optional<TopicConfig.Validation> wanted = partition.validation();
-        return wanted.isEmpty() ? null : new SchemaCheck(registry.get(), partition, wanted.get());
+        return wanted.isEmpty() ? null : new SchemaCheck(registry.get(), access, partition, wanted.get());
     }
 
     private Written store(

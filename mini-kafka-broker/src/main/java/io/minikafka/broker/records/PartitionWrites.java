@@ -69,8 +69,9 @@ public final class PartitionWrites {
         PartitionRole role = partition.role();
         role.requireWritable(acksAll);
         format.check(partition, batches);
-        SchemaCheck schemas =
-                interrupted != null && interrupted.isOf(partition) ? interrupted : writer.schemaCheck(partition);
+        SchemaCheck schemas = interrupted != null && interrupted.isOf(partition)
+                ? interrupted
+                : writer.schemaCheck(client.access(), partition);
         interrupted = null;
         try {
             BatchWriter.Written written = writer.write(client, partition, batches, budget, transaction, schemas);

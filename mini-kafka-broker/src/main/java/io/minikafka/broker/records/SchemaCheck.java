@@ -40,6 +40,7 @@ final class SchemaCheck implements RecordRules.Check {
     private static final int SLOTS = 16;
 
     private final SchemaLookup registry;
+    private final Access access; // the reasons for a refusal show parts of the schema
     private final Partition partition;
     private final boolean content;
     private final Field keys; // null unless they are validated
@@ -47,11 +48,12 @@ final class SchemaCheck implements RecordRules.Check {
     private final List<CompletableFuture<?>> questions = new ArrayList<>(); // of this pass
     private boolean undecided; // a record has passed without an answer
 
-    /** {@code schema} is there if the id belongs to the subject, and the content is checked. */
+    /** {@code schema} is there if the id belongs to the subject, the content is checked, and the client may read it. */
     private record Answer(boolean belongs, Optional<ParsedSchema> schema) {}
 
-    SchemaCheck(SchemaLookup registry, Partition partition, TopicConfig.Validation wanted) {
+    SchemaCheck(SchemaLookup registry, Access access, Partition partition, TopicConfig.Validation wanted) {
         this.registry = registry;
+        this.access = access;
         this.partition = partition;
         this.content = wanted.content();
         this.keys = wanted.keys() ? new Field(WireFormat.KEY, "key") : null;
@@ -147,7 +149,11 @@ final class SchemaCheck implements RecordRules.Check {
                 return "has a " + name + " with the schema " + id + allowed();
             }
             if (content) {
-                return misfit(answer.get().schema().orElseThrow(), framed.get());
+                Optional<ParsedSchema> schema = answer.get().schema();
+                return schema.isPresent()
+                        ? misfit(schema.get(), framed.get())
+                        : "has a " + name + " with the schema " + id + ", but " + access.principal()
+                                + " may not read all that it refers to (schema.validation.content)";
             }
             id.guid()
                     .ifPresentOrElse(
@@ -195,8 +201,7 @@ final class SchemaCheck implements RecordRules.Check {
         private CompletableFuture<Answer> ask(SchemaId id) {
             return registry.belongsTo(id, subject)
                     .thenCompose(belongs -> belongs && content
-                            ? registry.parsed(Access.BROKER, id)
-                                    .thenApply(schema -> new Answer(schema.isPresent(), schema))
+                            ? registry.parsed(access, id).thenApply(schema -> new Answer(true, schema))
                             : CompletableFuture.completedFuture(new Answer(belongs, Optional.empty())));
         }
     }

@@ -276,11 +276,11 @@ final class SchemaValidationTest {
         Partition partition = broker.state().registry().partition(Access.BROKER, AclOperation.WRITE, "many", 0);
         BatchWriter writer = new BatchWriter(1 << 20, BrokerClock.system(), Runnable::run, Runnable::run, 0)
                 .withSchemas(broker.state().schemas());
-        writer.writeBlocking(partition, batch.duplicate());
+        writer.writeBlocking(Access.BROKER, partition, batch.duplicate());
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
         long before = threads.getCurrentThreadAllocatedBytes();
-        writer.writeBlocking(partition, batch.duplicate());
+        writer.writeBlocking(Access.BROKER, partition, batch.duplicate());
 
         assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(20_000 * 8);
     }

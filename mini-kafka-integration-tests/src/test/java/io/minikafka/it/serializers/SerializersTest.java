@@ -190,6 +190,31 @@ final class SerializersTest {
     }
 
     @Test
+    void contentIsValidatedOnlyForUsersWhoMayReadTheWholeSchema() {
+        admin.createTopic(new NewTopic("checked")
+                        .withConfigs(Map.of(
+                                "confluent.value.schema.validation", "true", "schema.validation.content", "true")))
+                .join();
+        admin.createUser(new NewUser("clerk").withPassword(PASSWORD).withWrite("checked"))
+                .join();
+        register("secrets-value", SchemaType.JSON, "{'type':'object'}");
+        int readable = register("checked-value", SchemaType.JSON, "{'type':'object'}").id;
+        int closed = register(
+                        "checked-value", SchemaType.JSON, "{'$ref':'s'}", new SchemaReference("s", "secrets-value", 1))
+                .id;
+        try (var producer = new MiniKafkaProducer<>(
+                settings("user", "clerk"), new ByteArraySerializer(), new ByteArraySerializer())) {
+            assertThat(producer.send(new ProducerRecord<>("checked", WireFormat.write(readable, "{}".getBytes(UTF_8))))
+                            .join()
+                            .offset())
+                    .isZero();
+            assertThatThrownBy(producer.send(
+                            new ProducerRecord<>("checked", WireFormat.write(closed, "{}".getBytes(UTF_8))))::join)
+                    .hasMessageContaining("User:clerk may not read all that it refers to");
+        }
+    }
+
+    @Test
     void bothConsumersFindTheSchemaInAHeader() {
         admin.createTopic(new NewTopic("headers")).join();
         admin.alterGroupConfigs(
