@@ -51,7 +51,7 @@ final class SchemaRecords {
     /** @param subject empty for the global settings */
     static StateRecord of(String subject, SubjectSettings settings) {
         JsonObject key = key(SETTINGS).with("subject", subject);
-        return settings.equals(SubjectSettings.NONE) ? tombstone(key) : record(key, settings);
+        return settings.equals(SubjectSettings.NONE) ? tombstone(key) : record(key, out -> settings.writeFields(out));
     }
 
     static StateRecord lastId(int id, int jumpedAt) {
