@@ -31,19 +31,22 @@ final class SchemaCalls implements SchemaAdmin {
 
     @Override
     public CompletableFuture<SchemaVersion> registerSchema(String subject, Schema schema, SchemaOption... options) {
-        return calls.call("registering a schema for " + subject, new RegisterSchema.Request(subject, schema, options));
+        return calls.call("registering a schema for " + subject, new RegisterSchema.Request(subject, schema, options))
+                .thenApply(result -> result.version);
     }
 
     @Override
     public CompletableFuture<SchemaVersion> importSchema(String subject, int version, int id, Schema schema) {
         return calls.call(
-                "importing a schema for " + subject,
-                new RegisterSchema.Request(subject, schema, OptionalInt.of(id), OptionalInt.of(version)));
+                        "importing a schema for " + subject,
+                        new RegisterSchema.Request(subject, schema, OptionalInt.of(id), OptionalInt.of(version)))
+                .thenApply(result -> result.version);
     }
 
     @Override
     public CompletableFuture<SchemaVersion> findSchema(String subject, Schema schema, SchemaOption... options) {
-        return calls.call("finding a schema in " + subject, new FindSchema.Request(subject, schema, options));
+        return calls.call("finding a schema in " + subject, new FindSchema.Request(subject, schema, options))
+                .thenApply(result -> result.version);
     }
 
     @Override
@@ -122,7 +125,8 @@ final class SchemaCalls implements SchemaAdmin {
     @Override
     public CompletableFuture<SubjectSettings> alterSubject(
             String subject, SubjectSettings settings, SchemaOption... options) {
-        return calls.call("changing settings of schemas", new AlterSubjects.Request(subject, settings, options));
+        return calls.call("changing settings of schemas", new AlterSubjects.Request(subject, settings, options))
+                .thenApply(result -> result.before);
     }
 
     private CompletableFuture<SchemaVersion> getSchema(GetSchema.Request request) {

@@ -118,6 +118,7 @@ final class RegistryOverHttp extends RpcOverHttp {
                     NETWORK_EXCEPTION -> 50003;
             default -> error.code.number() >= 40000 ? error.code.number() : 50001;
         };
-        return HttpRefusal.ofRegistry(code, error.message);
+        return HttpRefusal.ofRegistry(
+                code, (code == 50003 ? "the schema registry has no leader: " : "") + error.message);
     }
 }

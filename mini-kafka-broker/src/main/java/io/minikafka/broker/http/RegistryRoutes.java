@@ -130,13 +130,14 @@ final class RegistryRoutes {
         return new Translation<>(
                 new RegisterSchema.Request(
                         in.subject(), in.schema(), in.field("id", 0), in.field("version", 1), in.options()),
-                added -> OBJECT.with("id", (long) added.id)
-                        .with("version", (long) added.version)
-                        .with("guid", added.guid));
+                result -> OBJECT.with("id", (long) result.version.id)
+                        .with("version", (long) result.version.version)
+                        .with("guid", result.version.guid));
     }
 
     private static Translation<?> find(RegistryRequest in) {
-        return new Translation<>(new FindSchema.Request(in.subject(), in.schema(), in.options()), found -> found);
+        return new Translation<>(
+                new FindSchema.Request(in.subject(), in.schema(), in.options()), result -> result.version);
     }
 
     private static Translation<?> check(RegistryRequest in) {
@@ -216,7 +217,7 @@ final class RegistryRoutes {
     }
 
     private static Translation<?> set(RegistryRequest in, SubjectSettings settings) {
-        return new Translation<>(new AlterSubjects.Request(in.subject(), settings, in.options()), before -> settings);
+        return new Translation<>(new AlterSubjects.Request(in.subject(), settings, in.options()), result -> settings);
     }
 
     /** Java's client reads the first of the two names, and franz-go the second. */
@@ -236,7 +237,8 @@ final class RegistryRoutes {
             RegistryRequest in, SchemaOption what, Function<SubjectSettings, Json.Writer> shown) {
         return new Translation<>(
                 new AlterSubjects.Request(in.subject(), SubjectSettings.NONE, in.options(what)),
-                before -> shown.apply(in.subject().isEmpty() ? before.or(SubjectSettings.DEFAULTS) : before));
+                result -> shown.apply(
+                        result.before.or(in.subject().isEmpty() ? SubjectSettings.DEFAULTS : SubjectSettings.NONE)));
     }
 
     private static String levelIn(SubjectSettings settings, RegistryRequest in) {

@@ -32,6 +32,8 @@ final class RegistryOverHttpTest {
         String body = answer.body().toString(StandardCharsets.UTF_8);
         answer.body().release();
         assertThat(answer.status().code()).isEqualTo(status);
-        assertThat(body).isEqualTo("{\"error_code\":" + code + ",\"message\":\"why\"}");
+        assertThat(body)
+                .isEqualTo("{\"error_code\":" + code + ",\"message\":\""
+                        + (code == 50003 ? "the schema registry has no leader: " : "") + "why\"}");
     }
 }

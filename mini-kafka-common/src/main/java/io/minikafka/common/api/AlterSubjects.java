@@ -10,11 +10,11 @@ import java.io.IOException;
 public final class AlterSubjects {
     private AlterSubjects() {}
 
-    public static SubjectSettings result(SubjectSettings before) {
-        return before;
+    public static Result result(SubjectSettings before) {
+        return new Result(before);
     }
 
-    public static final class Request extends SchemaRequest<SubjectSettings> {
+    public static final class Request extends SchemaRequest<Result> {
         /** What is empty here stays as it is. */
         public final SubjectSettings settings;
 
@@ -28,14 +28,27 @@ public final class AlterSubjects {
         }
 
         @Override
-        public SubjectSettings readResult(JsonObject result) {
-            return SubjectSettings.read(result);
+        public Result readResult(JsonObject result) {
+            return result(SubjectSettings.read(result));
         }
 
         @Override
         public void writeFields(JsonGenerator out) throws IOException {
             super.writeFields(out);
             settings.writeFields(out);
+        }
+    }
+
+    public static final class Result implements ApiMessage {
+        public final SubjectSettings before;
+
+        private Result(SubjectSettings before) {
+            this.before = before;
+        }
+
+        @Override
+        public void writeFields(JsonGenerator out) throws IOException {
+            before.writeFields(out);
         }
     }
 }

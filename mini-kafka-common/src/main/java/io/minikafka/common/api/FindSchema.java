@@ -11,11 +11,11 @@ import java.io.IOException;
 public final class FindSchema {
     private FindSchema() {}
 
-    public static SchemaVersion result(SchemaVersion version) {
-        return version;
+    public static Result result(SchemaVersion version) {
+        return new Result(version);
     }
 
-    public static final class Request extends SchemaRequest<SchemaVersion> {
+    public static final class Request extends SchemaRequest<Result> {
         public final Schema schema;
 
         public Request(String subject, Schema schema, SchemaOption... options) {
@@ -28,14 +28,27 @@ public final class FindSchema {
         }
 
         @Override
-        public SchemaVersion readResult(JsonObject result) {
-            return SchemaVersion.read(result);
+        public Result readResult(JsonObject result) {
+            return result(SchemaVersion.read(result));
         }
 
         @Override
         public void writeFields(JsonGenerator out) throws IOException {
             super.writeFields(out);
             schema.writeFields(out);
+        }
+    }
+
+    public static final class Result implements ApiMessage {
+        public final SchemaVersion version;
+
+        private Result(SchemaVersion version) {
+            this.version = version;
+        }
+
+        @Override
+        public void writeFields(JsonGenerator out) throws IOException {
+            version.writeFields(out);
         }
     }
 }

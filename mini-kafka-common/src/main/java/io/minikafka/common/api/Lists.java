@@ -5,6 +5,7 @@ import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.rpc.RpcError;
 import java.io.IOException;
@@ -80,9 +81,9 @@ final class Lists {
         return elements;
     }
 
-    static void write(JsonGenerator out, String name, List<? extends ApiMessage> elements) throws IOException {
+    static void write(JsonGenerator out, String name, List<? extends Json.Writer> elements) throws IOException {
         out.writeArrayFieldStart(name);
-        for (ApiMessage element : elements) {
+        for (Json.Writer element : elements) {
             element.writeTo(out);
         }
         out.writeEndArray();

@@ -12,11 +12,11 @@ import java.util.OptionalInt;
 public final class RegisterSchema {
     private RegisterSchema() {}
 
-    public static SchemaVersion result(SchemaVersion version) {
-        return version;
+    public static Result result(SchemaVersion version) {
+        return new Result(version);
     }
 
-    public static final class Request extends SchemaRequest<SchemaVersion> {
+    public static final class Request extends SchemaRequest<Result> {
         public final Schema schema;
         /** Only for the mode IMPORT. */
         public final OptionalInt id;
@@ -45,8 +45,8 @@ public final class RegisterSchema {
         }
 
         @Override
-        public SchemaVersion readResult(JsonObject result) {
-            return SchemaVersion.read(result);
+        public Result readResult(JsonObject result) {
+            return result(SchemaVersion.read(result));
         }
 
         @Override
@@ -55,6 +55,24 @@ public final class RegisterSchema {
             schema.writeFields(out);
             writeId(out, id);
             writeVersion(out, version.orElse(SchemaVersion.ALL));
+        }
+    }
+
+    public static final class Result implements ApiMessage {
+        public final SchemaVersion version;
+
+        private Result(SchemaVersion version) {
+            this.version = version;
+        }
+
+        @Override
+        public boolean wasDoneBefore() {
+            return version.existed();
+        }
+
+        @Override
+        public void writeFields(JsonGenerator out) throws IOException {
+            version.writeFields(out);
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.minikafka.common.schema;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.formats.SchemaType;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
@@ -10,7 +9,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** A schema as text, with what it refers to. Two are equal if they are spelled alike; the registry compares their normal forms. */
-public final class Schema implements ApiMessage {
+public final class Schema implements Json.Writer {
     public final SchemaType type;
     /** For Protobuf also a {@code FileDescriptorProto} in base64. */
     public final String text;
@@ -36,6 +35,13 @@ public final class Schema implements ApiMessage {
     }
 
     @Override
+    public void writeTo(JsonGenerator out) throws IOException {
+        out.writeStartObject();
+        writeFields(out);
+        out.writeEndObject();
+    }
+
+    /** The same without the braces. */
     public void writeFields(JsonGenerator out) throws IOException {
         out.writeStringField("schemaType", type.name());
         out.writeStringField("schema", text);

@@ -1,13 +1,13 @@
 package io.minikafka.common.schema;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.minikafka.common.api.ApiMessage;
+import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import java.io.IOException;
 import java.util.Objects;
 
 /** A version of a subject that a schema uses. */
-public final class SchemaReference implements ApiMessage {
+public final class SchemaReference implements Json.Writer {
     /** What the schema calls it: the full name of an Avro type, the file of an {@code import}, or the address in a {@code $ref}. */
     public final String name;
 
@@ -27,10 +27,12 @@ public final class SchemaReference implements ApiMessage {
     }
 
     @Override
-    public void writeFields(JsonGenerator out) throws IOException {
+    public void writeTo(JsonGenerator out) throws IOException {
+        out.writeStartObject();
         out.writeStringField("name", name);
         out.writeStringField("subject", subject);
         out.writeNumberField("version", version);
+        out.writeEndObject();
     }
 
     @Override

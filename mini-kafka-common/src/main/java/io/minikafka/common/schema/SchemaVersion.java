@@ -1,12 +1,12 @@
 package io.minikafka.common.schema;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.minikafka.common.api.ApiMessage;
+import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import java.io.IOException;
 
 /** One version of a subject. */
-public final class SchemaVersion implements ApiMessage {
+public final class SchemaVersion implements Json.Writer {
     /** In a request: the latest version. */
     public static final int LATEST = -1;
 
@@ -61,12 +61,19 @@ public final class SchemaVersion implements ApiMessage {
         return new SchemaVersion(subject, version, id, guid, deleted, schema, true);
     }
 
-    @Override
-    public boolean wasDoneBefore() {
+    /** See {@link #asExisting}. Clients always get false. */
+    public boolean existed() {
         return existed;
     }
 
     @Override
+    public void writeTo(JsonGenerator out) throws IOException {
+        out.writeStartObject();
+        writeFields(out);
+        out.writeEndObject();
+    }
+
+    /** The same without the braces. */
     public void writeFields(JsonGenerator out) throws IOException {
         out.writeStringField("subject", subject);
         out.writeNumberField("version", version);

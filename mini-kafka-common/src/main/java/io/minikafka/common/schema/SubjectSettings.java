@@ -1,7 +1,6 @@
 package io.minikafka.common.schema;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import java.io.IOException;
@@ -9,7 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** The settings of one subject, or the global ones. What is empty is not set. */
-public final class SubjectSettings implements ApiMessage {
+public final class SubjectSettings implements Json.Writer {
     public static final SubjectSettings NONE = new SubjectSettings(Optional.empty(), Optional.empty());
 
     /** What counts where nothing is set. */
@@ -44,6 +43,13 @@ public final class SubjectSettings implements ApiMessage {
     }
 
     @Override
+    public void writeTo(JsonGenerator out) throws IOException {
+        out.writeStartObject();
+        writeFields(out);
+        out.writeEndObject();
+    }
+
+    /** The same without the braces. */
     public void writeFields(JsonGenerator out) throws IOException {
         if (compatibility.isPresent()) {
             out.writeStringField("compatibility", compatibility.get().name());
