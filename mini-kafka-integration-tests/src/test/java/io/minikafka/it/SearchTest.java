@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.formats.Formats;
+import io.minikafka.common.formats.SchemaType;
+import io.minikafka.common.formats.WireFormat;
 import io.minikafka.common.serialization.ByteArraySerializer;
 import io.minikafka.common.serialization.StringDeserializer;
 import io.minikafka.consumer.MiniKafkaConsumer;
@@ -195,5 +199,47 @@ final class SearchTest extends HttpTestBase {
                     .isInstanceOf(BrokerException.class)
                     .hasMessageContaining("where has \"=\" at column 5");
         }
+    }
+
+    private static byte[] encoded(InetSocketAddress broker, SchemaType type, String schema, String json)
+            throws IOException {
+        try (RawHttp http = new RawHttp(broker)) {
+            String body = new ObjectMapper().writeValueAsString(Map.of("schemaType", type, "schema", schema));
+            RawHttp.Response registered = http.post("/subjects/" + type + "/versions", "application/json", body);
+            assertThat(registered.status()).as(registered.body()).isEqualTo(200);
+            return WireFormat.write(
+                    registered.json().get("id").asInt(),
+                    Formats.load().parse(type, schema, Map.of()).encode(json, ""));
+        }
+    }
+
+    static void assertFindsInAllFormats(InetSocketAddress broker) throws IOException {
+        String avro = """
+                {"type":"record","name":"Order","fields":[{"name":"name","type":"string"},{"name":"total","type":"long"}]}""";
+        String proto = "syntax = 'proto3'; message Order { string name = 1; int64 total = 2; }";
+        List<byte[]> values = new ArrayList<>();
+        for (String order : List.of("{\"name\":\"Ann\",\"total\":150}", "{\"name\":\"Ann\",\"total\":99}")) {
+            values.add(encoded(broker, SchemaType.AVRO, avro, order));
+            values.add(encoded(broker, SchemaType.PROTOBUF, proto, order));
+            values.add(encoded(broker, SchemaType.JSON, "{}", order));
+            values.add(utf8(order));
+        }
+        values.add(WireFormat.write(999, utf8("an unknown id")));
+        values.add(WireFormat.write(1, utf8("not what the schema says")));
+        write(broker, values);
+
+        assertFinds(broker, "", "value.name == 'ann' && value.total > 100", List.of("0", "1", "2", "3"));
+        assertFinds(broker, "99", "", List.of("4", "5", "6", "7"));
+        assertFinds(broker, "", "value.contains('unknown') || value.contains('says')", List.of("8", "9"));
+        assertThat(streamed(broker, "decode=true", "key == 0")
+                        .get(0)
+                        .get("decodedValue")
+                        .toString())
+                .contains("\"id\":1", "AVRO", "{\\\"name\\\":\\\"Ann\\\",\\\"total\\\":150}");
+    }
+
+    @Test
+    void recordsWithASchemaAreSearchedAsJson() throws IOException {
+        assertFindsInAllFormats(startWithTopic());
     }
 }

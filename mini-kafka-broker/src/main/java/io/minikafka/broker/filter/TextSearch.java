@@ -6,6 +6,7 @@ import io.minikafka.common.record.RecordCursor;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.Locale;
 
 /**
  * Finds a text in bytes, so binary data can be searched, too. It looks at each byte once, whatever the text (the algorithm of
@@ -21,7 +22,7 @@ public final class TextSearch {
 
     public TextSearch(String text, boolean matchCase) {
         this.matchCase = matchCase;
-        this.isAscii = text.chars().allMatch(c -> c < 0x80);
+        this.isAscii = isAscii(text);
         this.text = (matchCase ? text : fold(text)).getBytes(StandardCharsets.UTF_8);
         this.shorter = new int[this.text.length];
         int same = 0;
@@ -33,6 +34,9 @@ public final class TextSearch {
 
     /** Texts that differ only in case have the same result. No other letter becomes one of ASCII. */
     static String fold(String text) {
+        if (isAscii(text)) {
+            return text.toLowerCase(Locale.ROOT);
+        }
         StringBuilder folded = new StringBuilder(text.length());
         for (int at = 0; at < text.length(); ) {
             int letter = text.codePointAt(at);
@@ -41,6 +45,14 @@ public final class TextSearch {
             at += Character.charCount(letter);
         }
         return folded.toString();
+    }
+
+    private static boolean isAscii(String text) {
+        int bits = 0;
+        for (int at = 0; at < text.length(); at++) {
+            bits |= text.charAt(at);
+        }
+        return bits < 0x80;
     }
 
     /** Whether the stored key, value, or name or value of a header contains the text. Leaves out too many headers. */
@@ -68,7 +80,8 @@ public final class TextSearch {
             return isIn(ByteBuffer.wrap(data));
         }
         String whole = new String(data, StandardCharsets.UTF_8);
-        return isIn(whole.contains("\\u") ? unescape(whole) : whole);
+        String plain = whole.contains("\\u") ? unescape(whole) : whole;
+        return !isAscii(plain) && isIn(plain);
     }
 
     boolean isIn(String whole) {
@@ -96,7 +109,9 @@ public final class TextSearch {
         int same = 0;
         for (int at = bytes.position(); at < bytes.limit() && same < text.length; at++) {
             byte next = bytes.get(at);
-            same = next(same, !matchCase && next >= 'A' && next <= 'Z' ? (byte) (next | 0x20) : next);
+            if (same > 0 || (next | 0x20) == (text[0] | 0x20)) { // most bytes cannot begin it, in any case
+                same = next(same, !matchCase && next >= 'A' && next <= 'Z' ? (byte) (next | 0x20) : next);
+            }
         }
         return same == text.length;
     }
