@@ -101,7 +101,7 @@ final class OtherLanguagesTest {
     }
 
     /** A copy, since the tests may come in a jar. */
-    private static String file(String name) throws IOException {
+    static String file(String name) throws IOException {
         Path file = Files.createTempFile("program", name);
         file.toFile().deleteOnExit();
         try (InputStream program = OtherLanguagesTest.class.getResourceAsStream(name)) {
