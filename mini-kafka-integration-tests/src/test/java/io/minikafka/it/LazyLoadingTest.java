@@ -55,6 +55,15 @@ final class LazyLoadingTest {
             "io.minikafka.broker.kafka.Share",
             "io.minikafka.broker.topic.Share");
 
+    private static final List<String> SCHEMAS = List.of(
+            "io.minikafka.broker.schema.",
+            "io.minikafka.broker.handler.Schema",
+            "io.minikafka.broker.metrics.Schema",
+            "io.minikafka.common.schema.",
+            "io.minikafka.common.formats.");
+
+    private static final List<String> FORMATS = List.of("io.minikafka.formats.", "org.apache.avro.", "com.networknt.");
+
     @TempDir
     private Path folder;
 
@@ -105,7 +114,8 @@ final class LazyLoadingTest {
             addClasses(Path.of(entry), classes);
         }
 
-        assertThat(Stream.of(HTTP, CODECS, CLUSTER, SECURITY, QUEUES).flatMap(List::stream))
+        assertThat(Stream.of(HTTP, CODECS, CLUSTER, SECURITY, QUEUES, SCHEMAS, FORMATS)
+                        .flatMap(List::stream))
                 .allSatisfy(name -> assertThat(classes.stream().anyMatch(found -> found.startsWith(name)))
                         .as(name)
                         .isTrue());
@@ -148,6 +158,25 @@ final class LazyLoadingTest {
     }
 
     @Test
+    void theFilterIsLoadedWithTheFirstSearch() throws IOException {
+        produce(Compression.NONE);
+        BrokerTestBase.fetchJson(client, "orders", 0, 0);
+        try (RawHttp http = new RawHttp(broker.address())) {
+            http.send(http.head("GET", "/topics/orders/stream?from=earliest") + "\r\n");
+            http.readHead();
+            http.readRecord();
+        }
+        assertThat(loaded()).doesNotContain("io.minikafka.broker.filter.", "io.minikafka.common.filter.");
+
+        client.call("fetch", "{format:'json',search:'a',partitions:[{topic:'orders',partition:0,offset:0}]}")
+                .result();
+
+        assertThat(loaded())
+                .contains("io.minikafka.broker.filter.")
+                .doesNotContain("io.minikafka.broker.schema.Schemas");
+    }
+
+    @Test
     void queuesAreLoadedWithTheFirstWorker() throws IOException {
         produce(Compression.NONE);
         BrokerTestBase.fetchJson(client, "orders", 0, 0);
@@ -159,6 +188,27 @@ final class LazyLoadingTest {
                 .result();
 
         assertThat(loaded()).contains("io.minikafka.broker.queue.");
+    }
+
+    @Test
+    void theRegistryIsLoadedWithItsFirstRequestAndTheFormatsWithTheFirstSchema() throws IOException {
+        produce(Compression.NONE);
+        BrokerTestBase.fetchJson(client, "orders", 0, 0);
+        try (RawHttp http = new RawHttp(broker.address())) {
+            assertThat(http.get("/metrics").status()).isEqualTo(200);
+        }
+        assertThat(loaded().lines().filter(line -> SCHEMAS.stream().anyMatch(line::contains)))
+                .isEmpty();
+
+        client.call("listSchemas", "{}").result();
+        assertThat(loaded())
+                .contains("io.minikafka.broker.schema.")
+                .doesNotContain(FORMATS)
+                .doesNotContain(CLUSTER);
+
+        client.call("registerSchema", "{subject:'orders-value',schema:'\"int\"'}")
+                .result();
+        assertThat(loaded()).contains("org.apache.avro.");
     }
 
     @Test

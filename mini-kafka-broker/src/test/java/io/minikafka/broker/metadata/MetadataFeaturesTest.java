@@ -93,6 +93,9 @@ final class MetadataFeaturesTest {
 
         for (MetadataCommand command : List.of(
                 new MetadataCommand.CreateTopic(topic(immediate)),
+                new MetadataCommand.CreateTopic(
+                        new TopicImage(TopicNames.SCHEMAS, TopicNames.SCHEMAS_ID, 1, 1, Map.of(), 0)),
+                new MetadataCommand.CreateTopic(topic(Map.of("confluent.value.schema.validation", "true"))),
                 new MetadataCommand.CreateTopic(topic(Map.of("local.retention.ms", "-2"))),
                 new MetadataCommand.AlterBrokerConfigs(BrokerConfigs.ALL, Map.of("log.roll.ms", "5"), Set.of()),
                 new MetadataCommand.AlterConfigs("orders", immediate, Set.of()))) {

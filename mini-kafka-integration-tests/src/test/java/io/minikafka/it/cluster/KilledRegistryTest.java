@@ -1,0 +1,137 @@
+package io.minikafka.it.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.minikafka.broker.cluster.FreePorts;
+import io.minikafka.common.formats.WireFormat;
+import io.minikafka.doubles.BrokerProcess;
+import io.minikafka.doubles.RawClient;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three processes. The leader of {@code __schemas} is killed while a client registers schemas at another one. */
+@Timeout(240)
+@Tag("slow")
+final class KilledRegistryTest {
+    private static final Duration LIMIT = Duration.ofSeconds(90);
+
+    @TempDir
+    private Path folder;
+
+    private final Map<Integer, BrokerProcess> brokers = new TreeMap<>();
+
+    @AfterEach
+    void stop() {
+        brokers.values().forEach(BrokerProcess::close);
+    }
+
+    @Test
+    void eachAnsweredIdKeepsItsSchemaOnEveryBroker() throws Exception {
+        startCluster();
+        int leader = awaitReplicatedTopic();
+        Map<Integer, Integer> sizes = new ConcurrentHashMap<>(); // by id
+        try (RawClient client = brokers.get(leader % 3 + 1).connect()) {
+            AtomicInteger last = new AtomicInteger(Integer.MAX_VALUE);
+            CompletableFuture<Void> registering = CompletableFuture.runAsync(
+                    () -> {
+                        for (int size = 1; size <= last.get(); size++) {
+                            assertThat(sizes.put(register(client, size), size))
+                                    .as("an earlier schema with this id")
+                                    .isNull();
+                        }
+                    },
+                    task -> new Thread(task, "registering").start());
+            await().atMost(LIMIT).until(() -> sizes.size() >= 10 || registering.isDone());
+
+            brokers.get(leader).kill();
+            last.set(sizes.size() + 10);
+
+            registering.get();
+        }
+
+        for (int id : List.of(leader % 3 + 1, (leader + 1) % 3 + 1)) {
+            try (RawClient client = brokers.get(id).connect()) {
+                sizes.forEach((schemaId, size) -> await().atMost(LIMIT)
+                        .pollDelay(Duration.ZERO)
+                        .untilAsserted(() -> assertDecodes(client, schemaId, size)));
+            }
+        }
+    }
+
+    private void startCluster() throws IOException {
+        List<Integer> ports = FreePorts.choose(3);
+        String all = ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
+        for (int id = 1; id <= 3; id++) {
+            brokers.put(
+                    id,
+                    BrokerProcess.launch(
+                            folder,
+                            "--broker-id",
+                            "" + id,
+                            "--port",
+                            "" + ports.get(id - 1),
+                            "--data-dir",
+                            folder.resolve("broker-" + id).toString(),
+                            "--cluster",
+                            all));
+        }
+        brokers.values().forEach(BrokerProcess::awaitReady);
+    }
+
+    /** Returns its leader. */
+    private int awaitReplicatedTopic() throws IOException {
+        try (RawClient client = brokers.get(1).connect()) {
+            return await().atMost(LIMIT)
+                    .until(
+                            () -> {
+                                client.call("listSchemas", "{}");
+                                return client.call("metadata", "{topics:['__schemas']}")
+                                        .envelope()
+                                        .at("/result/topics/0/partitions/0");
+                            },
+                            partition -> partition.path("isr").size() == 3)
+                    .get("leader")
+                    .asInt();
+        }
+    }
+
+    /** Returns the id of a schema whose data has exactly this size. */
+    private static int register(RawClient client, int size) {
+        String params = "{subject:'s" + size + "',schema:'{\"type\":\"fixed\",\"name\":\"F\",\"size\":" + size + "}'}";
+        return await().atMost(LIMIT)
+                .pollDelay(Duration.ZERO)
+                .ignoreException(SocketTimeoutException.class)
+                .until(
+                        () -> client.call("registerSchema", params)
+                                .envelope()
+                                .at("/result/id")
+                                .asInt(),
+                        id -> id > 0);
+    }
+
+    private static void assertDecodes(RawClient client, int id, int size) throws IOException {
+        String value = Base64.getEncoder().encodeToString(WireFormat.write(id, new byte[size]));
+        JsonNode answer = client.call("decodeRecords", "{records:[{value:{base64:'" + value + "'}}]}")
+                .envelope();
+        assertThat(answer.at("/result/records/0/value/id").asInt())
+                .as(answer.toString())
+                .isEqualTo(id);
+    }
+}
