@@ -198,6 +198,32 @@ final class SecureClusterTest {
     }
 
     @Test
+    void eachBrokerShowsAndDecodesOnlyTheSchemasOfHerTopics() throws Exception {
+        for (String subject : List.of("hers-value", "secret-value")) {
+            String schema = subject.startsWith("hers") ? "int" : "long";
+            await().atMost(LIMIT)
+                    .until(() -> rpc(
+                                    1,
+                                    admin,
+                                    "registerSchema",
+                                    "{subject:'" + subject + "',schema:'\"" + schema + "\"'}")
+                            .has("result"));
+        }
+        String sevens = "{records:[{value:{base64:'AAAAAAEO'}},{value:{base64:'AAAAAAIO'}}]}"; // with the ids 1 and 2
+
+        for (int id : IDS) {
+            await().atMost(LIMIT).untilAsserted(() -> {
+                assertThat(rpc(id, admin, "decodeRecords", sevens).findValuesAsText("json"))
+                        .containsExactly("7", "7");
+                assertThat(rpc(id, ann, "decodeRecords", sevens).findValuesAsText("json"))
+                        .containsExactly("7");
+                assertThat(rpc(id, ann, "listSchemas", "{}").findValuesAsText("subject"))
+                        .containsExactly("hers-value");
+            });
+        }
+    }
+
+    @Test
     void theLeadersOfAQueueCheckWhatTheWorkerMayDo() throws Exception {
         String bob = "bob:"
                 + rpc(1, admin, "createUser", "{name:'bob'}")
