@@ -234,7 +234,7 @@ public final class ConsumerConfig {
     /** As {@link #of}, for the settings of any kind of consumer. */
     static Settings parse(List<Key<?>> keys, Map<String, ?> properties) {
         Map<String, String> texts = texts(properties);
-        References.resolve(texts);
+        resolve(texts);
         Settings.unknown(keys, texts).forEach((name, problem) -> {
             texts.remove(name);
             if (!SchemaSettings.has(name)
@@ -245,6 +245,18 @@ public final class ConsumerConfig {
         });
         nameAfterGroup(texts);
         return Settings.parse(keys, texts);
+    }
+
+    /** Resolves references to files and variables, except in a search: its text is data, and goes to the broker. */
+    static void resolve(Map<String, ? super String> settings) {
+        Map<String, String> searches = new HashMap<>();
+        for (Key<String> key : List.of(FETCH_SEARCH, FETCH_WHERE)) {
+            if (settings.get(key.name()) instanceof String) {
+                searches.put(key.name(), (String) settings.remove(key.name()));
+            }
+        }
+        References.resolve(settings);
+        settings.putAll(searches);
     }
 
     /** As Kafka's consumer. Otherwise people would see only the member id, which is a UUID. */

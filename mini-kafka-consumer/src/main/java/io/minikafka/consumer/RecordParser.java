@@ -7,7 +7,6 @@ import io.minikafka.common.TopicPartition;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Plugin;
-import io.minikafka.common.config.References;
 import io.minikafka.common.record.Header;
 import io.minikafka.common.record.Headers;
 import io.minikafka.common.record.RecordCursor;
@@ -41,7 +40,7 @@ final class RecordParser<K, V> implements AutoCloseable {
      */
     static <K, V> RecordParser<K, V> configured(String keyClass, String valueClass, Map<String, ?> properties) {
         Map<String, Object> settings = new HashMap<>(properties);
-        References.resolve(settings);
+        ConsumerConfig.resolve(settings);
         return new RecordParser<>(
                 RecordParser.<K>create(ConsumerConfig.KEY_DESERIALIZER, keyClass, settings),
                 RecordParser.<V>create(ConsumerConfig.VALUE_DESERIALIZER, valueClass, settings));

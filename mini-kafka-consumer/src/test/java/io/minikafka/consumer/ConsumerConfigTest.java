@@ -9,6 +9,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.minikafka.common.api.ListOffsets;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Key;
+import io.minikafka.common.serialization.ByteArrayDeserializer;
 import io.minikafka.common.serialization.StringDeserializer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +34,20 @@ final class ConsumerConfigTest {
             map.put(settings[i], settings[i + 1]);
         }
         return ConsumerConfig.of(map);
+    }
+
+    @Test
+    void aSearchIsNoReference() {
+        String text = "${env:NO_SUCH_VARIABLE}";
+        String condition = "value == \"${file:no-such-file}\"";
+        String reader = ByteArrayDeserializer.class.getName();
+
+        ConsumerConfig config = with("fetch.search", text, "fetch.where", condition);
+        RecordParser.configured(reader, reader, Map.of("fetch.search", text, "fetch.where", condition))
+                .close();
+
+        assertThat(config.search.orElseThrow().text).isEqualTo(text);
+        assertThat(config.search.orElseThrow().condition).isEqualTo(condition);
     }
 
     @Test

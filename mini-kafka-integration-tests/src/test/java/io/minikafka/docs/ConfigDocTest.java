@@ -31,7 +31,7 @@ final class ConfigDocTest {
                     -Dsurefire.failIfNoSpecifiedTests=false -Dminikafka.writeDocs=true
 
             "none" means that there is no default. Where a setting has Kafka's name it has Kafka's meaning. In place of its value, or of a part of it, a setting of a broker
-            or a client can have `${file:PATH}` of a file that contains it, or `${env:NAME}` of an environment variable.
+            or a client can have `${file:PATH}` of a file that contains it, or `${env:NAME}` of an environment variable. `fetch.search` and `fetch.where` are taken as they are.
             """;
 
     @Test
