@@ -26,18 +26,17 @@ record CountedKeyword(Keyword keyword) implements Keyword {
 
     private static final int CHARS_OF_A_STEP = 256;
 
-    /** One use of a keyword in a schema. */
-    record Use(KeywordValidator validator, JsonNode argument) implements KeywordValidator {
-        static Use of(KeywordValidator validator, JsonNode argument, Schema parent) {
+    /** One use of a keyword in a schema. It has its own name, because the library calls minContains "maxContains". */
+    record Use(String name, KeywordValidator validator, JsonNode argument) implements KeywordValidator {
+        static Use of(String name, KeywordValidator validator, JsonNode argument, Schema parent) {
             Validation.take(1);
             ((Documents) parent.getSchemaContext().getSchemaRegistry().getSchemaLoader())
                     .compiled.put(parent.getSchemaNode(), parent);
-            return new Use(validator, argument);
+            return new Use(name, validator, argument);
         }
 
         @Override
         public void validate(ExecutionContext context, JsonNode value, JsonNode root, NodePath at) {
-            String name = getKeyword();
             if (context instanceof Validation.Run) {
                 boolean comparesAll = name.equals("uniqueItems") || name.equals("enum") || name.equals("const");
                 Validation.take(
@@ -58,7 +57,7 @@ record CountedKeyword(Keyword keyword) implements Keyword {
 
         @Override
         public String getKeyword() {
-            return validator.getKeyword();
+            return name;
         }
 
         @Override
@@ -98,7 +97,7 @@ record CountedKeyword(Keyword keyword) implements Keyword {
                     @Override
                     public KeywordValidator newValidator(
                             SchemaLocation at, JsonNode argument, Schema parent, SchemaContext context) {
-                        return Use.of(super.newValidator(at, argument, parent, context), argument, parent);
+                        return Use.of(getValue(), super.newValidator(at, argument, parent, context), argument, parent);
                     }
                 })
                 .build();
@@ -112,6 +111,6 @@ record CountedKeyword(Keyword keyword) implements Keyword {
     @Override
     public KeywordValidator newValidator(SchemaLocation at, JsonNode argument, Schema parent, SchemaContext context)
             throws Exception {
-        return Use.of(keyword.newValidator(at, argument, parent, context), argument, parent);
+        return Use.of(getValue(), keyword.newValidator(at, argument, parent, context), argument, parent);
     }
 }

@@ -48,11 +48,26 @@ final class Subschema {
                 }
             }
         }
-        // Without other schemas for the same value, nothing else evaluates a property.
-        if (Stream.of("$ref", "$dynamicRef", "$recursiveRef", "allOf", "anyOf", "oneOf", "if", "dependentSchemas")
-                        .noneMatch(keywords::has)
-                && keywords.has("unevaluatedProperties")) {
-            keywords.putIfAbsent("additionalProperties", keywords.remove("unevaluatedProperties"));
+        // Without other schemas for the same value, nothing else evaluates a property or an item.
+        if (Stream.of(
+                        "$ref",
+                        "$dynamicRef",
+                        "$recursiveRef",
+                        "allOf",
+                        "anyOf",
+                        "oneOf",
+                        "if",
+                        "dependentSchemas",
+                        "contains")
+                .noneMatch(keywords::has)) {
+            replace("unevaluatedProperties", "additionalProperties");
+            replace("unevaluatedItems", "items");
+        }
+    }
+
+    private void replace(String keyword, String equivalent) {
+        if (keywords.has(keyword)) {
+            keywords.putIfAbsent(equivalent, keywords.remove(keyword));
         }
     }
 
@@ -63,7 +78,9 @@ final class Subschema {
             keywords.set(name, ref.getSchemaRef().getSchema().getSchemaNode());
         } else if (name.equals("items") && argument.isArray()) {
             keywords.set("prefixItems", argument);
-            keywords.set("items", node.has("additionalItems") ? node.get("additionalItems") : BooleanNode.TRUE);
+            if (node.has("additionalItems")) {
+                keywords.set("items", node.get("additionalItems"));
+            }
         } else if (name.equals("minimum") && node.path("exclusiveMinimum").booleanValue()) {
             keywords.set("exclusiveMinimum", argument);
         } else if (name.equals("maximum") && node.path("exclusiveMaximum").booleanValue()) {

@@ -137,7 +137,7 @@ final class JsonSchemaPropertiesTest {
                 case 10 ->
                     pick("'additionalProperties':", "'unevaluatedProperties':", "'propertyNames':") + inner(depth);
                 case 11 ->
-                    pick("'items':", "'contains':", "'additionalItems':")
+                    pick("'items':", "'contains':", "'additionalItems':", "'unevaluatedItems':")
                             + inner(depth)
                             + pick("", ",'maxContains':1", ",'minContains':2");
                 case 12 -> (latest ? "'prefixItems':[" : "'items':[") + inner(depth) + pick("]", ",true]");
