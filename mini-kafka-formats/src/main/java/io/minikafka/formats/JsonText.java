@@ -25,6 +25,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Reads and writes the JSON of schemas and records, within their bounds. Numbers keep all their digits. */
 public final class JsonText {
@@ -33,6 +34,10 @@ public final class JsonText {
     public static final int MAX_EXPONENT = 1000;
 
     private static final long MAX_PATH_CHARS = 64 << 20;
+    /** What Jackson's messages say of its own classes and switches. */
+    private static final Pattern LIBRARY_WORDS = Pattern.compile(
+            " \\((start marker at|for \\w+ starting at|not recognized as one).*|: enable `.*|, from `[^`]*`");
+
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final JsonFactory RECORDS = JsonFactory.builder()
             .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
@@ -122,7 +127,7 @@ public final class JsonText {
             }
             return value;
         } catch (JsonProcessingException e) {
-            String reason = e.getOriginalMessage().replaceFirst(" \\([^(]*\\[Source: .*", "");
+            String reason = LIBRARY_WORDS.matcher(e.getOriginalMessage()).replaceFirst("");
             throw new FormatException("the text is not JSON" + at(e.getLocation()) + ": " + reason);
         } catch (IOException | NumberFormatException e) {
             throw new FormatException("the text is not JSON: " + e.getMessage());

@@ -10,6 +10,7 @@ import io.minikafka.common.formats.FormatException;
 import io.minikafka.common.formats.ParsedSchema;
 import io.minikafka.common.formats.SchemaType;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
@@ -71,6 +72,16 @@ final class FormatsTest {
         assertThatThrownBy(() -> avro("{'type':'record','name':'R','namespace':'" + "n".repeat(200_000) + "','fields':["
                         + fields + "]}"))
                 .hasMessageEndingWith("use shorter names");
+    }
+
+    @Test
+    void aMessageDoesNotSpeakOfTheJsonLibrary() {
+        for (String text : List.of("NaN", "-Infinity", "+1", "[", "[}", "]", "/* */1", "1".repeat(2000))) {
+            assertThatThrownBy(() -> jsonSchema("{}").encode(text, ""))
+                    .hasMessageStartingWith("the text is not JSON")
+                    .message()
+                    .doesNotContain("`", "Feature", "Source");
+        }
     }
 
     @Test

@@ -117,11 +117,13 @@ final class KeywordRules {
         });
     }
 
+    /** The library applies the bounds in all drafts. */
     private boolean contains(Subschema reader, Subschema writer, DataPath at) {
-        return writer.get("minContains").asLong(1) >= reader.get("minContains").asLong(1)
-                && writer.get("maxContains").asLong(Long.MAX_VALUE)
-                        <= reader.get("maxContains").asLong(Long.MAX_VALUE)
-                && (reader.keywords.has("maxContains")
+        return writer.node.path("minContains").asLong(1)
+                        >= reader.node.path("minContains").asLong(1)
+                && writer.node.path("maxContains").asLong(Long.MAX_VALUE)
+                        <= reader.node.path("maxContains").asLong(Long.MAX_VALUE)
+                && (reader.node.has("maxContains")
                         ? same(reader.part("contains"), writer.part("contains"))
                         : comparison
                                 .reads(reader.part("contains"), writer.part("contains"), at)

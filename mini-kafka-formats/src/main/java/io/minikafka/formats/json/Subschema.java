@@ -159,7 +159,9 @@ final class Subschema {
     }
 
     boolean refusesAll() {
-        return node.equals(BooleanNode.FALSE);
+        // With crossed bounds the library refuses every value, not only arrays.
+        return node.equals(BooleanNode.FALSE)
+                || get("minContains").asLong(0) > get("maxContains").asLong(Long.MAX_VALUE);
     }
 
     boolean accepts(JsonNode value) {
