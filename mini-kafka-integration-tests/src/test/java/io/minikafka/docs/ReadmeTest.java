@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands and programs of README.md, docs/tour.md, docs/queues.md and docs/testing.md do what is said there. */
+/** The commands and programs of README.md, docs/tour.md, docs/queues.md, docs/schemas.md and docs/testing.md do what is said there. */
 @Timeout(180)
 final class ReadmeTest {
     private static final String README = "README.md";
@@ -102,6 +102,17 @@ final class ReadmeTest {
         try (Broker broker = TestBroker.start(folder.resolve("data/broker-1"))) {
             ShownCommands commands = new ShownCommands(folder, broker.address());
             commands.of("docs/queues.md");
+            commands.run();
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void theCommandsOfSchemasWorkFromTopToBottom() throws Exception {
+        assumeTrue(runs("curl", "--version"), "curl is not installed");
+        try (Broker broker = TestBroker.start(folder.resolve("data/broker-1"))) {
+            ShownCommands commands = new ShownCommands(folder, broker.address());
+            commands.of("docs/schemas.md");
             commands.run();
         }
     }

@@ -8,13 +8,16 @@ import io.minikafka.common.acl.Acl;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.formats.SchemaType;
 import io.minikafka.common.record.Header;
 import io.minikafka.common.record.Headers;
 import io.minikafka.common.record.TimestampType;
+import io.minikafka.common.schema.Schema;
 import io.minikafka.common.serialization.Serializer;
 import io.minikafka.consumer.Consumer;
 import io.minikafka.doubles.PublicApi;
 import io.minikafka.producer.Producer;
+import io.minikafka.serializers.AvroSerializer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +35,9 @@ final class ClientsApiTest {
             TopicPartition.class,
             Acl.class,
             ErrorCode.class,
-            Serializer.class);
+            Serializer.class,
+            AvroSerializer.class,
+            Schema.class);
 
     /** The classes for applications in other packages. */
     @SuppressWarnings("deprecation") // they stay, too
@@ -40,6 +45,7 @@ final class ClientsApiTest {
             Header.class,
             Headers.class,
             TimestampType.class,
+            SchemaType.class,
             ConfigException.class,
             Key.class,
             io.minikafka.common.rpc.BrokerException.class,
