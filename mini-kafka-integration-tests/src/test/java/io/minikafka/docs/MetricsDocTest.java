@@ -62,6 +62,7 @@ final class MetricsDocTest {
             consumer.commitSync();
         }
         aQueueAtItsLimit();
+        assertThat(broker.state().schemas().get()).isNotNull(); // the first use of the registry adds its metrics
     }
 
     private void aQueueAtItsLimit() throws Exception {

@@ -67,6 +67,7 @@ final class ThreadsDocTest {
                 writeWhatMayTakeLong(broker);
                 readWhatTakesLong(broker);
                 askAsAWorker(broker);
+                changeTheRegistry(broker);
 
                 assertThat(running()).isEqualTo(named);
             }
@@ -95,6 +96,12 @@ final class ThreadsDocTest {
     private static void askAsAWorker(Broker broker) throws IOException {
         try (RawClient client = new RawClient(broker.address())) {
             client.call("receive", "{group:'workers',topics:['t'],maxWaitMs:0}").result();
+        }
+    }
+
+    private static void changeTheRegistry(Broker broker) throws IOException {
+        try (RawClient client = new RawClient(broker.address())) {
+            client.call("alterSubjects", "{compatibility:'FULL'}").result();
         }
     }
 
