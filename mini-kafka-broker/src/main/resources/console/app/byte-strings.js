@@ -38,25 +38,25 @@ export function sizeOf(value) {
 }
 
 /**
- * One line of it, for a table.
- *
- * @param {ByteString} value
- * @param {number} most characters
+ * @param {Uint8Array} data
+ * @returns {{base64: string}}
  */
-export function preview(value, most) {
-    if (value === null) return 'null';
-    if (isBinary(value)) {
-        const data = bytesOf(typeof value === 'string' ? value.slice(0, 32) : { base64: value.base64.slice(0, 64) });
-        const hex = [...data.subarray(0, 24)].map(hexOf).join(' ');
-        return sizeOf(value) > 24 ? `${hex} …` : hex;
-    }
-    const text = /** @type {string} */ (value);
-    const line = text.slice(0, most).replace(/\s+/g, ' ');
-    return text.length > most ? `${line}…` : line;
+export function byteStringOf(data) {
+    return { base64: btoa(Array.from(data, (byte) => String.fromCharCode(byte)).join('')) };
+}
+
+/**
+ * @param {ByteString} value
+ * @param {number} most bytes
+ * @returns {Uint8Array} its beginning; the rest is not read
+ */
+export function firstBytes(value, most) {
+    const start = typeof value === 'string' ? value.slice(0, most) : value && { base64: value.base64.slice(0, 4 * Math.ceil(most / 3)) };
+    return bytesOf(start).subarray(0, most);
 }
 
 /** @param {number} byte */
-function hexOf(byte) {
+export function hexOf(byte) {
     return byte.toString(16).padStart(2, '0');
 }
 
@@ -74,44 +74,4 @@ export function hexDump(data) {
         lines.push(`${at.toString(16).padStart(8, '0')}  ${hex}  ${ascii}`);
     }
     return lines.join('\n');
-}
-
-/**
- * JSON laid out anew, token by token: reading and writing it would round long numbers and drop repeated names, and what is
- * shown here has to be what is in the record.
- *
- * @param {string} text
- * @returns {string | null} null where it is not a JSON object or list
- */
-export function prettyJson(text) {
-    if (!/^\s*[[{]/.test(text)) return null;
-    try {
-        JSON.parse(text);
-    } catch {
-        return null;
-    }
-    const tokens = text.match(/"(?:[^"\\]|\\.)*"|[[\]{},:]|[^\s[\]{},:"]+/g) ?? [];
-    let depth = 0;
-    const out = [];
-    const line = () => `\n${'  '.repeat(depth)}`;
-    for (let i = 0; i < tokens.length; i++) {
-        const token = tokens[i];
-        if (token === '{' || token === '[') {
-            const empty = tokens[i + 1] === '}' || tokens[i + 1] === ']';
-            out.push(token);
-            if (empty) out.push(tokens[++i]);
-            else {
-                depth++;
-                out.push(line());
-            }
-        } else if (token === '}' || token === ']') {
-            depth--;
-            out.push(line(), token);
-        } else if (token === ',') {
-            out.push(token, line());
-        } else {
-            out.push(token === ':' ? ': ' : token);
-        }
-    }
-    return out.join('');
 }

@@ -7,6 +7,7 @@ import { brokerPage } from './pages/broker.js';
 import { groupsPages } from './pages/groups.js';
 import { overviewPage } from './pages/overview.js';
 import { queuesPages } from './pages/queues.js';
+import { schemasPages } from './pages/schemas.js';
 import { topicsPages } from './pages/topics.js';
 import { transactionsPage } from './pages/transactions.js';
 import { startRouter } from './router.js';
@@ -17,12 +18,12 @@ import { themeButton } from './theme.js';
 /** Puts the console together: what surrounds the pages, and the pages. */
 
 const PAGES = {
-    overview: overviewPage, topics: topicsPages, groups: groupsPages, queues: queuesPages, transactions: transactionsPage,
-    broker: brokerPage, access: accessPage,
+    overview: overviewPage, topics: topicsPages, groups: groupsPages, queues: queuesPages, schemas: schemasPages,
+    transactions: transactionsPage, broker: brokerPage, access: accessPage,
 };
 const NAMES = {
-    overview: 'Overview', topics: 'Topics', groups: 'Groups', queues: 'Queues', transactions: 'Transactions', broker: 'Broker',
-    access: 'Access',
+    overview: 'Overview', topics: 'Topics', groups: 'Groups', queues: 'Queues', schemas: 'Schemas', transactions: 'Transactions',
+    broker: 'Broker', access: 'Access',
 };
 
 const main = /** @type {HTMLElement} */ (document.getElementById('main'));

@@ -9,10 +9,11 @@ import { toLogin } from './session.js';
  * @typedef {{partition: number, offset: number, timestamp: number,
  *   key: import('./byte-strings.js').ByteString, value: import('./byte-strings.js').ByteString,
  *   headers: {key: string, value: import('./byte-strings.js').ByteString}[],
+ *   decodedKey?: import('./forms.js').Decoded, decodedValue?: import('./forms.js').Decoded, reason?: string,
  *   transaction?: string, producerId?: number, truncated?: boolean, size?: number}} StreamRecord `transaction` is `open` or
- *   `aborted`; an open one has a `producerId`
+ *   `aborted`; an open one has a `producerId`. `reason` says why a key or value that names a schema is not decoded
  * @typedef {{partition: number, producerId: number, committed: boolean, offset: number}} TransactionEnd
- * @typedef {{scanned: number, matched: number, reason?: string,
+ * @typedef {{scanned: number, matched: number, skipped?: number, reason?: string,
  *   partitions: {partition: number, offset: number, end: number}[]}} Progress
  * @typedef {{
  *   began?: () => void,

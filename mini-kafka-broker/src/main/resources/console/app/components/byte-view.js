@@ -1,33 +1,40 @@
 // @ts-check
-import { bytesOf, hexDump, isBinary, prettyJson, sizeOf } from '../byte-strings.js';
+import { bytesOf, hexDump, sizeOf } from '../byte-strings.js';
+import { SCHEMA_TYPES } from '../decode.js';
 import { fill, h } from '../dom.js';
 import { bytes } from '../format.js';
+import { FORMS, reading } from '../forms.js';
+import { prettyJson } from '../json.js';
 import { copyButton } from './copy.js';
 
 const SHOWN_CHARS = 4000;
 
 /**
- * A key or a value in full: as JSON where it is, as text, or as bytes. Of a long one the beginning, until somebody asks.
+ * A key or a value in full: in each form that fits it. Of a long one the beginning, until somebody asks.
  *
  * @param {string} name
  * @param {import('../byte-strings.js').ByteString} value
+ * @param {import('../forms.js').Decoded} [decoded]
+ * @param {string} [chosen] the form to begin with
  */
-export function byteView(name, value) {
+export function byteView(name, value, decoded, chosen) {
     if (value === null) return h('div', { class: 'bytes' }, h('h3', {}, name, ' ', h('small', {}, 'null')));
     /** @type {Record<string, () => string>} */
     const forms = {};
-    const json = typeof value === 'string' ? prettyJson(value) : null;
-    if (json !== null) forms.JSON = () => json;
-    if (typeof value === 'string') forms.Text = () => value;
-    forms.Hex = () => hexDump(bytesOf(value));
-    let form = json !== null ? 'JSON' : isBinary(value) ? 'Hex' : 'Text';
+    for (const of of ['schema', 'json', 'text', 'number', 'float', 'uuid']) {
+        const text = of === 'text' && typeof value !== 'string' && chosen !== of ? undefined : FORMS[of].read(value, decoded);
+        if (text !== undefined) forms[of] = () => of === 'schema' || of === 'json' ? prettyJson(text) : text;
+    }
+    forms.hex = () => hexDump(bytesOf(value));
+    let form = reading(value, decoded, chosen, 1).form;
+    if (form === 'text' && chosen !== form && forms.json) form = 'json';
     let all = false;
 
     const pre = h('pre', { tabindex: '0', 'aria-label': name });
     const more = h('button', { type: 'button', class: 'quiet', onclick: () => show(form, true) });
     const buttons = Object.keys(forms).map((of) => h('button', {
         type: 'button', class: 'quiet', 'data-form': of, onclick: () => show(of, all),
-    }, of));
+    }, FORMS[of].title));
     /**
      * @param {string} newForm
      * @param {boolean} whole
@@ -45,10 +52,15 @@ export function byteView(name, value) {
     show(form, false);
     return h('div', { class: 'bytes' },
         h('header', {},
-            h('h3', {}, name, ' ', h('small', {}, bytes(sizeOf(value)))),
+            h('h3', {}, name, ' ', h('small', {}, bytes(sizeOf(value)), decoded && [', ', schemaLink(decoded)])),
             h('span', { class: 'grow' }),
             h('span', { class: 'segments', role: 'group', 'aria-label': `${name} as` }, buttons),
             copyButton(() => forms[form]())),
         pre,
         more);
+}
+
+/** @param {import('../forms.js').Decoded} decoded */
+function schemaLink({ id, schemaType }) {
+    return h('a', { href: `#/schemas?id=${id}` }, `${SCHEMA_TYPES[schemaType]}, id ${id}`);
 }

@@ -5,10 +5,12 @@ import { copyButton } from './copy.js';
 import { errorBox } from './errors.js';
 import { showDialog } from './dialog.js';
 
+/** @typedef {import('../api.js').Call | import('../api.js').Call[] | string} Calls a string is a command already */
+
 /**
  * A button that shows what the thing beside it calls, to be run in a shell.
  *
- * @param {() => import('../api.js').Call | import('../api.js').Call[] | string} calls a string is a command already
+ * @param {() => Calls | Promise<Calls>} calls
  */
 export function curlButton(calls) {
     return h('button', {
@@ -16,11 +18,11 @@ export function curlButton(calls) {
     }, 'curl');
 }
 
-/** @param {() => import('../api.js').Call | import('../api.js').Call[] | string} calls */
-function show(calls) {
+/** @param {() => Calls | Promise<Calls>} calls */
+async function show(calls) {
     let content;
     try {
-        const what = calls();
+        const what = await calls();
         const commands = typeof what === 'string' ? [what] : [what].flat().map(curlOf);
         content = commands.map((command) => h('div', { class: 'command' },
             h('pre', { tabindex: '0', 'aria-label': 'Command' }, command), copyButton(() => command)));

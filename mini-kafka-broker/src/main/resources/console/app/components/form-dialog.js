@@ -14,7 +14,7 @@ import { errorBox } from './errors.js';
  *   fields: import('../dom.js').Child,
  *   submit: string,
  *   danger?: boolean,
- *   calls: () => import('../api.js').Call,
+ *   calls: () => import('../api.js').Call | Promise<import('../api.js').Call>,
  *   run: (call: import('../api.js').Call) => Promise<void>,
  *   ready?: () => boolean,
  * }} form `calls` is what submitting calls, as the fields are now, and throws where they are wrong; `run` does it; `ready`,
@@ -39,7 +39,9 @@ export function formDialog({ title, fields, submit, danger = false, calls, run, 
         update();
         fill(failure);
         try {
-            await run(calls());
+            const call = await calls();
+            if (!dialog.open) return;
+            await run(call);
             dialog.close();
         } catch (e) {
             fill(failure, errorBox(/** @type {Error} */ (e)));

@@ -1,9 +1,10 @@
 // @ts-check
-import { preview } from '../../byte-strings.js';
 import { panel } from '../../components/panel.js';
 import { table } from '../../components/table.js';
+import { decode } from '../../decode.js';
 import { h, setText } from '../../dom.js';
 import { clock } from '../../format.js';
+import { preview } from '../../forms.js';
 import { poll } from '../../poll.js';
 import { link } from '../../router.js';
 import { samples } from '../../samples.js';
@@ -35,8 +36,8 @@ export function deadLetters(groupId, signal) {
         { title: 'From', text: (r) => `${header(r, 'topic')}-${header(r, 'partition')}, offset ${header(r, 'offset')}` },
         { title: 'Deliveries', numeric: true, text: (r) => header(r, 'delivery.count') },
         { title: 'Reason', text: (r) => header(r, 'message') },
-        { title: 'Key', text: (r) => preview(r.key, 60) },
-        { title: 'Value', text: (r) => preview(r.value, 120) },
+        { title: 'Key', text: (r) => preview(r.key, 60, r.decodedKey) },
+        { title: 'Value', text: (r) => preview(r.value, 120, r.decodedValue) },
     ];
     const letters = table({ caption: 'Dead letters', columns, key: (r) => `${r.partition}:${r.offset}`, empty: '', cards: true });
     const note = h('p', { class: 'note' });
@@ -54,6 +55,7 @@ export function deadLetters(groupId, signal) {
             all.href = link(['topics', topic, 'records']);
             const browser = new Browser(topic, null, READ, signal);
             const own = (await browser.first({ kind: 'latest' })).filter((r) => header(r, 'group') === groupId);
+            await decode(own.slice(0, SHOWN), signal).catch(() => {}); // without their schemas they are shown as bytes
             calls = browser.calls;
             letters.root.hidden = own.length === 0;
             letters.update(own.slice(0, SHOWN));

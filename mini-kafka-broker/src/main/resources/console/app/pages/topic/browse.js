@@ -1,5 +1,6 @@
 // @ts-check
 import { call, throwFirstError } from '../../api.js';
+import { decode } from '../../decode.js';
 import { describeLogs } from '../../logs.js';
 
 /**
@@ -16,6 +17,22 @@ const PARTITION_BYTES = 256 * 1024;
 const ANSWER_BYTES = 256 * 1024;
 const MOST_ROUNDS = 12;
 const MOST_ANSWERS = 192;
+
+/**
+ * A stream sends long records without their content; this reads it.
+ *
+ * @param {string} topic
+ * @param {StreamRecord} record
+ * @param {AbortSignal} signal
+ */
+export async function wholeRecord(topic, record, signal) {
+    if (!record.truncated) return record;
+    const { partition, offset } = record;
+    const [whole] = await new Browser(topic, partition, 1, signal).first({ kind: 'offset', offset });
+    if (whole?.offset !== offset) throw new Error(`the record at offset ${offset} of ${topic}-${partition} has been deleted`);
+    await decode([whole], signal);
+    return whole;
+}
 
 export class Browser {
     /** @type {Call[]} what the last page was made of */

@@ -1,45 +1,38 @@
 // @ts-check
-import { callForOne } from '../../api.js';
+import { call, callForOne } from '../../api.js';
 import { field, integer } from '../../components/fields.js';
 import { formDialog } from '../../components/form-dialog.js';
 import { notify } from '../../components/notices.js';
+import { decodedOf, schemaHeader } from '../../decode.js';
 import { h } from '../../dom.js';
+import { FORMS } from '../../forms.js';
 import { refresh } from '../../samples.js';
+import { byteField } from './byte-field.js';
 
-/** How what is typed becomes bytes. An empty text is a text; to have none is another thing. */
-const FORMS = /** @type {[string, string][]} */ ([['text', 'text'], ['base64', 'base64'], ['null', 'null']]);
+/** @typedef {import('../../stream.js').StreamRecord} StreamRecord */
 
 /**
  * @param {string} topic
  * @param {number} partitions how many it has
  * @param {AbortSignal} signal
+ * @param {StreamRecord} [record] to be sent again
+ * @param {import('./view.js').View} [view] in which that record was shown
  */
-export function produceDialog(topic, partitions, signal) {
-    const key = byteField('Key', 'key', 'null');
-    const value = byteField('Value', 'value', 'text');
+export function produceDialog(topic, partitions, signal, record, view) {
+    const key = partField(topic, 'key', { value: record?.key ?? null, decoded: record && decodedOf(record, 'key'), form: view?.key });
+    const value = partField(topic, 'value', { value: record ? record.value : '', decoded: record && decodedOf(record, 'value'), form: view?.value });
     const partition = h('input', {
-        type: 'number', name: 'partition', min: 0, max: partitions - 1, placeholder: 'by its key, or in turn',
+        type: 'number', name: 'partition', min: 0, max: partitions - 1, placeholder: 'by its key, or in turn', value: record?.partition,
     });
-    const headers = h('div', { class: 'stack' });
-    const addHeader = () => {
-        const name = h('input', { type: 'text', name: 'header-name', placeholder: 'name', 'aria-label': 'Header’s name' });
-        const row = h('div', { class: 'pair' }, name,
-            h('input', { type: 'text', name: 'header-value', placeholder: 'value', 'aria-label': 'Header’s value' }),
-            h('button', { type: 'button', class: 'quiet', 'aria-label': 'Remove the header', onclick: () => row.remove() }, '✕'));
-        headers.append(row);
-        return name;
-    };
+    key.root.addEventListener('change', () => {
+        if (!key.isUntouched() && partition.value === String(record?.partition)) partition.value = ''; // another key has its own
+    });
+    const headers = headerFields(record?.headers ?? []);
     formDialog({
-        title: `Produce a record to ${topic}`,
-        fields: [
-            key.root,
-            value.root,
-            h('fieldset', {}, h('legend', {}, 'Headers'), headers,
-                h('button', { type: 'button', class: 'quiet', id: 'add-header', onclick: () => addHeader().focus() }, 'Add a header')),
-            field('Partition', partition),
-        ],
+        title: record ? `Send ${topic}-${record.partition}, offset ${record.offset}, again` : `Produce a record to ${topic}`,
+        fields: [key.root, value.root, headers.root, field('Partition', partition)],
         submit: 'Produce',
-        calls: () => ({
+        calls: async () => ({
             method: 'produce',
             params: {
                 acks: 'all',
@@ -47,12 +40,9 @@ export function produceDialog(topic, partitions, signal) {
                     topic,
                     ...(partition.value !== '' && { partition: integer(partition, 'Partition') }),
                     records: [{
-                        key: key.read(),
-                        value: value.read(),
-                        headers: [...headers.children].map((row) => {
-                            const [name, content] = row.querySelectorAll('input');
-                            return { key: name.value, value: content.value };
-                        }),
+                        key: await key.read(signal),
+                        value: await value.read(signal),
+                        headers: headers.read().filter((header) => !key.replaces(header.key) && !value.replaces(header.key)),
                     }],
                 }],
             },
@@ -67,22 +57,66 @@ export function produceDialog(topic, partitions, signal) {
 }
 
 /**
- * A text with a choice of what it stands for.
+ * The key or the value, with the schema that encodes it.
  *
- * @param {string} label
- * @param {string} name
- * @param {string} form
+ * @param {string} topic
+ * @param {'key' | 'value'} part
+ * @param {import('./byte-field.js').Start} start
  */
-function byteField(label, name, form) {
-    const text = h('textarea', { name, rows: name === 'key' ? 1 : 6, 'aria-label': label, spellcheck: 'false', oninput: typed, autofocus: name === 'key' });
-    const choice = h('select', { name: `${name}-form`, 'aria-label': `${label} is` },
-        FORMS.map(([of, says]) => h('option', { value: of }, says)));
-    choice.value = form;
-    function typed() {
-        if (choice.value === 'null') choice.value = 'text'; // who types something means something
-    }
+function partField(topic, part, start) {
+    const { decoded } = start;
+    const label = part === 'key' ? 'Key' : 'Value';
+    const text = h('textarea', { name: part, rows: part === 'key' ? 1 : 8, 'aria-label': label, spellcheck: 'false', autofocus: part === 'key' });
+    const bytes = byteField(text, Object.keys(FORMS), start);
+    const subject = h('input', { type: 'text', name: `${part}-subject`, placeholder: `${topic}-${part}` });
+    const version = h('input', { type: 'number', name: `${part}-version`, min: 1, placeholder: decoded ? `as before, id ${decoded.id}` : 'latest' });
+    const message = h('input', { type: 'text', name: `${part}-message`, placeholder: 'the first', value: decoded?.message });
+    const schema = h('div', { class: 'schema-fields' }, field('Subject', subject), field('Version', version), field('Protobuf message', message));
+    const showSchema = () => (schema.hidden = bytes.choice.value !== 'schema');
+    const isSame = () => subject.value === '' && version.value === '';
+    const isEncoded = () => bytes.choice.value === 'schema' && !(bytes.isUntouched() && isSame() && message.value === (decoded?.message ?? ''));
+    showSchema();
     return {
-        root: h('div', { class: 'field' }, h('div', { class: 'bar' }, h('span', {}, label), h('span', { class: 'grow' }), choice), text),
-        read: () => choice.value === 'null' ? null : choice.value === 'base64' ? { base64: text.value.trim() } : text.value,
+        root: h('div', { class: 'field', onchange: showSchema },
+            h('div', { class: 'bar' }, h('span', {}, label), h('span', { class: 'grow' }), bytes.choice), text, schema),
+        isUntouched: bytes.isUntouched,
+        /** @param {string} header whose schema readers would prefer to that of the new prefix */
+        replaces: (header) => header === schemaHeader(part) && isEncoded(),
+        /** @param {AbortSignal} signal */
+        read: async (signal) => {
+            if (!isEncoded()) return bytes.read();
+            const { values } = await call('encodeRecords', {
+                ...(isSame() && decoded ? { id: decoded.id } : { subject: subject.value || `${topic}-${part}` }),
+                version: version.value === '' ? undefined : integer(version, 'Version'),
+                message: message.value || undefined,
+                values: [text.value],
+            }, signal);
+            return values[0];
+        },
+    };
+}
+
+/** @param {StreamRecord['headers']} headers with which they begin */
+function headerFields(headers) {
+    const rows = h('div', { class: 'stack' });
+    /** @type {WeakMap<Element, () => StreamRecord['headers'][number]>} */
+    const readers = new WeakMap();
+    /** @param {StreamRecord['headers'][number]} header */
+    function add({ key, value }) {
+        const name = h('input', { type: 'text', name: 'header-name', placeholder: 'name', 'aria-label': 'Header’s name', value: key });
+        const shownName = name.value; // without line breaks
+        const text = h('input', { type: 'text', name: 'header-value', placeholder: 'value', 'aria-label': 'Header’s value' });
+        const bytes = byteField(text, ['text', 'hex', 'base64'], { value });
+        const row = h('div', { class: 'pair' }, name, text, bytes.choice,
+            h('button', { type: 'button', class: 'quiet', 'aria-label': 'Remove the header', onclick: () => row.remove() }, '✕'));
+        readers.set(row, () => ({ key: name.value === shownName ? key : name.value, value: bytes.read() }));
+        rows.append(row);
+        return name;
+    }
+    headers.forEach(add);
+    return {
+        root: h('fieldset', {}, h('legend', {}, 'Headers'), rows,
+            h('button', { type: 'button', class: 'quiet', id: 'add-header', onclick: () => add({ key: '', value: '' }).focus() }, 'Add a header')),
+        read: () => [...rows.children].flatMap((row) => readers.get(row)?.() ?? []),
     };
 }

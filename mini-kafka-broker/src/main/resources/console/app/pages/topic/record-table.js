@@ -1,8 +1,10 @@
 // @ts-check
-import { preview, sizeOf } from '../../byte-strings.js';
+import { sizeOf } from '../../byte-strings.js';
 import { byteView } from '../../components/byte-view.js';
 import { fill, h } from '../../dom.js';
 import { bytes, count, time } from '../../format.js';
+import { oneLine, preview } from '../../forms.js';
+import { fieldsOf } from './view.js';
 
 /**
  * Records, of which each opens to all that is in it. It keeps a bounded number; who adds more at one end loses those at the
@@ -10,41 +12,65 @@ import { bytes, count, time } from '../../format.js';
  *
  * @typedef {import('../../stream.js').StreamRecord} StreamRecord
  * @typedef {import('../../stream.js').TransactionEnd} TransactionEnd
+ * @typedef {import('./view.js').View} View
+ * @typedef {(record: StreamRecord) => import('../../dom.js').Child} Actions what can be done with a record that is open
  */
 
 const PREVIEW_CHARS = 240;
-const COLUMNS = ['Partition', 'Offset', 'Time', 'Key', 'Value', 'Headers'];
 
 /**
  * @param {string} caption
  * @param {number} most rows
+ * @param {Actions} actions
  */
-export function recordTable(caption, most) {
-    const body = h('tbody', {});
+export function recordTable(caption, most, actions) {
+    /** @type {WeakMap<Element, StreamRecord>} */
+    const shown = new WeakMap();
+    /** @type {View} */
+    let view = { key: '', value: '', columns: [] };
+    const head = h('tr', {});
     /** @type {HTMLElement} */
-    const root = h('div', { class: 'scroll', role: 'region', 'aria-label': caption, tabindex: '0' },
-        h('table', { class: 'records cards' },
-            h('caption', { class: 'offscreen' }, caption),
-            h('thead', {}, h('tr', {}, COLUMNS.map((title) => h('th', { scope: 'col' }, title)))),
-            body));
+    const body = h('tbody', {});
+    const table = h('table', { class: 'records cards' }, h('caption', { class: 'offscreen' }, caption), h('thead', {}, head), body);
+    const all = () => [...body.children].flatMap((tr) => shown.get(tr) ?? []);
+    /** @param {StreamRecord} record */
+    function rowOf(record) {
+        const tr = row(record, view, actions);
+        shown.set(tr, record);
+        return tr;
+    }
     return {
-        root,
+        /** @type {HTMLElement} */
+        root: h('div', { class: 'scroll', role: 'region', 'aria-label': caption, tabindex: '0' }, table),
+        most,
+        all,
         clear: () => fill(body),
+        /** @param {View} chosen for the records that are there, and those to come */
+        use: (chosen) => {
+            view = chosen;
+            const th = (/** @type {string} */ title, kind = title.toLowerCase()) => h('th', { scope: 'col', class: kind, title }, title);
+            fill(head, ['Partition', 'Offset', 'Time', 'Key'].map((title) => th(title)),
+                view.columns.map(({ title }) => th(title, 'chosen')), th('Value'), th('Headers'));
+            table.style.setProperty('--chosen', view.columns.length);
+            fill(body, all().map(rowOf));
+        },
         /** @param {StreamRecord[]} records below those that are there */
         append: (records) => {
-            body.append(...records.slice(-most).map(row));
+            body.append(...records.slice(-most).map(rowOf));
             while (rows(body) > most) removeRow(body.firstElementChild);
         },
         /** @param {StreamRecord[]} records above those that are there: the last one comes first */
         prepend: (records) => {
-            body.prepend(...records.slice(-most).reverse().map(row));
+            body.prepend(...records.slice(-most).reverse().map(rowOf));
             while (rows(body) > most) removeRow(lastRow(body));
         },
         /** @param {TransactionEnd[]} ends in their order, of transactions whose records may be shown as open */
         endTransactions: (ends) => {
             for (const tr of /** @type {NodeListOf<HTMLElement>} */ (body.querySelectorAll('tr[data-transaction=open]'))) {
                 const end = ends.find((e) => tr.dataset.producer === `${e.partition}:${e.producerId}`);
-                if (end) endTransaction(tr, end.committed);
+                if (!end) continue;
+                endTransaction(tr, end.committed);
+                /** @type {StreamRecord} */ (shown.get(tr)).transaction = tr.dataset.transaction;
             }
         },
         count: () => rows(body),
@@ -68,8 +94,12 @@ function removeRow(tr) {
     tr?.remove();
 }
 
-/** @param {StreamRecord} record */
-function row(record) {
+/**
+ * @param {StreamRecord} record
+ * @param {View} view
+ * @param {Actions} actions
+ */
+function row(record, view, actions) {
     const { partition, offset, timestamp, key, value, headers, transaction, producerId } = record;
     const button = h('button', {
         type: 'button', class: 'expand', 'aria-expanded': 'false', 'aria-label': `Record at offset ${offset} of partition ${partition}`,
@@ -81,15 +111,18 @@ function row(record) {
         h('td', { class: 'num', 'data-title': 'Partition' }, partition),
         h('td', { class: 'num', 'data-title': 'Offset' }, button),
         h('td', { class: 'time', 'data-title': 'Time' }, time(timestamp)),
-        h('td', { class: key === null ? 'none' : 'mono', 'data-title': 'Key' }, preview(key, 60)),
+        h('td', { class: key === null ? 'none' : 'mono', 'data-title': 'Key' }, preview(key, 60, record.decodedKey, view.key)),
+        fieldsOf(record, view.columns).map((text, i) => h('td', { class: 'chosen mono', 'data-title': view.columns[i].title },
+            oneLine(text ?? '', 60))),
         h('td', { class: `value ${value === null ? 'none' : 'mono'}`, 'data-title': 'Value' },
-            transaction && transactionBadge(transaction), record.truncated ? tooLong(record) : preview(value, PREVIEW_CHARS)),
+            transaction && transactionBadge(transaction),
+            record.truncated ? tooLong(record) : preview(value, PREVIEW_CHARS, record.decodedValue, view.value)),
         h('td', { class: 'headers', 'data-title': 'Headers' }, headers?.length > 0 ? headersOf(headers) : ''));
     function toggle() {
         const open = button.getAttribute('aria-expanded') === 'true';
         button.setAttribute('aria-expanded', String(!open));
         if (open) tr.nextElementSibling?.remove();
-        else tr.after(details(record));
+        else tr.after(h('tr', { class: 'details' }, h('td', { colspan: tr.cells.length }, details(record, view, actions))));
     }
     return tr;
 }
@@ -126,19 +159,22 @@ function tooLong({ size = 0 }) {
     return `too long to show: ${bytes(size)}`;
 }
 
-/** @param {StreamRecord} record */
-function details(record) {
-    const { partition, offset, timestamp, key, value, headers } = record;
-    if (record.truncated) {
-        return h('tr', { class: 'details' }, h('td', { colspan: COLUMNS.length },
-            h('p', { class: 'note' }, `Partition ${partition}, offset ${offset}, ${time(timestamp)} (${timestamp}), ${tooLong(record)}`)));
-    }
-    return h('tr', { class: 'details' }, h('td', { colspan: COLUMNS.length },
-        h('p', { class: 'note' }, `Partition ${partition}, offset ${offset}, ${time(timestamp)} (${timestamp}), `
-            + `key ${bytes(sizeOf(key))}, value ${bytes(sizeOf(value))}`),
-        byteView('Key', key),
-        byteView('Value', value),
+/**
+ * @param {StreamRecord} record
+ * @param {View} view
+ * @param {Actions} actions
+ */
+function details(record, view, actions) {
+    const { partition, offset, timestamp, key, value, headers, truncated } = record;
+    const sizes = truncated ? tooLong(record) : `key ${bytes(sizeOf(key))}, value ${bytes(sizeOf(value))}`;
+    return [
+        h('div', { class: 'bar' },
+            h('p', { class: 'note grow' }, `Partition ${partition}, offset ${offset}, ${time(timestamp)} (${timestamp}), ${sizes}`),
+            actions(record)),
+        record.reason && h('p', { class: 'note' }, `Not read by a schema: ${record.reason}`),
+        !truncated && [byteView('Key', key, record.decodedKey, view.key), byteView('Value', value, record.decodedValue, view.value)],
         headers?.length > 0 && h('section', { class: 'bytes', 'aria-label': 'Headers' },
             h('h3', {}, 'Headers'),
-            headers.map((header) => byteView(header.key || '(empty name)', header.value)))));
+            headers.map((header) => byteView(header.key || '(empty name)', header.value))),
+    ];
 }

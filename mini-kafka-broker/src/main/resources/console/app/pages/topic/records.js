@@ -3,15 +3,22 @@ import { curlOfStream } from '../../api.js';
 import { errorBox } from '../../components/errors.js';
 import { field, integer, select, timeOf } from '../../components/fields.js';
 import { panel } from '../../components/panel.js';
+import { isInternal } from '../../components/topics.js';
+import { decode } from '../../decode.js';
 import { fill, h, setText } from '../../dom.js';
 import { count, counted, duration } from '../../format.js';
 import { link, remember } from '../../router.js';
 import { readStream, streamPath } from '../../stream.js';
-import { Browser } from './browse.js';
+import { batches } from './batches.js';
+import { Browser, wholeRecord } from './browse.js';
+import { downloadDialog } from './download.js';
+import { filterFields } from './filter.js';
+import { produceDialog } from './produce.js';
 import { recordTable } from './record-table.js';
+import { viewFields } from './view-fields.js';
 
 /**
- * The records of a topic: page by page, found by a text on the broker's side, or as they come. The page keeps a bounded
+ * The records of a topic: page by page, found by a filter on the broker's side, or as they come. The page keeps a bounded
  * number of them, however many there are and however fast they come.
  *
  * @typedef {import('../../stream.js').StreamRecord} StreamRecord
@@ -20,7 +27,6 @@ import { recordTable } from './record-table.js';
 const PAGE = 100;
 const MOST_ROWS = 500;
 const SEARCH_LIMIT = 200;
-const SHOW_EVERY_MS = 150;
 
 /** @param {import('./topic.js').Tab} tab */
 export function recordsTab({ root, topic, partitions, query, signal }) {
@@ -31,30 +37,37 @@ export function recordsTab({ root, topic, partitions, query, signal }) {
         { name: 'from', value: query.get('from') ?? 'latest', onchange: showFields });
     const offset = h('input', { type: 'number', name: 'offset', min: 0, value: query.get('offset') ?? '0' });
     const at = h('input', { type: 'datetime-local', name: 'at', step: 1, value: query.get('at') ?? '' });
-    const filter = h('input', {
-        type: 'search', name: 'filter', placeholder: 'text in key, value or headers', value: query.get('filter') ?? '',
-        autocomplete: 'off', spellcheck: 'false',
-    });
+    const filter = filterFields(query);
     const offsetField = field('Offset', offset);
     const atField = field('Time', at);
     const show = h('button', { type: 'submit', id: 'show' }, 'Show');
     const follow = h('button', { type: 'button', id: 'follow', 'aria-pressed': 'false', onclick: toggleFollow }, 'Follow live');
     const status = h('span', { role: 'status', id: 'record-status' });
     const progress = h('progress', { max: 1, 'aria-label': 'How much has been searched', hidden: true });
-    const stop = h('button', { type: 'button', class: 'quiet', hidden: true, id: 'stop', onclick: () => stopped('Stopped') }, 'Stop');
+    const stop = h('button', { type: 'button', class: 'quiet', hidden: true, id: 'stop', onclick: () => stopped(`Stopped${searched}`) }, 'Stop');
     const failure = h('div', {});
     const more = h('button', { type: 'button', id: 'more', hidden: true });
-    const records = recordTable(`Records of ${topic}`, MOST_ROWS);
+    const records = recordTable(`Records of ${topic}`, MOST_ROWS,
+        (record) => !isInternal(topic) && h('button', { type: 'button', onclick: () => sendAgain(record) }, 'Send again'));
+    const view = viewFields(query, records, rememberFields);
+    const download = h('button', {
+        type: 'button', class: 'quiet', id: 'download',
+        onclick: () => downloadDialog(topic, records.all(), () => streamParams(false), view.chosen(), signal),
+    }, 'Download');
 
     /** @type {() => string | import('../../api.js').Call[]} */
     let curl = () => curlOfStream(streamPath(topic, streamParams(false)));
+    /** How far the search has come. */
+    let searched = '';
+    /** Shows the records of a stream that still wait. */
+    let flush = () => {};
     let work = new AbortController();
     signal.addEventListener('abort', () => work.abort());
 
-    const all = panel('Records', { calls: () => curl() },
+    const all = panel('Records', { calls: () => curl(), actions: download },
         h('form', { class: 'bar records-bar', onsubmit: submitted },
-            field('Partition', partition), field('From', from), offsetField, atField,
-            h('div', { class: 'grow' }, field('Filter', filter)), show, follow),
+            field('Partition', partition), field('From', from), offsetField, atField, filter.fields, show, follow),
+        view.root,
         h('div', { class: 'bar status' }, progress, status, stop),
         failure,
         records.root,
@@ -77,7 +90,27 @@ export function recordsTab({ root, topic, partitions, query, signal }) {
 
     /** A record that was produced here is to be seen, unless somebody reads older ones. */
     function shownAnew() {
-        if (!isFollowing() && from.value === 'latest' && filter.value === '') start();
+        if (!isFollowing() && from.value === 'latest' && filter.isEmpty()) start();
+    }
+
+    /** @param {StreamRecord} record */
+    async function sendAgain(record) {
+        try {
+            produceDialog(topic, partitions, signal, await wholeRecord(topic, record, signal), view.chosen());
+        } catch (e) {
+            if (!signal.aborted) fill(failure, errorBox(/** @type {Error} */ (e)));
+        }
+    }
+
+    function rememberFields() {
+        remember(link(['topics', topic, 'records'], {
+            partition: partition.value,
+            from: from.value === 'latest' ? '' : from.value,
+            offset: from.value === 'offset' ? offset.value : '',
+            at: from.value === 'time' ? at.value : '',
+            ...filter.params(),
+            ...view.params(),
+        }));
     }
 
     function isFollowing() {
@@ -90,7 +123,7 @@ export function recordsTab({ root, topic, partitions, query, signal }) {
     }
 
     function start() {
-        begin(() => filter.value === '' ? browsing() : searching(''));
+        begin(() => filter.isEmpty() ? browsing() : searching(''));
     }
 
     /**
@@ -104,13 +137,7 @@ export function recordsTab({ root, topic, partitions, query, signal }) {
         const mine = work.signal;
         records.clear();
         idle();
-        remember(link(['topics', topic, 'records'], {
-            partition: partition.value,
-            from: from.value === 'latest' ? '' : from.value,
-            offset: from.value === 'offset' ? offset.value : '',
-            at: from.value === 'time' ? at.value : '',
-            filter: filter.value,
-        }));
+        rememberFields();
         try {
             await task();
         } catch (e) {
@@ -132,6 +159,7 @@ export function recordsTab({ root, topic, partitions, query, signal }) {
 
     /** @param {string} why */
     function stopped(why) {
+        flush();
         work.abort();
         idle();
         setText(status, `${why}. ${counted(records.count(), 'record')} shown.`);
@@ -141,15 +169,17 @@ export function recordsTab({ root, topic, partitions, query, signal }) {
         const browser = new Browser(topic, partition.value === '' ? null : Number(partition.value), PAGE, work.signal);
         curl = () => browser.calls;
         setText(status, 'Reading…');
-        const page = await browser.first(fromFields());
-        showPage(browser, page);
+        await showPage(browser, await browser.first(fromFields()));
     }
 
     /**
      * @param {Browser} browser
      * @param {StreamRecord[]} page
      */
-    function showPage(browser, page) {
+    async function showPage(browser, page) {
+        const undecoded = await decode(page, browser.signal).catch((e) => new Error(`Records are shown without their schemas: ${e.message}`));
+        browser.signal.throwIfAborted();
+        fill(failure, undecoded && errorBox(undecoded));
         records.clear();
         records.append(page);
         setText(status, page.length === 0 ? 'No records here.' : `${counted(page.length, 'record')}, ${
@@ -158,7 +188,7 @@ export function recordsTab({ root, topic, partitions, query, signal }) {
         setText(more, from.value === 'latest' ? 'Older records' : 'Newer records');
         more.onclick = async () => {
             try {
-                showPage(browser, await browser.more());
+                await showPage(browser, await browser.more());
                 all.root.scrollIntoView({ block: 'start' });
             } catch (e) {
                 if (!browser.signal.aborted) fill(failure, errorBox(/** @type {Error} */ (e)));
@@ -190,7 +220,8 @@ export function recordsTab({ root, topic, partitions, query, signal }) {
             partition: partition.value,
             // The newest matches of all there are: the search has to begin with the oldest.
             from: !forever && start.kind === 'latest' ? 'earliest' : begins,
-            filter: filter.value,
+            ...filter.params(),
+            decode: 'true',
             follow: String(forever),
             limit: forever || start.kind === 'latest' ? '' : String(SEARCH_LIMIT),
         };
@@ -202,10 +233,12 @@ export function recordsTab({ root, topic, partitions, query, signal }) {
         const newestFirst = from.value === 'latest';
         curl = () => curlOfStream(path);
         const rows = batches(records, newestFirst ? records.prepend : records.append, work.signal);
+        flush = rows.flush;
         progress.hidden = false;
         progress.removeAttribute('value');
         stop.hidden = false;
         setText(status, 'Searching…');
+        searched = '';
         let limited = false;
         const id = await readStream(path, {
             record: rows.add,
@@ -213,14 +246,16 @@ export function recordsTab({ root, topic, partitions, query, signal }) {
             progress: (p) => {
                 const left = p.partitions.reduce((sum, of) => sum + Math.max(0, of.end - of.offset), 0);
                 progress.value = p.scanned / Math.max(1, p.scanned + left);
+                searched = ` after ${count(p.scanned)} of ${counted(p.scanned + left, 'record')}`;
                 setText(status, `${count(p.scanned)} of ${count(p.scanned + left)} records searched, ${count(p.matched)} found.`);
             },
             end: (p) => {
                 limited = p.reason === 'limit';
                 rows.flush();
                 idle();
-                setText(status, `${count(p.scanned)} records searched, ${count(p.matched)} found`
-                    + `${p.matched > records.count() ? `; the newest ${count(records.count())} are shown` : ''}.`);
+                setText(status, `${counted(p.scanned, 'record')} searched, ${count(p.matched)} found`
+                    + `${p.matched > records.count() ? `; the newest ${count(records.count())} are shown` : ''}.`
+                    + (p.skipped ? ` ${count(p.skipped)} were too much work to test.` : ''));
             },
             failed,
             broken,
@@ -236,6 +271,7 @@ export function recordsTab({ root, topic, partitions, query, signal }) {
         const path = streamPath(topic, streamParams(true));
         curl = () => curlOfStream(path);
         const rows = batches(records, records.prepend, work.signal);
+        flush = rows.flush;
         follow.setAttribute('aria-pressed', 'true');
         setText(follow, 'Stop following');
         let came = 0;
@@ -262,61 +298,11 @@ export function recordsTab({ root, topic, partitions, query, signal }) {
     function failed(error) {
         idle();
         setText(status, '');
-        fill(failure, errorBox(error));
+        fill(failure, filter.explain(error));
     }
 
     /** @param {number} waitMs */
     function broken(waitMs) {
         setText(status, `The stream broke; it goes on where it was, in ${duration(waitMs)} at the earliest.`);
     }
-}
-
-/**
- * Shows what comes a few times a second, so that a fast topic does not stop the page.
- *
- * @param {ReturnType<typeof recordTable>} table
- * @param {(records: StreamRecord[]) => void} show puts them into the table
- * @param {AbortSignal} signal
- */
-function batches(table, show, signal) {
-    /** @type {StreamRecord[]} */
-    let waiting = [];
-    /** @type {import('../../stream.js').TransactionEnd[]} since the table has changed */
-    let ends = [];
-    let timer = 0;
-    let after = () => {};
-    const flush = () => {
-        clearTimeout(timer);
-        timer = 0;
-        if (ends.length > 0) table.endTransactions(ends);
-        ends = [];
-        if (waiting.length > 0) show(waiting);
-        waiting = [];
-        after();
-    };
-    const soon = () => {
-        if (timer === 0) timer = setTimeout(flush, SHOW_EVERY_MS);
-    };
-    signal.addEventListener('abort', () => clearTimeout(timer));
-    return {
-        /** @param {StreamRecord} record */
-        add: (record) => {
-            waiting.push(record);
-            if (waiting.length > 2 * MOST_ROWS) waiting = waiting.slice(-MOST_ROWS); // no more than these will be seen
-            soon();
-        },
-        /** @param {import('../../stream.js').TransactionEnd} end */
-        end: (end) => {
-            for (const record of waiting) {
-                if (record.transaction === 'open' && record.partition === end.partition && record.producerId === end.producerId) {
-                    record.transaction = end.committed ? undefined : 'aborted';
-                }
-            }
-            ends.push(end);
-            soon();
-        },
-        flush,
-        /** @param {() => void} callback each time that something was shown */
-        after: (callback) => (after = callback),
-    };
 }

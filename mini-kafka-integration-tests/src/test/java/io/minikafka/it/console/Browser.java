@@ -3,6 +3,7 @@ package io.minikafka.it.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -113,6 +114,34 @@ final class Browser implements AutoCloseable {
         driver.executeCdpCommand("Network.enable", Map.of());
         driver.executeCdpCommand("Network.setCacheDisabled", Map.of("cacheDisabled", addresses.length > 0));
         driver.executeCdpCommand("Network.setBlockedURLs", Map.of("urls", List.of(addresses)));
+    }
+
+    /** Clicks a button that saves a file, and returns the text of this file. */
+    String download(String css, Path folder) throws IOException {
+        Path own = Files.createTempDirectory(folder, "download");
+        driver.executeCdpCommand(
+                "Browser.setDownloadBehavior", Map.of("behavior", "allow", "downloadPath", own.toString()));
+        click(css);
+        // The file gets its name when it is complete.
+        return Files.readString(await().until(d -> Arrays.stream(own.toFile().listFiles())
+                        .filter(file -> file.getName().matches(".*\\.(csv|jsonl)") && file.length() > 0)
+                        .findFirst()
+                        .orElse(null))
+                .toPath());
+    }
+
+    /** The texts of all that match. */
+    List<String> textsOf(String css) {
+        List<?> texts =
+                (List<?>) script("return [...document.querySelectorAll(arguments[0])].map(e => e.textContent)", css);
+        return texts.stream().map(String.class::cast).toList();
+    }
+
+    void assertFitsAPhone() {
+        assertThat(script("return [document.documentElement, ...document.querySelectorAll('#nav, .scroll, dialog')]"
+                        + ".filter(e => e.scrollWidth > e.clientWidth).map(e => e.ariaLabel ?? e.tagName)"))
+                .as("what is wider than its place")
+                .isEqualTo(List.of());
     }
 
     ChromeDriver driver() {

@@ -173,8 +173,11 @@ final class ConsoleLoginTest {
                         "const nav = document.querySelector('#nav'); return nav.scrollWidth > nav.clientWidth"))
                 .as("a page is out of sight")
                 .isEqualTo(false);
-        assertThat((Long) browser.script("return document.querySelector('#nav').offsetHeight"))
-                .isLessThan(50);
+        assertThat(browser.all("#nav a"))
+                .as("each page has one line, high enough for a finger")
+                .hasSize(8)
+                .allMatch(link -> link.isDisplayed() && link.getSize().getHeight() == 38);
+        assertThat(browser.find("#nav").getSize().getHeight()).as("two rows").isEqualTo(76);
     }
 
     /** Makes it anew, as ConsoleTest does with the others. */

@@ -191,10 +191,7 @@ final class ConsoleQueuesTest extends ConsoleTestBase {
 
         assertThat((Long) browser.script("return document.documentElement.scrollWidth"))
                 .isLessThanOrEqualTo(360);
-        assertThat(browser.script("return [...document.querySelectorAll('#nav, .scroll')]"
-                        + ".filter(e => e.scrollWidth > e.clientWidth).map(e => e.ariaLabel)"))
-                .as("what is out of sight")
-                .isEqualTo(List.of());
+        browser.assertFitsAPhone();
     }
 
     /** Makes it anew, as ConsoleTest does with the others. */

@@ -66,7 +66,7 @@ final class ConsoleTest extends ConsoleTestBase {
         browser.awaitText("pre[aria-label=Value]", SCRIPT + "v");
         browser.awaitText("section[aria-label=Headers] h3 + div", SCRIPT + "n");
         browser.awaitText("section[aria-label=Headers] pre", SCRIPT + "h");
-        browser.type("input[name=filter]", SCRIPT + "h");
+        browser.type("input[name=search]", SCRIPT + "h");
         browser.click("#show");
         browser.awaitText("#record-status", "1 found");
         open("topics");
@@ -87,7 +87,7 @@ final class ConsoleTest extends ConsoleTestBase {
 
         open("topics/long");
         browser.awaitText("td[data-title=Value]", "xxx");
-        browser.type("input[name=filter]", "xyz");
+        browser.type("input[name=search]", "xyz");
         browser.click("#show");
         browser.awaitText("td[data-title=Value]", "too long to show: 1.9 MiB");
         browser.click("button.expand");
@@ -141,7 +141,7 @@ final class ConsoleTest extends ConsoleTestBase {
         rpc.produce("haystack", 1, "[{'value':null,'headers':[{'key':'trace','value':'needle-7'}]}]");
         open("topics/haystack");
 
-        browser.type("input[name=filter]", "needle-7");
+        browser.type("input[name=search]", "NEEDLE-7");
         browser.click("#show");
 
         browser.awaitText("#record-status", "501 records searched, 1 found");
@@ -149,7 +149,8 @@ final class ConsoleTest extends ConsoleTestBase {
         browser.awaitText("tr[data-record='1:0']", "needle-7");
         browser.clickText(".panel > header", "curl");
         browser.awaitText("dialog pre", "curl -sN '");
-        browser.awaitText("dialog pre", "/topics/haystack/stream?from=earliest&filter=needle-7&follow=false'");
+        browser.awaitText(
+                "dialog pre", "/topics/haystack/stream?from=earliest&search=NEEDLE-7&decode=true&follow=false'");
     }
 
     @Test
@@ -420,7 +421,7 @@ final class ConsoleTest extends ConsoleTestBase {
 
         pictures.take("overview", "overview", "#written");
         pictures.take("topics", "topics", "tr[data-key=bookings]");
-        pictures.take("topic", "topics/bookings", "button.expand");
+        pictures.take("topic", "topics/bookings?columns=guest,drink,price", "button.expand");
         pictures.take("settings", "topics/bookings/settings", "tr[data-key='retention.ms']");
         pictures.take("groups", "groups", "tr[data-key=baristas]");
         pictures.take("group", "groups/baristas", ".tile");

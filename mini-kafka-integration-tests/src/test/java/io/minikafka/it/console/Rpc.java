@@ -1,6 +1,8 @@
 package io.minikafka.it.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minikafka.doubles.RawClient;
 import io.minikafka.doubles.RawHttp;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,8 +24,17 @@ final class Rpc {
 
     /** @param params JSON with ' for " */
     JsonNode call(String method, String params) {
+        return callWith(method, params.replace('\'', '"'));
+    }
+
+    /** @param params maps, lists and strings */
+    JsonNode call(String method, Map<String, ?> params) {
+        return callWith(method, RawClient.JSON.valueToTree(params).toString());
+    }
+
+    private JsonNode callWith(String method, String params) {
         try (RawHttp http = new RawHttp(broker)) {
-            JsonNode reply = http.rpc(method, params.replace('\'', '"'));
+            JsonNode reply = http.rpc(method, params);
             if (!reply.has("result")) {
                 throw new AssertionError(method + ": " + reply);
             }
@@ -42,6 +53,21 @@ final class Rpc {
         call(
                 "produce",
                 "{'partitions':[{'topic':'" + topic + "','partition':" + partition + ",'records':" + records + "}]}");
+    }
+
+    /** Creates a topic of one partition, with a record for each value: a text, or a map with {@code base64}. */
+    void createWith(String topic, List<?> values) {
+        createTopic(topic, 1);
+        List<?> records = values.stream().map(value -> Map.of("value", value)).toList();
+        call("produce", Map.of("partitions", List.of(Map.of("topic", topic, "records", records))));
+    }
+
+    /** The key, value and headers of a record of the first partition. */
+    JsonNode record(String topic, int offset) {
+        JsonNode fetched = call(
+                "fetch",
+                "{'format':'json','partitions':[{'topic':'" + topic + "','partition':0,'offset':" + offset + "}]}");
+        return ((ObjectNode) fetched.at("/partitions/0/records/0")).retain("key", "value", "headers");
     }
 
     /** Leaves the transaction open. Returns the fields that name the producer. */

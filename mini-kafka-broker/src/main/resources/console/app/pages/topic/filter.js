@@ -1,0 +1,43 @@
+// @ts-check
+import { errorBox } from '../../components/errors.js';
+import { field } from '../../components/fields.js';
+import { h } from '../../dom.js';
+
+/**
+ * The fields of the broker's filter: a text, a condition, and whether case counts.
+ *
+ * @param {URLSearchParams} query
+ */
+export function filterFields(query) {
+    const plain = { type: 'search', autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false' };
+    // An address with `filter` asks for a text in its exact case.
+    const search = h('input', {
+        ...plain, name: 'search', placeholder: 'text in key, value or headers', value: query.get('search') ?? query.get('filter') ?? '',
+    });
+    const where = h('input', {
+        ...plain, name: 'where', class: 'mono', placeholder: 'value.name == "ann" && value.total > 100', value: query.get('where') ?? '',
+    });
+    const matchCase = h('input', { type: 'checkbox', name: 'matchCase', checked: query.get('matchCase') === 'true' || query.has('filter') });
+    return {
+        fields: [
+            h('div', { class: 'grow' }, field('Search', search)),
+            h('div', { class: 'grow wider' }, field('Where', where)),
+            h('label', { class: 'check' }, matchCase, 'Match case'),
+        ],
+        isEmpty: () => search.value === '' && where.value.trim() === '',
+        params: () => ({ search: search.value, where: where.value.trimEnd(), matchCase: matchCase.checked ? 'true' : '' }),
+        /** @param {Error} error of a stream; if it names a place in the condition, that is marked and gets the cursor */
+        explain: (error) => {
+            const box = errorBox(error);
+            const column = /^where .*?at column (\d+)/.exec(error.message);
+            if (column) {
+                const at = Number(column[1]) - 1;
+                const end = at + String.fromCodePoint(where.value.codePointAt(at) ?? 0).length;
+                box.append(h('pre', {}, where.value.slice(0, at), h('mark', {}, where.value.slice(at, end) || ' '), where.value.slice(end)));
+                where.focus();
+                where.setSelectionRange(at, at);
+            }
+            return box;
+        },
+    };
+}
