@@ -53,7 +53,10 @@ mkdir -p "$copy"
 copy '(' -name '__consumer_offsets-*' -o -name '*-checkpoint' ')'
 
 # Without the mark of a clean stop, the next start checks the end of each log.
-copy ! -name '__consumer_offsets-*' ! -name '*-checkpoint' ! -name clean-shutdown ! -name .lock ! -name .backup
+copy ! -name '__consumer_offsets-*' ! -name '__schemas-*' ! -name '*-checkpoint' ! -name clean-shutdown ! -name .lock ! -name .backup
+
+# Schemas come after the records that name them. Otherwise the copy could give the id in a record to another schema.
+copy -name '__schemas-*'
 
 # The list of topics comes last: it says which producer ids are taken, and must include all that are in the logs.
 cp -a "$data/topics.json" "$copy"

@@ -61,6 +61,31 @@ final class BackupTest {
     }
 
     @Test
+    void schemasAreCopiedAfterTheRecordsThatNameThem() throws Exception {
+        Path data = Files.createDirectory(folder.resolve("data"));
+        for (String name : List.of("meta.json", "topics.json", "orders-0/0.log", "__schemas-0/0.log")) {
+            Files.createDirectories(data.resolve(name).getParent());
+            Files.createFile(data.resolve(name));
+        }
+        Path calls = folder.resolve("calls");
+        Path cp = Files.createDirectory(folder.resolve("bin")).resolve("cp");
+        Files.writeString(cp, "#!/bin/sh\necho \"$*\" >>\"$CALLS\"\nexec /bin/cp \"$@\"\n");
+        assertThat(cp.toFile().setExecutable(true)).isTrue();
+        ProcessBuilder backup = new ProcessBuilder(
+                SCRIPT.toString(), data.toString(), folder.resolve("copy").toString());
+        backup.environment().merge("PATH", cp.getParent().toString(), (old, first) -> first + ":" + old);
+        backup.environment().put("CALLS", calls.toString());
+
+        assertThat(backup.start().waitFor()).isZero();
+
+        assertThat(Files.readAllLines(calls))
+                .filteredOn(call -> call.contains("orders-0") || call.contains("__schemas-0"))
+                .extracting(call -> call.contains("__schemas-0"))
+                .containsExactly(false, true);
+        assertThat(folder.resolve("copy/__schemas-0/0.log")).exists();
+    }
+
+    @Test
     void nothingIsOverwrittenAndOnlyADataFolderIsCopied() throws Exception {
         Path data = Files.createDirectory(folder.resolve("data"));
 
