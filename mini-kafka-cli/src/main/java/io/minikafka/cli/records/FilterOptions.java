@@ -48,21 +48,13 @@ final class FilterOptions {
             throw CliException.usage("--match-case needs --search or --where", "");
         }
         if (search != null) {
-            consumerSettings.put("fetch.search", literal("--search", search));
+            consumerSettings.put("fetch.search", search);
         }
         if (where != null) {
-            consumerSettings.put("fetch.where", literal("--where", where));
+            consumerSettings.put("fetch.where", where);
         }
         if (matchCase) {
             consumerSettings.put("fetch.match.case", "true");
         }
-    }
-
-    /** In a setting, the consumer would put a file or a variable in the place of a reference, and send that to the broker. */
-    private static String literal(String option, String text) {
-        if (text.contains("${file:") || text.contains("${env:")) {
-            throw CliException.usage(option + " cannot have ${file: or ${env:", "leave out the $, or use --filter");
-        }
-        return text;
     }
 }
