@@ -26,10 +26,6 @@
             <groupId>io.minikafka</groupId>
             <artifactId>mini-kafka-admin</artifactId>
         </dependency>
-        <dependency>
-            <groupId>com.fasterxml.jackson.core</groupId>
-            <artifactId>jackson-core</artifactId>
-        </dependency>
         <!-- An application brings the library of its format. -->
         <dependency>
             <groupId>org.apache.avro</groupId>
@@ -50,10 +46,6 @@
             <groupId>com.networknt</groupId>
             <artifactId>json-schema-validator</artifactId>
             <optional>true</optional>
-        </dependency>
-        <dependency>
-            <groupId>io.minikafka</groupId>
-            <artifactId>mini-kafka-test-doubles</artifactId>
         </dependency>
     </dependencies>
 
