@@ -58,6 +58,7 @@ final class Subschema {
                         "oneOf",
                         "if",
                         "dependentSchemas",
+                        "dependencies",
                         "contains")
                 .noneMatch(keywords::has)) {
             replace("unevaluatedProperties", "additionalProperties");
@@ -85,7 +86,7 @@ final class Subschema {
             keywords.set("exclusiveMinimum", argument);
         } else if (name.equals("maximum") && node.path("exclusiveMaximum").booleanValue()) {
             keywords.set("exclusiveMaximum", argument);
-        } else if (name.startsWith("dependen")) {
+        } else if (name.equals("dependencies") && !node.has("dependentRequired") && !node.has("dependentSchemas")) {
             argument.forEachEntry((key, needs) -> keywords.withObjectProperty(
                             needs.isArray() ? "dependentRequired" : "dependentSchemas")
                     .set(key, needs));

@@ -171,6 +171,7 @@ final class JsonSchemaTest {
             {'items':{'type':'number'}}                | {'items':[{'type':'integer'}],'additionalItems':false}
             {'contains':{}} | {'$schema':'https://json-schema.org/draft/2020-12/schema','contains':{},'minContains':2}
             {'contains':{},'maxContains':2} | {'contains':{},'maxContains':1}
+            {'dependencies':{'a':{}}} | {'$schema':'https://json-schema.org/draft/2020-12/schema','dependencies':{'a':false},'dependentSchemas':{'a':{}}}
             {'not':{'type':'null'}}                    | {'not':{'type':['null','string']}}
             {'if':{'required':['a']},'then':{'minProperties':2}} | {'if':{'required':['a']},'then':{'minProperties':3}}
             {'properties':{'next':{'$ref':'#'},'n':{'maximum':2}}} | {'properties':{'next':{'$ref':'#'},'n':{'maximum':1}}}
