@@ -67,7 +67,9 @@ final class RecordOptionsTest extends CliTestBase {
                 "{\"state\":\"FAILED\",\"total\":200}\n{\"state\":\"failed\",\"total\":5}\n{\"state\":\"ok\"}\n");
 
         assertThat(consume("found", "--search", "failed")).hasLineCount(2);
-        assertFails(run("consume", "found", "--search", "${env:PATH}"), 2, "consume: --search cannot have");
+        create("literal", 1);
+        produce("literal", "${env:PATH}\n");
+        assertThat(consume("literal", "--search", "${env:PATH}")).isEqualTo("${env:PATH}\n");
         assertThat(consume("found", "--search", "failed", "--match-case", "--format", "{offset}"))
                 .isEqualTo("1\n");
         assertThat(consume("found", "--filter", "failed", "--format", "{offset}"))
