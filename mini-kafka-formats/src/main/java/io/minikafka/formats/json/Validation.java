@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /** Sets the library up, and runs it with a bound on its work. */
@@ -52,30 +51,6 @@ final class Validation {
             .schemaIdValidator((id, root, location, resolved, context) -> true)
             .regularExpressionFactory(Validation::compile)
             .build();
-
-    /** Each character that a pattern reads takes a step. */
-    private record CountedText(String text, Steps steps) implements CharSequence {
-        @Override
-        public char charAt(int index) {
-            steps.take();
-            return text.charAt(index);
-        }
-
-        @Override
-        public int length() {
-            return text.length();
-        }
-
-        @Override
-        public CharSequence subSequence(int start, int end) {
-            return text.subSequence(start, end);
-        }
-
-        @Override
-        public String toString() {
-            return text;
-        }
-    }
 
     private static final class Reader implements NodeReader {
         @Override
@@ -179,17 +154,16 @@ final class Validation {
     }
 
     static RegularExpression compile(String regex) {
-        Pattern pattern;
+        CountedPattern pattern;
         try {
-            pattern = Pattern.compile(RegularExpressions.replaceLongformCharacterProperties(
+            pattern = new CountedPattern(RegularExpressions.replaceLongformCharacterProperties(
                     RegularExpressions.replaceDollarAnchors(regex)));
         } catch (PatternSyntaxException e) {
             throw new SchemaException("the pattern " + regex + " is invalid: " + e.getDescription());
         }
         return text -> {
             try {
-                STEPS.get().take();
-                return pattern.matcher(new CountedText(text, STEPS.get())).find();
+                return pattern.isFoundIn(text, STEPS.get());
             } catch (FormatException e) {
                 throw new SchemaException(e);
             }
