@@ -49,6 +49,16 @@
             <scope>test</scope>
         </dependency>
         <dependency>
+            <groupId>org.apache.avro</groupId>
+            <artifactId>avro</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>com.google.protobuf</groupId>
+            <artifactId>protobuf-java</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
             <!-- Its archive, which a test unpacks, has to be there before. -->
             <groupId>io.minikafka</groupId>
             <artifactId>mini-kafka-distribution</artifactId>
