@@ -1,5 +1,6 @@
 // @ts-check
 import { call } from './api.js';
+import { addBacklogs } from './backlog.js';
 import { loadCluster } from './cluster.js';
 import { describeLogs } from './logs.js';
 import { poll } from './poll.js';
@@ -77,6 +78,7 @@ async function sample() {
     const [logs, { groups, queues }] = await Promise.all([describeLogs(call, {}), allGroups()]);
     const cluster = logs.dirs ? await loadCluster(logs.dirs) : null;
     const timeMs = Date.now();
+    await addBacklogs(queues, groups, logs.partitions);
     const before = samples.last;
     const hasHistory = logs.totalBytes >= 0; // who may not see the disks may not see it either
     if (hasHistory && (!before || timeMs - before.timeMs > GAP_MS)) await loadHistory(timeMs);

@@ -13,7 +13,8 @@ import { table } from './table.js';
  * @typedef {Record<Count, number> & {topic: string, partition: number, startOffset: number, endOffset: number,
  *   oldestMs: number | null, limits: {setting: string, offset: number | null}[], deadLetterError: string | null}} QueuePartition
  * @typedef {{memberId: string, clientId: string, host: string, subscribedTopics: string[]}} Worker
- * @typedef {{groupId: string, state: string, members: Worker[], partitions: QueuePartition[]}} Queue
+ * @typedef {{groupId: string, state: string, members: Worker[], partitions: QueuePartition[],
+ *   backlog?: import('../backlog.js').Backlog}} Queue only those of samples have a backlog
  */
 
 /** @type {Count[]} */
@@ -31,6 +32,12 @@ export function total(partitions, ...counts) {
 export function oldestUnfinished(partitions) {
     const ages = partitions.flatMap((p) => p.oldestMs ?? []);
     return ages.length > 0 ? Math.max(1, ...ages) : total(partitions, 'lag') === 0 ? 0 : null;
+}
+
+/** @param {Queue | undefined} queue how many of its dead letters wait for a redrive, as text */
+export function waitingLetters(queue) {
+    const waiting = queue?.backlog?.waiting ?? null;
+    return waiting === null ? '–' : count(waiting);
 }
 
 /**
@@ -82,7 +89,7 @@ export function queuesTable(caption, most) {
         countColumn('Ready', all, 'ready'),
         countColumn('Held', all, 'held'),
         countColumn('Waiting', all, ...WAITING),
-        countColumn('Dead', all, 'dead', 'deadLettered', 'dropped'),
+        { title: 'Dead letters', numeric: true, text: waitingLetters, sort: (q) => q.backlog?.waiting ?? -1 },
         {
             title: 'Oldest', numeric: true, text: (q) => ageOf(oldestUnfinished(q.partitions)),
             sort: (q) => oldestUnfinished(q.partitions) ?? -1,

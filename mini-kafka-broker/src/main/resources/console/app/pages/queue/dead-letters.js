@@ -28,28 +28,33 @@ export function deadLetters(groupId, signal) {
     /** @type {string | null} empty if the group has none; null until its settings are there */
     let topic = null;
     let readAt = '';
+    const backlog = () => samples.last?.queues.find((q) => q.groupId === groupId)?.backlog;
     /** @type {import('../../api.js').Call[]} */
     let calls = [];
     /** @type {import('../../components/table.js').Column<StreamRecord>[]} */
     const columns = [
         { title: 'Died', create: (r) => recordLink(topic ?? '', r.partition, r.offset, clock(r.timestamp)) },
         { title: 'From', text: (r) => `${header(r, 'topic')}-${header(r, 'partition')}, offset ${header(r, 'offset')}` },
+        { title: 'Redriven', text: (r) => r.offset < (backlog()?.redriven.get(r.partition) ?? 0) ? 'yes' : 'no' },
         { title: 'Deliveries', numeric: true, text: (r) => header(r, 'delivery.count') },
         { title: 'Reason', text: (r) => header(r, 'message') },
         { title: 'Key', text: (r) => preview(r.key, 60, r.decodedKey) },
         { title: 'Value', text: (r) => preview(r.value, 120, r.decodedValue) },
     ];
     const letters = table({ caption: 'Dead letters', columns, key: (r) => `${r.partition}:${r.offset}`, empty: '', cards: true });
+    letters.root.hidden = true;
     const note = h('p', { class: 'note' });
     const all = h('a', { class: 'button quiet', hidden: true }, 'All of them');
     const box = panel('Dead letters', { id: 'dead-letters', actions: all, calls: () => calls }, letters.root, note);
     const again = poll(read, { everyMs: 2000, signal, onError: box.fail });
 
     async function read() {
-        const now = `${topic} ${samples.last?.topics.get(topic ?? '')?.endOffsets}`;
+        const now = `${topic} ${samples.last?.topics.get(topic ?? '')?.endOffsets} ${[...backlog()?.redriven ?? []]}`;
+        if (topic === null && backlog()?.error) throw backlog()?.error;
         if (topic === null || now === readAt) return;
-        all.hidden = letters.root.hidden = topic === '';
+        all.hidden = topic === '';
         if (topic === '') {
+            letters.root.hidden = true;
             setText(note, 'This queue drops its dead records. The setting errors.deadletterqueue.topic.name keeps them.');
         } else {
             all.href = link(['topics', topic, 'records']);
@@ -60,7 +65,7 @@ export function deadLetters(groupId, signal) {
             letters.root.hidden = own.length === 0;
             letters.update(own.slice(0, SHOWN));
             setText(note, own.length > 0
-                ? `The newest in ${topic}. The command mini-kafka queues redrive puts them back into the queue.`
+                ? `The newest in ${topic}. The command mini-kafka queues redrive puts the new ones back into the queue.`
                 : `There are none in ${browser.hasMore ? `the last ${READ} records of ` : ''}${topic}.`);
         }
         box.works();

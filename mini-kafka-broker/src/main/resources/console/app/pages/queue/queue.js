@@ -3,12 +3,13 @@ import { BrokerError, callForOne } from '../../api.js';
 import { errorBox } from '../../components/errors.js';
 import { ageOf, confirmGroupDeletion, groupName } from '../../components/groups.js';
 import { figure, heading, panel } from '../../components/panel.js';
-import { WAITING, countColumn, describeQueues, oldestUnfinished, queueBadge, total } from '../../components/queues.js';
+import { WAITING, countColumn, describeQueues, oldestUnfinished, queueBadge, total, waitingLetters } from '../../components/queues.js';
 import { editableSettings } from '../../components/settings.js';
 import { table } from '../../components/table.js';
 import { fill, h, setText } from '../../dom.js';
 import { count, counted } from '../../format.js';
 import { poll } from '../../poll.js';
+import { samples } from '../../samples.js';
 import { deadLetters } from './dead-letters.js';
 import { problemList, recordLink } from './problems.js';
 
@@ -17,12 +18,12 @@ import { problemList, recordLink } from './problems.js';
  * @typedef {import('../../components/queues.js').Count} Count
  */
 
-/** @type {[string, Count[], Partial<Record<Count, string>>][]} the name of a figure, what it adds up, and what its note says */
+/** @type {[string, Count[] | null, Partial<Record<Count, string>>][]} a figure's name, what it adds up (null: the backlog), and its note */
 const FIGURES = [
     ['Ready', ['ready'], {}],
     ['Held', ['held'], {}],
     ['Waiting', WAITING, { waitingBackoff: 'after a failure', waitingDelay: 'delayed', waitingKey: 'behind their key' }],
-    ['Dead', ['dead', 'deadLettered', 'dropped'], { deadLettered: 'copied', dead: 'not copied yet', dropped: 'dropped' }],
+    ['Dead letters', null, { dead: 'more not copied yet', dropped: 'dropped' }],
     ['Expired', ['expired'], { expired: 'deleted unfinished' }],
 ];
 
@@ -42,7 +43,7 @@ export function queuePage({ root, path: [groupId], signal, title }) {
     }, 'Delete');
     const failure = h('div', {});
     const problems = problemList();
-    const figures = FIGURES.map(([text]) => figure(text, text.toLowerCase()));
+    const figures = FIGURES.map(([text]) => figure(text, text.split(' ')[0].toLowerCase()));
     const oldest = figure('Oldest unfinished', 'oldest');
     const partitions = partitionsTable(name);
     const workers = workersTable(name);
@@ -68,7 +69,9 @@ export function queuePage({ root, path: [groupId], signal, title }) {
         queueBadge(badge, queue);
         problems.update(queue.partitions);
         FIGURES.forEach(([, counts, notes], i) => {
-            setText(figures[i].value, count(total(queue.partitions, ...counts)));
+            setText(figures[i].value, counts
+                ? count(total(queue.partitions, ...counts))
+                : waitingLetters(samples.last?.queues.find((q) => q.groupId === groupId)));
             setText(figures[i].note, Object.entries(notes)
                 .map(([part, text]) => ({ n: total(queue.partitions, /** @type {Count} */ (part)), text }))
                 .flatMap(({ n, text }) => n > 0 ? `${count(n)} ${text}` : [])
@@ -108,7 +111,7 @@ function partitionsTable(name) {
         countColumn('Backoff', one, 'waitingBackoff'),
         countColumn('Delayed', one, 'waitingDelay'),
         countColumn('Behind key', one, 'waitingKey'),
-        countColumn('Dead', one, 'dead', 'deadLettered', 'dropped'),
+        countColumn('Dead, not copied', one, 'dead'),
         { title: 'Oldest', numeric: true, text: (p) => ageOf(oldestUnfinished([p])), sort: (p) => p.oldestMs ?? -1 },
     ];
     return table({ caption: `Partitions of ${name}`, columns, key, empty: 'This queue has not begun in any topic.', cards: true });

@@ -2,8 +2,11 @@ package io.minikafka.it.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.admin.Execution;
 import io.minikafka.admin.MiniKafkaAdmin;
+import io.minikafka.admin.OffsetSpec;
 import io.minikafka.broker.Broker;
+import io.minikafka.common.TopicPartition;
 import io.minikafka.it.TestBroker;
 import io.netty.util.LeakPresenceDetector;
 import java.io.IOException;
@@ -131,6 +134,25 @@ final class ConsoleLoginTest {
 
         browser.awaitText("h1", "Log in");
         assertThat(browser.driver().getCurrentUrl()).endsWith("/login#/topics");
+    }
+
+    @Test
+    void aQueueSaysWhyItsDeadLettersAreNotShown() {
+        try (MiniKafkaAdmin admin = admin("admin", ADMINS)) {
+            admin.alterShareGroupOffsets(
+                            "packers", Map.of(new TopicPartition("orders", 0), OffsetSpec.earliest()), Execution.APPLY)
+                    .all()
+                    .join();
+            admin.rpc(
+                            "createUser",
+                            "{\"name\":\"eve\",\"password\":\"password of eve\",\"read\":[\"orders\"],\"groups\":[\"packers\"]}")
+                    .join();
+        }
+        open("queues/packers");
+        logIn("eve", "password of eve");
+
+        browser.awaitText("#dead-letters", "User:eve has no permission to describe configs of group packers");
+        assertThat(browser.textOf("#dead")).isEqualTo("–");
     }
 
     @Test

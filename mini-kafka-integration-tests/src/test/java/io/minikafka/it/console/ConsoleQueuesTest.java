@@ -92,13 +92,13 @@ final class ConsoleQueuesTest extends ConsoleTestBase {
         open("queues");
         awaitCells(
                 "tr[data-key=mailers]",
-                List.of("State", "Workers", "Ready", "Held", "Waiting", "Dead"),
+                List.of("State", "Workers", "Ready", "Held", "Waiting", "Dead letters"),
                 "stable",
                 "1",
                 "2",
                 "1",
                 "3",
-                "1");
+                "2"); // with that of another group, as on the command line
 
         browser.clickText("main", "mailers");
 
@@ -123,6 +123,15 @@ final class ConsoleQueuesTest extends ConsoleTestBase {
                 "eve",
                 "welcome eve");
         assertThat(browser.all("#dead-letters tbody tr")).hasSize(1);
+        browser.awaitText("#dead", "2");
+        awaitCells("#dead-letters tbody tr", List.of("Redriven"), "no");
+
+        rpc.call(
+                "offsetCommit",
+                "{'groupId':'mailers.redrive','partitions':[{'topic':'dlq.mails','partition':0,'offset':2}]}");
+
+        awaitCells("#dead-letters tbody tr", List.of("Redriven"), "yes");
+        browser.awaitText("#dead", "0");
         browser.assertNoComplaints();
     }
 
