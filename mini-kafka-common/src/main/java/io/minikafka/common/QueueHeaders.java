@@ -1,5 +1,11 @@
 package io.minikafka.common;
 
+import io.minikafka.common.record.Header;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.OffsetDateTime;
+import java.util.OptionalLong;
+
 /** The names of the record headers that share groups read and write. All values are text in UTF-8. */
 public final class QueueHeaders {
     /** The first delivery is so many ms after the record's timestamp. */
@@ -17,5 +23,27 @@ public final class QueueHeaders {
     public static final String DEAD_DELIVERY_COUNT = DEAD_PREFIX + "delivery.count";
     public static final String DEAD_MESSAGE = DEAD_PREFIX + "message";
 
+    private static final int MAX_TIME_BYTES = 64;
+
     private QueueHeaders() {}
+
+    /** Whether the header is {@link #DELAY} or {@link #DELIVER_AT}. */
+    public static boolean isTime(Header header) {
+        return header.key().equals(DELAY) || header.key().equals(DELIVER_AT);
+    }
+
+    /** The milliseconds of a header that {@link #isTime}. Empty if its value cannot be read. */
+    public static OptionalLong millis(Header header) {
+        if (header.value() == null || header.value().length > MAX_TIME_BYTES) {
+            return OptionalLong.empty();
+        }
+        String text = new String(header.value(), StandardCharsets.UTF_8).strip();
+        try {
+            boolean isDate = header.key().equals(DELIVER_AT) && text.contains(":");
+            return OptionalLong.of(
+                    isDate ? OffsetDateTime.parse(text).toInstant().toEpochMilli() : Long.parseLong(text));
+        } catch (NumberFormatException | DateTimeException | ArithmeticException e) {
+            return OptionalLong.empty();
+        }
+    }
 }

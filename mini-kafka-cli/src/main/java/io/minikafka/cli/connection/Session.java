@@ -38,7 +38,7 @@ public final class Session implements AutoCloseable {
         this(options, AclOperation.DESCRIBE);
     }
 
-    /** @param purpose what the command does with its topic or group; see {@link Failures#of(Throwable, AclOperation)} */
+    /** @param purpose what the command does with each topic or group that it describes; see {@link Failures#of(Throwable, AclOperation)} */
     public Session(CommonOptions options, AclOperation purpose) {
         this.purpose = purpose;
         Reach.require(options);

@@ -20,14 +20,16 @@ final class MissingPermission {
 
     private MissingPermission() {}
 
-    /** The message, with the permission that the command needs after it has described the topic or group. */
+    /** The message, with the permission that the command needs later in place of the refused one, if it includes that. */
     static String named(String message, AclOperation purpose) {
-        if (purpose == AclOperation.DESCRIBE) {
+        Matcher refused = DESCRIBE.matcher(message);
+        if (!refused.find()
+                || !purpose.includes(
+                        refused.group(1) == null ? AclOperation.DESCRIBE : AclOperation.DESCRIBE_CONFIGS)) {
             return message;
         }
         String action = purpose.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-        return DESCRIBE.matcher(message)
-                .replaceFirst(" to " + action + (action.endsWith("configs") ? " of" : "") + " $2 ");
+        return refused.replaceFirst(" to " + action + (action.endsWith("configs") ? " of" : "") + " $2 ");
     }
 
     /** What to do next; empty for another message. */

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
         name = "reset",
         description = {
             "Lets a queue without workers begin at another record. All records from there on are delivered, also those"
-                    + " that were finished; earlier ones count as finished.",
+                    + " that were finished; earlier ones count as finished, and a topic with retention.consumed.by deletes them.",
             "Shows the start of each partition before and after, and asks."
         },
         footer = {"Example, which skips all records:", "  mini-kafka queues reset mailers --to latest"})

@@ -11,6 +11,7 @@ import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.connection.StartPlace;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.queues.QueueQuery;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.Streams;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -87,13 +89,15 @@ final class ResetOffsets {
             } else if (!common.json()) {
                 show(plan);
             }
+            String loss = queue.isPresent() ? loss(session, plan) : "";
             if (consent.isDryRun()) {
-                say("nothing was changed");
+                say(loss.isEmpty() ? "nothing was changed" : loss + "Nothing was changed.");
                 return ExitCode.OK;
             }
             consent.ask(
                     streams,
-                    "Change " + Amount.count(plan.size(), "offset") + " of group " + GroupQuery.shown(groupId) + "?");
+                    loss + "Change " + Amount.count(plan.size(), "offset") + " of group " + GroupQuery.shown(groupId)
+                            + "?");
             Map<TopicPartition, OffsetReset> done = reset(session, partitions, spec, Execution.APPLY);
             if (common.json()) {
                 done.forEach(this::printJson);
@@ -102,6 +106,23 @@ final class ResetOffsets {
             }
         }
         return ExitCode.OK;
+    }
+
+    /** A sentence for each topic that deletes what the queue skips. Not every user may see whether it does. */
+    private String loss(Session session, Map<TopicPartition, OffsetReset> plan) {
+        return plan.entrySet().stream()
+                .filter(one ->
+                        one.getValue().newOffset() > one.getValue().oldOffset().orElse(0))
+                .map(one -> one.getKey().topic())
+                .distinct()
+                .map(topic -> session.getIfAllowed(session.admin().describeConfigs(topic))
+                        .map(configs -> QueueQuery.consumedBy(configs).contains(groupId)
+                                ? "Topic " + topic
+                                        + " deletes finished records, so the skipped ones are lost for good. "
+                                : "")
+                        .orElse("If topic " + topic
+                                + " deletes finished records, the skipped ones are lost for good. "))
+                .collect(Collectors.joining());
     }
 
     private OffsetSpec spec() {
@@ -128,7 +149,11 @@ final class ResetOffsets {
         }
         if (partitions.isEmpty()) {
             throw CliException.usage(
-                    "group " + GroupQuery.shown(groupId) + " has no committed offsets", "--topic chooses partitions");
+                    "group " + GroupQuery.shown(groupId)
+                            + (queue.isPresent()
+                                    ? " has begun in no topic that this user may describe"
+                                    : " has no committed offsets"),
+                    "--topic chooses partitions");
         }
         return partitions;
     }

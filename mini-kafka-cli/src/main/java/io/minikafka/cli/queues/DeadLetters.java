@@ -79,8 +79,7 @@ final class DeadLetters {
         String number = header(letter, QueueHeaders.DEAD_PARTITION);
         List<Header> own = letter.headers().stream()
                 .filter(header -> !header.key().startsWith(QueueHeaders.DEAD_PREFIX))
-                .filter(header -> !header.key().equals(QueueHeaders.DELAY)
-                        && !header.key().equals(QueueHeaders.DELIVER_AT))
+                .filter(header -> !QueueHeaders.isTime(header))
                 .toList();
         boolean hasCopy = letter.key() != null || letter.value() != null || !own.isEmpty();
         if (!hasCopy
@@ -91,7 +90,8 @@ final class DeadLetters {
         return Optional.of(new ProducerRecord<>(topic, Integer.valueOf(number), letter.key(), letter.value(), own));
     }
 
-    private static String header(ConsumerRecord<byte[], byte[]> letter, String name) {
+    /** Empty text if the letter has no such header. */
+    static String header(ConsumerRecord<byte[], byte[]> letter, String name) {
         Header header = letter.headers().lastHeader(name);
         return header == null || header.value() == null ? "" : new String(header.value(), StandardCharsets.UTF_8);
     }

@@ -3,18 +3,24 @@ package io.minikafka.cli.queues;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import java.io.File;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The program of {@code queues work}, running for one record. Threads of its own feed it, since it need not read its input. */
 final class JobProcess implements AutoCloseable {
     private static final long LAST_OUTPUT_MS = 1000; // a child of the program may keep the pipe open
+    private static final Pattern INTERPRETER = Pattern.compile("#![ \\t]*(\\S+)[^\\n]*\\n");
+    private static final int FIRST_LINE_BYTES = 256; // Linux reads no more
 
     private final Process process;
     private final Thread output;
@@ -31,13 +37,42 @@ final class JobProcess implements AutoCloseable {
                 ? Stream.of(new File(program))
                 : Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
                         .map(folder -> new File(folder, program));
-        if (File.separatorChar == '/' && places.noneMatch(file -> file.isFile() && file.canExecute())) {
-            throw CliException.usage(
-                    "--exec: '" + program + "' is not a program that can be run",
-                    program.contains(" ")
-                            ? "write its arguments as words of their own, or use --exec sh -c '...'"
-                            : "check its path, and that it is executable");
+        if (File.separatorChar == '/') {
+            requireInterpreter(places.filter(JobProcess::canRun)
+                    .findFirst()
+                    .orElseThrow(() -> CliException.usage(
+                            "--exec: '" + program + "' is not a program that can be run",
+                            program.contains(" ")
+                                    ? "write its arguments as words of their own, or use --exec sh -c '...'"
+                                    : "check its path, and that it is executable")));
         }
+    }
+
+    /** For these faults of a script, the system only says that there is no such file. */
+    private static void requireInterpreter(File program) {
+        Matcher line;
+        try (InputStream in = new FileInputStream(program)) {
+            line = INTERPRETER.matcher(new String(in.readNBytes(FIRST_LINE_BYTES), StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            return; // a program need not be readable
+        }
+        if (!line.lookingAt()) {
+            return;
+        }
+        if (line.group().endsWith("\r\n")) {
+            throw CliException.usage(
+                    "--exec: the script " + program + " has the line ends of Windows (CRLF)", "save it with LF");
+        }
+        if (!canRun(new File(line.group(1)))) {
+            throw CliException.usage(
+                    "--exec: the script " + program + " needs " + line.group(1)
+                            + ", which is not a program that can be run",
+                    "check its first line");
+        }
+    }
+
+    private static boolean canRun(File file) {
+        return file.isFile() && file.canExecute();
     }
 
     /**

@@ -6,8 +6,10 @@ import io.minikafka.cli.configs.ConfigChange;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.common.TopicName;
+import io.minikafka.common.config.DurationText;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -32,7 +34,8 @@ final class QueueOptions {
     @Option(
             names = "--deliveries",
             paramLabel = "N",
-            description = "A record is dead after so many failed deliveries. The broker's default is 5.")
+            description =
+                    "A record is dead after so many failed deliveries, from 2 to 1000. The broker's default is 5.")
     private String deliveries;
 
     @Option(
@@ -56,13 +59,26 @@ final class QueueOptions {
     /** The configs of the options that are given, without the dead-letter topic. */
     Map<String, String> configs() {
         Map<String, String> configs = new HashMap<>();
-        configs.put("share.redelivery.backoff.ms", backoff);
+        configs.put("share.redelivery.backoff.ms", withUnits("--backoff", backoff));
         configs.put("share.delivery.count.limit", deliveries);
-        configs.put("share.record.lock.duration.ms", lock);
+        configs.put("share.record.lock.duration.ms", withUnits("--lock", lock));
         configs.put("share.ordering", ordering);
         configs.values().removeIf(Objects::isNull);
         configs.replaceAll(ConfigChange::toNumbers);
         return configs;
+    }
+
+    /** A bare 5 would be 5 ms. Null and empty text pass. */
+    private static String withUnits(String option, String times) {
+        if (times != null
+                && !times.isEmpty()
+                && !Arrays.stream(times.split(",", -1))
+                        .map(String::strip)
+                        .allMatch(time ->
+                                time.equals("0") || DurationText.parse(time).isPresent())) {
+            throw CliException.usage(option + " is '" + times + "'", "allowed: times such as " + DurationText.EXAMPLES);
+        }
+        return times;
     }
 
     /** Empty if the option is not given; empty text for no topic. */

@@ -106,8 +106,12 @@ public final class QueueQuery {
 
     /** The groups that must finish a record of the topic before it is deleted. */
     static List<String> consumedBy(Session session, String topic) {
-        String groups = value(session.getOfTopic(topic, session.admin().describeConfigs(topic)), CONSUMED_BY);
-        return Arrays.stream(groups.split(",", -1))
+        return consumedBy(session.getOfTopic(topic, session.admin().describeConfigs(topic)));
+    }
+
+    /** The same, from the configs of the topic. */
+    public static List<String> consumedBy(List<ConfigEntry> configs) {
+        return Arrays.stream(value(configs, CONSUMED_BY).split(",", -1))
                 .map(String::strip)
                 .filter(group -> !group.isEmpty())
                 .toList();

@@ -13,8 +13,8 @@ import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.TopicName;
 import io.minikafka.common.TopicPartition;
-import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.DescribeQueues;
+import io.minikafka.common.config.SettingText;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,13 +26,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code queues create}. Each step keeps what exists, so the command can be repeated after a failure. */
+/** {@code queues create}. Each step accepts what exists, so the command can be repeated after a failure. */
 @Command(
         name = "create",
         description = {
             "Creates a queue: a share group, its topic, and the topic dlq.TOPIC for dead letters.",
             "The group begins at the first record, and obeys the headers x-delay and x-deliver-at. A new topic deletes"
-                    + " records when they are done, and not before. What exists already is kept."
+                    + " records when they are done, and not before. If the queue exists, the given options change it, and it gets the configs of a queue that it lacks. Its records stay."
         },
         footer = {"Example:", "  mini-kafka queues create mailers jobs --backoff 1s,10s,1m --deliveries 4"})
 public final class QueuesCreate implements Callable<Integer> {
@@ -76,13 +76,14 @@ public final class QueuesCreate implements Callable<Integer> {
         if (!groupId.matches("[^,\\s]+")) { // it becomes an element of retention.consumed.by
             throw CliException.usage("the group is '" + groupId + "'", "allowed: a name without commas and spaces");
         }
-        try (Session session = new Session(common, AclOperation.ALTER_CONFIGS)) {
+        try (Session session = new Session(common)) {
             Optional<DescribeQueues.Group> existing =
                     QueueQuery.find(session, List.of(groupId)).stream().findFirst();
             if (existing.isEmpty()) {
                 QueueQuery.requireNoConsumerGroup(session, groupId);
             }
-            Map<String, String> configs = configs(session);
+            List<ConfigEntry> before = session.get(session.admin().describeGroupConfigs(groupId));
+            Map<String, String> configs = configs(before);
             String deadLetters = configs.remove(QueueQuery.DEAD_LETTER_TOPIC);
             if (!deadLetters.isEmpty()) {
                 QueueOptions.checkDeadLetterTopic(deadLetters, Set.of(topic));
@@ -99,13 +100,17 @@ public final class QueuesCreate implements Callable<Integer> {
             if (existing.map(this::isIdleWithoutTopic).orElse(true)) {
                 begin(session);
             }
-            report(existing.isEmpty(), deadLetters, deletes);
+            List<ConfigEntry> changed = before.stream()
+                    .filter(old -> existing.isPresent()
+                            && !configs.getOrDefault(old.name(), old.value()).equals(old.value()))
+                    .toList();
+            report(existing.isEmpty(), deadLetters, deletes, changed, configs);
         }
         return ExitCode.OK;
     }
 
     /** The options count most, then what is set for the group already, then the defaults of a queue. */
-    private Map<String, String> configs(Session session) {
+    private Map<String, String> configs(List<ConfigEntry> before) {
         Map<String, String> configs = new HashMap<>(Map.of(
                 "share.auto.offset.reset",
                 "earliest",
@@ -114,7 +119,7 @@ public final class QueuesCreate implements Callable<Integer> {
                 "share.delay.enable",
                 "true"));
         configs.put(QueueQuery.DEAD_LETTER_TOPIC, "dlq." + TopicName.check(topic));
-        session.get(session.admin().describeGroupConfigs(groupId)).stream()
+        before.stream()
                 .filter(config -> config.source() == ConfigEntry.Source.GROUP)
                 .forEach(config -> configs.replace(config.name(), config.value()));
         configs.putAll(options.configs());
@@ -152,7 +157,9 @@ public final class QueuesCreate implements Callable<Integer> {
                 .all());
     }
 
-    private void report(boolean isNew, String deadLetters, boolean deletes) {
+    /** @param changed with their old values */
+    private void report(
+            boolean isNew, String deadLetters, boolean deletes, List<ConfigEntry> changed, Map<String, String> now) {
         if (common.json()) {
             streams.out().json(out -> {
                 out.writeStartObject();
@@ -161,6 +168,11 @@ public final class QueuesCreate implements Callable<Integer> {
                 out.writeStringField("deadLetterTopic", deadLetters.isEmpty() ? null : deadLetters);
                 out.writeBooleanField("created", isNew);
                 out.writeBooleanField("deletesFinished", deletes);
+                out.writeObjectFieldStart("changed");
+                for (ConfigEntry old : changed) {
+                    out.writeStringField(old.name(), now.get(old.name()));
+                }
+                out.writeEndObject();
                 out.writeEndObject();
             });
             return;
@@ -171,10 +183,17 @@ public final class QueuesCreate implements Callable<Integer> {
                                 + (deadLetters.isEmpty()
                                         ? ", and drops dead records"
                                         : ", and dead letters go to " + deadLetters)));
+        changed.forEach(old -> streams.out()
+                .line(SafeText.of(old.name() + " was changed from " + shown(old.name(), old.value()) + " to "
+                        + shown(old.name(), now.get(old.name())))));
         if (!deletes) {
             streams.out()
                     .line("topic " + topic + " keeps its retention; its config " + QueueQuery.CONSUMED_BY
                             + " would delete records when they are done");
         }
+    }
+
+    private static String shown(String name, String value) {
+        return value.isEmpty() ? "none" : SettingText.withUnit(name, value);
     }
 }

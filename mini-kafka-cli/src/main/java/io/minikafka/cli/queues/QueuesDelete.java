@@ -16,6 +16,7 @@ import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.DescribeQueues;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -72,15 +73,9 @@ public final class QueuesDelete implements Callable<Integer> {
 
     private void delete(Session session, DescribeQueues.Group group) {
         if (!consent.isDryRun()) {
+            removeConfigs(session, group, Execution.DRY_RUN); // a refusal must come while the command can be repeated
             session.get(session.admin().deleteGroup(group.groupId));
-            QueueQuery.topics(group).forEach(topic -> stopWaiting(session, topic, group.groupId));
-            ConfigChanges own = ConfigChanges.NONE;
-            for (ConfigEntry config : session.get(session.admin().describeGroupConfigs(group.groupId))) {
-                own = config.source() == ConfigEntry.Source.GROUP ? own.unset(config.name()) : own;
-            }
-            if (!own.toUnset().isEmpty()) {
-                session.get(session.admin().alterGroupConfigs(group.groupId, own, Execution.APPLY));
-            }
+            removeConfigs(session, group, Execution.APPLY);
         }
         if (common.json()) {
             streams.out().json(out -> {
@@ -97,14 +92,27 @@ public final class QueuesDelete implements Callable<Integer> {
         }
     }
 
+    private static void removeConfigs(Session session, DescribeQueues.Group group, Execution execution) {
+        QueueQuery.topics(group).forEach(topic -> stopWaiting(session, topic, group.groupId, execution));
+        ConfigChanges own = ConfigChanges.NONE;
+        for (ConfigEntry config : session.get(session.admin().describeGroupConfigs(group.groupId))) {
+            own = config.source() == ConfigEntry.Source.GROUP ? own.unset(config.name()) : own;
+        }
+        if (!own.toUnset().isEmpty()) {
+            session.get(session.admin().alterGroupConfigs(group.groupId, own, execution));
+        }
+    }
+
     /** A topic that waits for a deleted group would keep all records, also those that its other groups have finished. */
-    private static void stopWaiting(Session session, String topic, String groupId) {
+    private static void stopWaiting(Session session, String topic, String groupId, Execution execution) {
         List<String> groups = new ArrayList<>(QueueQuery.consumedBy(session, topic));
         if (groups.removeIf(groupId::equals)) {
             ConfigChanges change = groups.isEmpty()
                     ? ConfigChanges.NONE.unset(QueueQuery.CONSUMED_BY)
                     : ConfigChanges.NONE.set(QueueQuery.CONSUMED_BY, String.join(",", groups));
-            session.get(session.admin().alterConfigs(topic, change));
+            session.get(session.admin()
+                    .alterConfigs(Map.of(topic, change), execution)
+                    .all());
         }
     }
 }

@@ -8,8 +8,8 @@ import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.ConsumerGroupMetadata;
+import io.minikafka.common.QueueHeaders;
 import io.minikafka.common.TopicPartition;
-import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.serialization.ByteArrayDeserializer;
@@ -72,7 +72,7 @@ public final class QueuesRedrive implements Callable<Integer> {
     @Override
     public Integer call() {
         ByteArrayDeserializer bytes = new ByteArrayDeserializer();
-        try (Session session = new Session(common, AclOperation.READ);
+        try (Session session = new Session(common);
                 MiniKafkaConsumer<byte[], byte[]> consumer =
                         new MiniKafkaConsumer<>(consumerSettings(), bytes, bytes)) {
             Set<TopicPartition> read = QueueQuery.describe(session, groupId).partitions.stream()
@@ -85,7 +85,12 @@ public final class QueuesRedrive implements Callable<Integer> {
                             .toList();
             DeadLetters letters =
                     new DeadLetters(consumer, consumer.endOffsets(partitions), Duration.ofMillis(common.timeoutMs()));
-            letters.read(groupId, (some, offsets) -> originals(some, read));
+            Set<String> sources = new TreeSet<>();
+            letters.read(groupId, (some, offsets) -> {
+                originals(some, read);
+                some.forEach(letter -> sources.add(DeadLetters.header(letter, QueueHeaders.DEAD_TOPIC)));
+            });
+            sources.forEach(source -> requireVisible(session, source));
             if (records > 0 && !force) {
                 requireNoOtherReaders(session);
             }
@@ -135,6 +140,18 @@ public final class QueuesRedrive implements Callable<Integer> {
         return originals;
     }
 
+    /** The description of a queue leaves out the topics that the user may not see, so their letters would be skipped for good. */
+    private static void requireVisible(Session session, String topic) {
+        try {
+            session.get(session.admin().describeTopic(topic));
+        } catch (CliException | BrokerException e) {
+            if (e.getCause() instanceof BrokerException refusal
+                    && refusal.code() == ErrorCode.TOPIC_AUTHORIZATION_FAILED) {
+                throw e;
+            }
+        }
+    }
+
     private void requireNoOtherReaders(Session session) {
         List<String> ids = session.groupIds();
         Set<String> others = new TreeSet<>();
@@ -157,7 +174,7 @@ public final class QueuesRedrive implements Callable<Integer> {
                     ExitCode.FAILED,
                     "other groups read " + String.join(", ", targets) + ", and would get the records again: "
                             + String.join(", ", others) + "; nothing was changed",
-                    "--force copies them anyway");
+                    "--force copies them anyway; mini-kafka queues delete or groups delete removes a group that nobody needs");
         }
     }
 

@@ -7,7 +7,6 @@ import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.terminal.Streams;
-import io.minikafka.common.acl.AclOperation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -49,7 +48,7 @@ public final class QueuesSet implements Callable<Integer> {
         if (configs.isEmpty() && options.deadLetterTopic().isEmpty()) {
             throw CliException.usage("no config to set", "add an option such as --backoff 1s,10s, or KEY=VALUE");
         }
-        try (Session session = new Session(common, AclOperation.ALTER_CONFIGS)) {
+        try (Session session = new Session(common)) {
             Set<String> topics = QueueQuery.topics(QueueQuery.describe(session, groupId));
             options.deadLetterTopic().filter(name -> !name.isEmpty()).ifPresent(name -> {
                 QueueOptions.checkDeadLetterTopic(name, topics);

@@ -9,6 +9,7 @@ import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.config.Key;
+import io.minikafka.common.config.Nearest;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.serialization.ByteArrayDeserializer;
 import io.minikafka.consumer.AcknowledgeType;
@@ -19,14 +20,20 @@ import io.minikafka.consumer.MiniKafkaShareConsumer;
 import io.minikafka.consumer.ShareConsumer;
 import io.minikafka.consumer.ShareConsumerConfig;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Stack;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterConsumer;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** {@code queues work}. */
@@ -68,7 +75,9 @@ public final class QueuesWork implements Callable<Integer> {
             required = true,
             arity = "1..*",
             paramLabel = "WORD",
-            description = "The program and its arguments, up to the next option of this command. No shell reads them.")
+            parameterConsumer = AllWords.class,
+            description =
+                    "The program and its arguments: all further words, so this option comes last. No shell reads them.")
     private List<String> command;
 
     @Option(
@@ -82,6 +91,21 @@ public final class QueuesWork implements Callable<Integer> {
 
     @Parameters(index = "1..*", arity = "1..*", paramLabel = "TOPIC", description = "The topics to take records from.")
     private List<String> topics;
+
+    /** Takes the rest of the command line, also words that look like options of this command. */
+    static final class AllWords implements IParameterConsumer {
+        @Override
+        public void consumeParameters(Stack<String> words, ArgSpec option, CommandSpec spec) {
+            if (words.isEmpty()) {
+                throw new ParameterException(spec.commandLine(), "--exec needs a program");
+            }
+            List<String> all = new ArrayList<>();
+            while (!words.isEmpty()) {
+                all.add(words.pop());
+            }
+            option.setValue(all);
+        }
+    }
 
     public QueuesWork(Streams streams) {
         this.streams = streams;
@@ -128,7 +152,11 @@ public final class QueuesWork implements Callable<Integer> {
                 QueueQuery.requireNoConsumerGroup(session, groupId);
                 say("there is no queue " + groupId
                         + " yet, so this worker creates the group, which by default takes only"
-                        + " new records and has no dead letters; mini-kafka queues create sets up more");
+                        + " new records and has no dead letters; "
+                        + Nearest.of(groupId, QueueQuery.ids(session))
+                                .map(meant ->
+                                        "did you mean " + meant + "? mini-kafka queues delete removes the new group")
+                                .orElse("mini-kafka queues create sets up more"));
             }
         }
     }

@@ -93,7 +93,8 @@ public final class Produce implements Callable<Integer> {
             throw CliException.usage(
                     "--tombstone with --key reads no file", "without --key, each line of the file is a key");
         }
-        InputFormat.Reader plain = format.reader(template, common.json(), new InputWarnings(streams.err(), "produce"));
+        InputWarnings warnings = new InputWarnings(streams.err(), "produce");
+        InputFormat.Reader plain = format.reader(template, common.json(), warnings);
         InputFormat.Reader reader = format.schemas().encoding(plain, common, topic);
         boolean readsTypedLines = file == null && !format.needsNoInput(template) && !format.isWhole();
         Map<String, String> producerSettings = settings.over(common, common.producerTimeouts(), ProducerConfig.KEYS);
@@ -106,7 +107,7 @@ public final class Produce implements Callable<Integer> {
             ByteArraySerializer bytes = new ByteArraySerializer();
             try (MiniKafkaProducer<byte[], byte[]> producer = new MiniKafkaProducer<>(producerSettings, bytes, bytes)) {
                 SentRecords records = new SentRecords(producer, Duration.ofMillis(common.timeoutMs()));
-                return new ProduceLoop(streams, new Prompt(streams, readsTypedLines), records)
+                return new ProduceLoop(streams, new Prompt(streams, readsTypedLines), records, warnings)
                         .run(input.records(reader), input);
             }
         }

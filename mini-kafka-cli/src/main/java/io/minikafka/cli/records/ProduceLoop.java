@@ -5,6 +5,8 @@ import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Progress;
 import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.QueueHeaders;
+import io.minikafka.common.record.Header;
 import io.minikafka.common.text.TextException;
 import io.minikafka.producer.ProducerRecord;
 import java.io.IOException;
@@ -16,8 +18,10 @@ final class ProduceLoop {
     private final Prompt prompt;
     private final SentRecords records;
     private final Progress progress;
+    private final InputWarnings warnings;
 
-    ProduceLoop(Streams streams, Prompt prompt, SentRecords records) {
+    ProduceLoop(Streams streams, Prompt prompt, SentRecords records, InputWarnings warnings) {
+        this.warnings = warnings;
         this.streams = streams;
         this.prompt = prompt;
         this.records = records;
@@ -64,6 +68,7 @@ final class ProduceLoop {
             if (record.isEmpty()) {
                 return true;
             }
+            checkTimes(record.get(), source);
             records.send(record.get(), source.place());
             if (prompt.isInteractive()) {
                 records.flush(); // so that a failure is reported before the next line
@@ -72,6 +77,19 @@ final class ProduceLoop {
             }
         }
         return false;
+    }
+
+    private void checkTimes(ProducerRecord<byte[], byte[]> record, RecordSource source) {
+        for (Header header : record.headers()) {
+            if (QueueHeaders.isTime(header) && QueueHeaders.millis(header).isEmpty()) {
+                warnings.tell(
+                        source.place(),
+                        "has a value of " + header.key() + " that a queue cannot read, so it is due at once; allowed: "
+                                + (header.key().equals(QueueHeaders.DELAY)
+                                        ? "milliseconds, such as 5000"
+                                        : "milliseconds since the epoch, or a time such as 2030-01-31T12:00:00Z"));
+            }
+        }
     }
 
     private String counts() {

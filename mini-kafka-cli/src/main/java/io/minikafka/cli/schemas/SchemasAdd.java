@@ -7,7 +7,6 @@ import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Choice;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
-import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.formats.SchemaType;
@@ -79,7 +78,7 @@ public final class SchemasAdd implements Callable<Integer> {
                 type(),
                 InputFile.read(streams, file, UserText.MAX_BYTES),
                 references.stream().map(SchemasAdd::reference).toList());
-        try (Session session = new Session(common, check ? AclOperation.DESCRIBE : AclOperation.WRITE)) {
+        try (Session session = new Session(common)) {
             return check ? check(session, schema) : add(session, schema);
         } catch (CliException e) {
             if (e.getCause() instanceof BrokerException refusal

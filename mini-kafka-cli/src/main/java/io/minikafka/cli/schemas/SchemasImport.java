@@ -9,7 +9,6 @@ import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Progress;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
-import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.schema.SchemaMode;
 import io.minikafka.common.schema.SchemaOption;
@@ -60,7 +59,7 @@ public final class SchemasImport implements Callable<Integer> {
         Export export = file == null
                 ? other.read(common, streams.err())
                 : Export.parse(InputFile.name(file), InputFile.read(streams, file, Export.MAX_BYTES));
-        try (Session session = new Session(common, AclOperation.WRITE)) {
+        try (Session session = new Session(common)) {
             SchemaAdmin registry = session.admin().schemas();
             ImportPlan plan = ImportPlan.of(export, Export.of(session));
             if (!dryRun) {

@@ -6,7 +6,7 @@ import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Choice;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
-import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.api.DescribeSubjects;
 import io.minikafka.common.schema.Compatibility;
 import io.minikafka.common.schema.SchemaMode;
 import io.minikafka.common.schema.SchemaOption;
@@ -73,7 +73,9 @@ public final class SchemasSet implements Callable<Integer> {
                         DEFAULT.equalsIgnoreCase(mode) ? SchemaOption.RESET_MODE : null)
                 .filter(Objects::nonNull)
                 .toArray(SchemaOption[]::new);
-        try (Session session = new Session(common, AclOperation.ALTER_CONFIGS)) {
+        try (Session session = new Session(common)) {
+            session.call(
+                    new DescribeSubjects.Request(name)); // refuses; the list below would only leave the subject out
             if (compatibility != null || mode != null) {
                 session.get(session.admin().schemas().alterSubject(name, wanted, options));
             }

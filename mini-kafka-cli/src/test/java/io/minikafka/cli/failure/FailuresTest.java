@@ -61,6 +61,8 @@ final class FailuresTest {
                 "User:ann has no permission to describe topic orders    | WRITE         | write topic orders       | ann write orders",
                 "User:ann has no permission to describe configs of topic orders | ALTER_CONFIGS | alter configs of topic orders | ann alter-configs orders",
                 "User:ann has no permission to describe configs of topic orders | DESCRIBE | describe configs of topic orders | ann describe-configs orders",
+                "User:ann has no permission to describe configs of topic orders | READ | describe configs of topic orders | ann describe-configs orders",
+                "User:ann has no permission to describe topic orders    | ALTER_CONFIGS | describe topic orders    | ann describe orders",
                 "User:O'Neil has no permission to read topic orders     | DESCRIBE      | read topic orders        | 'O'\\''Neil' read orders",
                 "User:ann has no permission to describe group my group  | READ          | read group my group      | ann read --group 'my group'",
                 "User:CN=ann, O=a has no permission to describe cluster kafka-cluster | READ | describe cluster kafka-cluster | 'CN=ann, O=a' describe --cluster",

@@ -62,9 +62,14 @@ abstract class CliTestBase {
         List<String> all = new ArrayList<>(List.of(args));
         boolean talks = !all.contains("--help") && !all.contains("completion") && !all.contains("--bootstrap-server");
         if (talks && all.size() > 1) {
-            all.addAll(List.of("--bootstrap-server", address()));
+            addOptions(all, "--bootstrap-server", address());
         }
         return runAsIs(input, terminals, interrupts, all.toArray(new String[0]));
+    }
+
+    /** At the end, but before the words that belong to the program of a worker. */
+    static void addOptions(List<String> args, String... options) {
+        args.addAll(args.contains("--exec") ? args.indexOf("--exec") : args.size(), List.of(options));
     }
 
     static Ran runAsIs(String input, Terminals terminals, Interrupts interrupts, String... args) {

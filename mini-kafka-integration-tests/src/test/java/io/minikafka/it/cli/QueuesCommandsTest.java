@@ -42,7 +42,13 @@ final class QueuesCommandsTest extends CliTestBase {
                         "5 deliveries; backoff 1.0 s, 10.0 s, 1 min; delays on; ordering none; dead letters dlq.mails")
                 .containsPattern("(?m)^mails +1 +0 +0 ");
         assertThat(ok(run("queues", "list")).out()).containsPattern("(?m)^mailers +mails +0 +0 ");
-        assertThat(ok(run("queues", "create", "mailers", "mails")).out()).contains("exists already");
+        assertThat(ok(run("queues", "create", "mailers", "mails")).out())
+                .contains("exists already")
+                .hasLineCount(1);
+        assertThat(ok(run("queues", "create", "mailers", "mails", "--deliveries", "3"))
+                        .out())
+                .hasLineCount(2)
+                .endsWith("share.delivery.count.limit was changed from 5 to 3\n");
         ok(run("queues", "create", "archivers", "mails"));
         assertThat(config("mails", "retention.consumed.by")).isEqualTo("mailers,archivers");
     }
@@ -63,9 +69,15 @@ final class QueuesCommandsTest extends CliTestBase {
         create("read", 1);
         ok(run("groups", "reset-offsets", "readers", "-t", "read", "--to", "earliest", "--yes"));
 
-        Ran wrong = run("queues", "create", "g", "never", "--backoff", "soon");
+        Ran wrong = run("queues", "create", "g", "never", "--deliveries", "1");
         assertFails(wrong, 1, "queues create: ");
-        assertThat(wrong.err()).contains("share.redelivery.backoff.ms", "soon");
+        assertThat(wrong.err()).contains("share.delivery.count.limit", "2 to 1000");
+        assertFails(
+                run("queues", "create", "g", "never", "--backoff", "1s,5"),
+                2,
+                "queues create: --backoff is '1s,5'; allowed: times");
+        assertFails(run("queues", "set", "g", "--lock", "5000"), 2, "queues set: --lock is '5000'");
+        assertFails(run("queues", "work", "g", "read", "--exec"), 2, "queues work: --exec needs a program");
         assertFails(run("queues", "create", "a,b", "never"), 2, "queues create: the group is 'a,b'");
         assertFails(
                 run("queues", "create", "g", "never", "--dead-letters", "never"),
@@ -80,6 +92,48 @@ final class QueuesCommandsTest extends CliTestBase {
                 2,
                 "queues work: --exec: 'echo hi' is not a program");
         assertThat(ok(run("topics", "list", "--names")).out()).doesNotContain("never");
+    }
+
+    @Test
+    void aScriptThatCannotStartCostsNoDeliveryAndAProgramKeepsItsOptions() throws IOException {
+        ok(run("queues", "create", "scripters", "scripts"));
+        produce("scripts", "a\n");
+        Path script = Files.writeString(folder.resolve("job.sh"), "#!/bin/sh\r\ntrue\r\n");
+        assertThat(script.toFile().setExecutable(true)).isTrue();
+        String[] work = {
+            "queues", "work", "scripters", "scripts", "--json", "-n", "1", "--exec", script.toString(), "-n", "2"
+        };
+
+        assertFails(run(work), 2, "queues work: --exec: the script " + script + " has the line ends of Windows");
+        Files.writeString(script, "#! /no/sh -e\ntrue\n");
+        assertFails(run(work), 2, "queues work: --exec: the script " + script + " needs /no/sh,");
+        Files.writeString(script, "#!/bin/sh\ntest \"$*\" = '-n 2'\n");
+        assertThat(outcomes(run(work))).containsExactly("0 x1 accepted");
+    }
+
+    @Test
+    void aMistypedQueueAndAnUnreadableDelayGetAWarning() {
+        ok(run("queues", "create", "typists", "texts"));
+        ok(run("configs", "set", "--group", "typist", "share.auto.offset.reset=earliest"));
+
+        assertThat(run("a\nb\n", Terminals.NONE, "produce", "texts", "-H", "x-delay=5s")
+                        .err())
+                .hasLineCount(1)
+                .contains("x-delay that a queue cannot read");
+        assertThat(work("typist", "texts", 1, "true").err()).contains("did you mean typists?", "queues delete");
+    }
+
+    @Test
+    void aResetAsksBeforeRecordsAreLost() {
+        ok(run("queues", "create", "skippers", "skips"));
+        produce("skips", "a\n");
+
+        assertThat(run("n\n", PERSON, "queues", "reset", "skippers", "--to", "latest")
+                        .err())
+                .startsWith("Topic skips deletes finished records, so the skipped ones are lost for good. Change ");
+        assertThat(run("n\n", PERSON, "queues", "reset", "skippers", "--to", "earliest")
+                        .err())
+                .startsWith("Change ");
     }
 
     @Test
@@ -139,19 +193,20 @@ final class QueuesCommandsTest extends CliTestBase {
         create("secrets", 1);
         letter("payers", "bills");
         letter("payers", "secrets");
+        letter("payers", "");
         letter("others", "bills");
         ok(run("groups", "reset-offsets", "counters", "-t", "bills", "--to", "earliest", "--yes"));
 
         assertFails(
                 run("queues", "redrive", "payers"),
                 1,
-                "queues redrive: other groups read bills, and would get the records again: counters");
+                "queues redrive: other groups read bills, and would get the records again: counters; nothing was changed; --force copies them anyway; mini-kafka queues delete");
         JsonNode forced = ok(run("queues", "redrive", "payers", "--force", "--json"))
                 .json()
                 .get(0);
 
         assertThat(List.of(forced.get("records").asInt(), forced.get("skipped").asInt()))
-                .containsExactly(1, 1);
+                .containsExactly(1, 2);
         assertThat(ok(run("consume", "bills")).out()).isEqualTo("payers\n");
         assertThat(run("consume", "secrets").out()).isEmpty();
     }

@@ -2,6 +2,7 @@ package io.minikafka.it.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.admin.MiniKafkaAdmin;
@@ -57,7 +58,7 @@ final class UsersCommandsTest extends CliTestBase {
                 own.resolve(user + ".properties"),
                 "user=" + user + "\npassword=" + password + "\nreceive.max.bytes=64MiB\nretry.backoff.ms=1s\n");
         List<String> all = new ArrayList<>(List.of(args));
-        all.addAll(List.of("--command-config", login.toString(), "--bootstrap-server", TestBroker.addressOf(secure)));
+        addOptions(all, "--command-config", login.toString(), "--bootstrap-server", TestBroker.addressOf(secure));
         return runAsIs(input, Terminals.NONE, new Interrupts(), all.toArray(new String[0]));
     }
 
@@ -118,6 +119,59 @@ final class UsersCommandsTest extends CliTestBase {
                             .endsWith("; mini-kafka acls add ann " + permission + " allows it\n");
                     assertThat(ran.status()).isEqualTo(1);
                 });
+    }
+
+    @Test
+    void theHintsOfQueuesAndSchemasLeadToTheEnd() throws IOException {
+        ok(as("admin", PASSWORD, PASSWORD, "users", "add", "ann", "--password-stdin"));
+        String schema = Files.writeString(own.resolve("job.avsc"), "\"string\"").toString();
+
+        followHints("queues create mailers jobs");
+        ok(as("admin", PASSWORD, "job\n", "produce", "jobs"));
+        assertThat(followHints("queues work mailers jobs --max 1 --exec false"))
+                .containsExactly("read jobs", "read --group mailers");
+        admin("queues", "work", "mailers", "jobs", "--max", "1", "--exec", "sh", "-c", "exit 65");
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> admin("queues", "describe", "mailers").out().contains("1 dead letter"));
+        assertThat(followHints("queues redrive mailers"))
+                .filteredOn(permission -> !permission.startsWith("describe "))
+                .containsExactlyInAnyOrder(
+                        "describe-configs --group mailers",
+                        "read dlq.jobs",
+                        "describe-configs jobs",
+                        "write jobs",
+                        "read --group mailers.redrive",
+                        "write --transactional-id mailers.redrive");
+        ok(admin("acls", "add", "ann", "describe", "jobs"));
+        assertThat(followHints("queues set mailers --dead-letters morgue")).doesNotContain("alter-configs jobs");
+        followHints("queues describe mailers");
+        followHints("queues reset mailers --to latest --yes");
+        assertThat(followHints("queues delete mailers --yes")).contains("alter-configs jobs");
+        ok(admin("acls", "remove", "ann", "describe", "jobs"));
+        assertThat(followHints("schemas add jobs-value " + schema)).contains("write jobs");
+        assertThat(followHints("schemas show jobs-value")).containsExactly("describe jobs");
+        assertThat(followHints("schemas set jobs-value --compatibility none"))
+                .containsExactlyInAnyOrder("describe jobs", "alter-configs jobs");
+        followHints("schemas list jobs-value");
+        followHints("schemas diff jobs-value 1 1");
+        assertThat(followHints("schemas delete jobs-value --yes")).containsExactly("delete jobs");
+    }
+
+    /** Gives ann what each refusal names, until the command works. Returns these permissions, and takes them away again. */
+    private List<String> followHints(String command) throws IOException {
+        List<String> given = new ArrayList<>();
+        List<String> words = List.of(command.split(" ", -1));
+        for (Ran ran = uncheckedAs("ann", words); ran.status() != 0; ran = uncheckedAs("ann", words)) {
+            assertThat(ran.err()).as("%s with %s", command, given).contains("acls add ann ");
+            String permission = ran.err().replaceFirst("(?s).*acls add ann (.*) allows it\n", "$1");
+            assertThat(given).as(command).doesNotContain(permission);
+            given.add(permission);
+            ok(admin(("acls add ann " + permission).split(" ", -1)));
+        }
+        for (String permission : given) {
+            ok(admin(("acls remove ann " + permission).split(" ", -1)));
+        }
+        return given;
     }
 
     @Test
