@@ -9,7 +9,7 @@ import { table } from '../../components/table.js';
 import { fill, h, setText } from '../../dom.js';
 import { count, counted } from '../../format.js';
 import { poll } from '../../poll.js';
-import { samples } from '../../samples.js';
+import { onSamples } from '../../samples.js';
 import { deadLetters } from './dead-letters.js';
 import { problemList, recordLink } from './problems.js';
 
@@ -61,6 +61,8 @@ export function queuePage({ root, path: [groupId], signal, title }) {
         settings);
     fill(root, h('p', { class: 'crumbs' }, h('a', { href: '#/queues' }, 'Queues')), heading([name, ' ', badge], remove), failure, content);
 
+    const backlog = figures[FIGURES.findIndex(([, counts]) => !counts)].value;
+    onSamples(signal, (s) => setText(backlog, waitingLetters(s.queues.find((q) => q.groupId === groupId))));
     poll(async () => {
         /** @type {import('../../components/queues.js').Queue} */
         const queue = await callForOne(describe.method, describe.params, 'groups', signal);
@@ -69,9 +71,7 @@ export function queuePage({ root, path: [groupId], signal, title }) {
         queueBadge(badge, queue);
         problems.update(queue.partitions);
         FIGURES.forEach(([, counts, notes], i) => {
-            setText(figures[i].value, counts
-                ? count(total(queue.partitions, ...counts))
-                : waitingLetters(samples.last?.queues.find((q) => q.groupId === groupId)));
+            if (counts) setText(figures[i].value, count(total(queue.partitions, ...counts)));
             setText(figures[i].note, Object.entries(notes)
                 .map(([part, text]) => ({ n: total(queue.partitions, /** @type {Count} */ (part)), text }))
                 .flatMap(({ n, text }) => n > 0 ? `${count(n)} ${text}` : [])

@@ -132,6 +132,8 @@ final class ConsoleQueuesTest extends ConsoleTestBase {
 
         awaitCells("#dead-letters tbody tr", List.of("Redriven"), "yes");
         browser.awaitText("#dead", "0");
+        rpc.call("deleteGroups", "{'groups':['mailers.redrive']}");
+        browser.awaitText("#dead", "2");
         browser.assertNoComplaints();
     }
 
