@@ -35,6 +35,15 @@ final class ProtobufCodecTest {
     private static final ProtobufSchema DESCRIPTORS =
             parse(Protos.base64(DescriptorProtos.getDescriptor().toProto()));
 
+    /** What is left of an order without the defaults of its fields. */
+    private static String decodeOrder(ByteBuffer payload) {
+        return ORDERS.decode(payload)
+                .replaceAll("\"\\w+\":(\"\"|\\{}|\\[]|0\\.0)(?=[,}])", "")
+                .replaceAll(",+", ",")
+                .replace("{,", "{")
+                .replace(",}", "}");
+    }
+
     private static ByteBuffer hex(String digits) {
         return ByteBuffer.wrap(HexFormat.of().parseHex(digits.replace(" ", "")));
     }
@@ -65,8 +74,28 @@ final class ProtobufCodecTest {
     void jsonComesBackWithTheNamesOfTheFile(String json) {
         ByteBuffer payload = ByteBuffer.wrap(ORDERS.encode(json, ""));
 
-        assertThat(ORDERS.decode(payload)).isEqualTo(json);
+        assertThat(decodeOrder(payload)).isEqualTo(json);
         assertThat(payload.position()).isZero();
+    }
+
+    @Test
+    void fieldsWithoutPresenceAreShownWithTheirDefaults() {
+        ProtobufSchema bills = proto3("""
+                enum Kind { CASH = 0; }
+                message Bill { bool paid = 1; int32 tries = 2; Kind kind = 3; string id = 4; repeated int32 all = 5;
+                  map<string, int32> by = 6; optional bool seen = 7; Bill next = 8; oneof to { string name = 9; } }""");
+        String json = "{\"paid\":false,\"tries\":0,\"kind\":\"CASH\",\"id\":\"\",\"all\":[],\"by\":{}}";
+
+        assertThat(bills.decode(hex("00"))).isEqualTo(json);
+        assertThat(bills.encode(json, "")).containsExactly(0);
+    }
+
+    @Test
+    void defaultsCountForTheSizeOfTheJson() {
+        ProtobufSchema schema = proto3("message M { repeated M all = 1; bool " + "a".repeat(400) + " = 2; }");
+
+        assertThatThrownBy(() -> schema.decode(hex("00" + "0a00".repeat(50_000))))
+                .hasMessageContaining("16777216 bytes");
     }
 
     @Property(tries = 100)
@@ -120,7 +149,7 @@ final class ProtobufCodecTest {
             00 18 07 f8 01 01 | {"rank":7}
             """)
     void indexesMayCountMapEntriesOrNotOrBeMissing(String payload, String json) {
-        assertThat(ORDERS.decode(hex(payload))).isEqualTo(json);
+        assertThat(decodeOrder(hex(payload))).isEqualTo(json);
     }
 
     @ParameterizedTest
@@ -182,7 +211,7 @@ final class ProtobufCodecTest {
                             .toByteString());
         }
 
-        assertThat(ORDERS.decode(first(plain))).endsWith("{" + "}".repeat(100));
+        assertThat(ORDERS.decode(first(plain)).split("\"parent\":")).hasSize(100);
         for (ByteString deeper : List.of(field(11, plain), packed)) {
             assertThatThrownBy(() -> ORDERS.decode(first(deeper))).hasMessageContaining("more than 100 deep");
         }
