@@ -27,6 +27,8 @@ final class ConditionParser {
     private static final Map<String, IntPredicate> ORDERS =
             Map.of("<", sign -> sign < 0, "<=", sign -> sign <= 0, ">", sign -> sign > 0, ">=", sign -> sign >= 0);
 
+    private static final Expression TIMESTAMP = Candidate::timestamp;
+
     private final Tokens tokens;
     private final boolean matchCase;
     private final Projection key = new Projection();
@@ -35,6 +37,13 @@ final class ConditionParser {
     private int depth;
 
     private record Variable(String name, Projection fields) {}
+
+    private record Literal(Object constant, int position) implements Expression {
+        @Override
+        public Object of(Candidate record) {
+            return constant;
+        }
+    }
 
     /** @param asText differs from {@code asJson} for a whole key or value */
     private record Path(Expression asJson, Expression asText, Projection fields) implements Expression {
@@ -84,17 +93,17 @@ final class ConditionParser {
         boolean isLiteral = tokens.isText() || Values.number(tokens.peek()) != null;
         Expression left = operand();
         if (tokens.skip("in")) {
-            Expression all = tokens.skip("[") ? list() : asJson(operand());
+            Expression all = tokens.skip("[") ? list(left) : asJson(operand());
             return record -> Values.isIn(left.of(record), all.of(record), record);
         }
         if (tokens.peek().equals("==") || tokens.peek().equals("!=")) {
             boolean wanted = tokens.next().equals("==");
-            Expression right = operand();
+            Expression right = comparedWith(left, operand());
             return record -> Values.areEqual(left.of(record), right.of(record), record) == wanted;
         }
         if (ORDERS.containsKey(tokens.peek())) {
             IntPredicate wanted = ORDERS.get(tokens.next());
-            Expression right = operand();
+            Expression right = comparedWith(left, operand());
             return record -> {
                 Integer sign = Values.compare(left.of(record), right.of(record), record);
                 return sign != null && wanted.test(sign);
@@ -106,10 +115,21 @@ final class ConditionParser {
         return left;
     }
 
-    private Expression list() {
+    /** Returns {@code right}. Refuses a text that the time of no record can be compared with. */
+    private Expression comparedWith(Expression left, Expression right) {
+        Expression other = left.equals(TIMESTAMP) ? right : right.equals(TIMESTAMP) ? left : null;
+        if (other instanceof Literal literal && literal.constant instanceof String text) {
+            time(literal.position, text);
+        }
+        return right;
+    }
+
+    private Expression list(Expression left) {
         List<Object> elements = new ArrayList<>();
         do {
-            elements.add(literal("a text in quotes, a number, true, false, null"));
+            Literal element = literal("a text in quotes, a number, true, false, null");
+            comparedWith(left, element);
+            elements.add(element.constant);
         } while (tokens.skip(","));
         tokens.expect("]");
         return record -> elements;
@@ -143,7 +163,7 @@ final class ConditionParser {
             Expression sized = asJson(argument());
             return record -> Values.size(sized.of(record), record);
         } else if (tokens.skip("timestamp")) {
-            return tokens.skip("(") ? closed(time()) : Candidate::timestamp;
+            return tokens.skip("(") ? closed(time(tokens.position(), tokens.text())) : TIMESTAMP;
         } else if (tokens.skip("offset")) {
             return Candidate::offset;
         } else if (tokens.skip("partition")) {
@@ -155,13 +175,13 @@ final class ConditionParser {
         } else if (tokens.skip("value")) {
             return path(new Path(record -> record.value.json(value), record -> record.value.text(), value));
         }
-        Object literal = literal(OPERAND);
-        return record -> literal;
+        return literal(OPERAND);
     }
 
-    private Object literal(String allowed) {
+    private Literal literal(String allowed) {
+        int at = tokens.position();
         if (tokens.isText()) {
-            return tokens.text();
+            return new Literal(tokens.text(), at);
         }
         Object literal = switch (tokens.peek()) {
             case "true" -> true;
@@ -173,14 +193,16 @@ final class ConditionParser {
             throw tokens.wrong(allowed);
         }
         tokens.next();
-        return literal;
+        return new Literal(literal, at);
     }
 
-    private Expression time() {
-        int at = tokens.position();
-        Object time = Values.time(tokens.text());
+    private Expression time(int at, String text) {
+        Object time = Values.time(text);
         if (time == null) {
-            throw tokens.wrong(at, "a text that is no time", "a time such as \"2026-01-31T12:00:00Z\"");
+            throw tokens.wrong(
+                    at,
+                    "a text that is no time",
+                    "a time such as \"2026-01-31T12:00:00Z\", or in UTC \"2026-01-31T12:00\" or \"2026-01-31\"");
         }
         return record -> time;
     }

@@ -2,7 +2,12 @@ package io.minikafka.broker.filter;
 
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoField;
+import java.time.temporal.TemporalAccessor;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +28,8 @@ final class Values {
 
     /** What it costs to read a text as a number or a time, or to compare two decimals. */
     private static final int CONVERSION_STEPS = 100;
+
+    private static final int DATE_CHARS = "2026-01-31".length();
 
     private Values() {}
 
@@ -86,16 +93,24 @@ final class Values {
         return NUMBER.matcher(text).matches() ? new BigDecimal(text) : null;
     }
 
-    /** A whole number counts milliseconds since the epoch. Null if the value is no time. */
+    /** A whole number counts milliseconds since the epoch, and a text without a zone is in UTC. Null if the value is no time. */
     static Object time(Object value) {
         if (value instanceof String text) {
             try {
-                return number(text) instanceof Long ms ? time(ms) : text.length() > 50 ? null : Instant.parse(text);
+                return number(text) instanceof Long ms ? time(ms) : text.length() > 50 ? null : instant(text);
             } catch (DateTimeParseException e) {
                 return null;
             }
         }
         return value instanceof Long ms ? Instant.ofEpochMilli(ms) : value;
+    }
+
+    private static Instant instant(String text) {
+        TemporalAccessor time =
+                DateTimeFormatter.ISO_DATE_TIME.parse(text.length() == DATE_CHARS ? text + "T00:00" : text);
+        return time.isSupported(ChronoField.INSTANT_SECONDS)
+                ? Instant.from(time)
+                : LocalDateTime.from(time).toInstant(ZoneOffset.UTC);
     }
 
     private static Object decimal(Object value) {

@@ -36,6 +36,8 @@ final class RecordFilterTest {
             headers["trace-id"] == "last" && headers.empty == null
             offset == 42 && partition == 3 && timestamp == 1769860800000
             timestamp == timestamp("2026-01-31T12:00:00Z") && timestamp < "2026-02-01T00:00:00Z" && value.at == timestamp
+            timestamp > "2026-01-31" && timestamp < timestamp("2026-02-01") && timestamp in ["2026-01-31T12:00"]
+            value.at == timestamp("2026-01-31T14:00+02:00") && "2026-01-31" == timestamp("2026-01-31T00:00:00Z")
             true || false && false
             !((true || false) && false)
             !(value.customer > 1) && !(value.customer <= 1) && !(key > 1) && !(value.nothing < 1)
@@ -55,6 +57,9 @@ final class RecordFilterTest {
             value[-1] | "-1" at column 7
             key.matches("a") | the function "matches" at column 5, after "key."; allowed: contains
             timestamp > timestamp("today") | a text that is no time at column 23
+            timestamp > "31.1.2026" | a text that is no time at column 13
+            "2026-02-30" == timestamp | a text that is no time at column 1
+            timestamp in [1, "2h"] | a text that is no time at column 18
             value.a.exists(i, true) && i | "i" at column 28
             """;
 
