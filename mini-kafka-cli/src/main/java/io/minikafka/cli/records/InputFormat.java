@@ -39,7 +39,7 @@ final class InputFormat {
     private boolean tombstone;
 
     @Mixin
-    private SchemaOptions schemas = new SchemaOptions();
+    private SchemaOptions schemas = new SchemaOptions(this::isWhole);
 
     /** Turns bytes into records. */
     interface Reader {
@@ -92,7 +92,7 @@ final class InputFormat {
         return (name, bytes) -> {
             InputStream in = raw ? bytes : new TextInput(name, bytes);
             if (json) {
-                return new JsonRecords(in, template, warnings);
+                return new JsonRecords(in, template, warnings, schemas.decodedFields());
             }
             return new LineRecords(in, template, between, kind, (place, line) -> {
                 if (!raw && !UserText.isUtf8Text(line)) {

@@ -14,8 +14,11 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -39,6 +42,7 @@ final class JsonFields {
     private final Place place;
     private final InputWarnings warnings;
     private final long startByte;
+    private final Set<String> givenAsJson = new HashSet<>(); // the paths that have null, an object or an array
     private int tokens;
 
     JsonFields(JsonParser parser, Place place, InputWarnings warnings) {
@@ -52,7 +56,9 @@ final class JsonFields {
         return CliException.usage(message, EXAMPLE);
     }
 
-    ProducerRecord<byte[], byte[]> record(RecordTemplate template) throws IOException {
+    /** @param decoded the fields, such as {@code valueAsJson}, that take the place of a text or of bytes */
+    ProducerRecord<byte[], byte[]> record(RecordTemplate template, Set<String> decoded) throws IOException {
+        Map<String, byte[]> asJson = new HashMap<>();
         Set<String> names = new LinkedHashSet<>();
         byte[] key = null;
         byte[] value = null;
@@ -64,12 +70,21 @@ final class JsonFields {
                 case "value" -> value = bytes("value");
                 case "timestamp" -> timestamp = timestamp();
                 case "headers" -> headers = headers();
-                default -> parser.skipChildren();
+                default -> {
+                    String name = parser.currentName();
+                    if (decoded.contains(name)) {
+                        asJson.put(name, json(name, false));
+                    } else {
+                        parser.skipChildren();
+                    }
+                }
             }
         }
+        key = givenAsJson.contains("key") ? key : asJson.getOrDefault("keyAsJson", key);
+        value = givenAsJson.contains("value") ? value : asJson.getOrDefault("valueAsJson", value);
         names.removeAll(OF_ORIGIN);
         nameUnknown("", names, OF_RECORD);
-        if (!names.contains("value")) {
+        if (!names.contains("value") && value == null) {
             throw wrong(
                     place + ".value is missing; allowed: " + BYTES + ", which deletes the key in a compacted topic");
         }
@@ -156,21 +171,25 @@ final class JsonFields {
 
     private byte[] bytes(String path) throws IOException {
         return switch (parser.currentToken()) {
-            case VALUE_NULL -> null;
+            case VALUE_NULL -> {
+                givenAsJson.add(path);
+                yield null;
+            }
             case VALUE_STRING -> utf8(path, parser.getText());
-            case START_OBJECT, START_ARRAY -> structure(path);
+            case START_OBJECT, START_ARRAY -> json(path, true);
             default -> throw notAllowed(path, BYTES);
         };
     }
 
     /** The JSON text without white space, with each number as it is written; or the bytes of {@code {"base64":"…"}}. */
-    private byte[] structure(String path) throws IOException {
+    private byte[] json(String path, boolean mayBeBase64) throws IOException {
         StringWriter text = new StringWriter();
         try (JsonGenerator out = WRITERS.createGenerator(text)) {
-            out.copyCurrentEvent(parser);
-            for (int depth = 1; depth > 0; ) {
-                JsonToken token = next();
-                if (depth == 1
+            int depth = 0;
+            do {
+                JsonToken token = depth == 0 ? parser.currentToken() : next();
+                if (mayBeBase64
+                        && depth == 1
                         && token == JsonToken.FIELD_NAME
                         && parser.currentName().equals("base64")) {
                     return base64(path);
@@ -181,8 +200,9 @@ final class JsonFields {
                     out.copyCurrentEvent(parser);
                 }
                 depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
-            }
+            } while (depth > 0);
         }
+        givenAsJson.add(path);
         return utf8(path, text.toString());
     }
 

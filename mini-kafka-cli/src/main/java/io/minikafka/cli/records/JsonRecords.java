@@ -12,6 +12,7 @@ import io.minikafka.producer.ProducerRecord;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Records as JSON objects: one after the other, each beginning on a line of its own, or in an array. An object may take several
@@ -30,16 +31,19 @@ final class JsonRecords implements RecordSource {
     private final JsonParser parser;
     private final RecordTemplate template;
     private final InputWarnings warnings;
+    private final Set<String> decoded;
 
     private boolean hasArrays; // the first token decides
     private long count;
     private Place place = new Place("line", 0);
     private long lastLineOfRecord;
 
-    JsonRecords(InputStream utf8, RecordTemplate template, InputWarnings warnings) throws IOException {
+    JsonRecords(InputStream utf8, RecordTemplate template, InputWarnings warnings, Set<String> decoded)
+            throws IOException {
         this.parser = FACTORY.createParser(utf8);
         this.template = template;
         this.warnings = warnings;
+        this.decoded = decoded;
     }
 
     @Override
@@ -50,7 +54,7 @@ final class JsonRecords implements RecordSource {
                 return Optional.empty();
             }
             isInRecord = true;
-            ProducerRecord<byte[], byte[]> record = new JsonFields(parser, place, warnings).record(template);
+            ProducerRecord<byte[], byte[]> record = new JsonFields(parser, place, warnings).record(template, decoded);
             lastLineOfRecord = parser.currentTokenLocation().getLineNr();
             return Optional.of(record);
         } catch (JsonProcessingException e) {

@@ -13,7 +13,10 @@ import io.minikafka.common.text.UserText;
 import io.minikafka.producer.ProducerRecord;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Option;
 
 /** The options with which {@code produce} encodes keys and values that are given as JSON. */
@@ -37,22 +40,33 @@ final class SchemaOptions {
     @Option(names = "--key-message", paramLabel = "NAME", defaultValue = "", description = "The same for keys.")
     private String keyMessage;
 
+    private final BooleanSupplier isWhole;
+
+    SchemaOptions(BooleanSupplier isWhole) {
+        this.isWhole = isWhole;
+    }
+
     /** @param found null to leave the bytes as they are */
-    private record Encoder(WireFormat part, String subject, ParsedSchemas.Found found, String message) {
+    private record Encoder(
+            WireFormat part, String subject, ParsedSchemas.Found found, String message, boolean readsLines) {
         byte[] encode(byte[] json, RecordSource.Place place) {
             if (found == null || json == null) {
                 return json;
             }
             try {
                 if (!UserText.isUtf8Text(json)) {
-                    throw new FormatException("it is not JSON in UTF-8");
+                    throw new FormatException("its " + part.name().toLowerCase(Locale.ROOT)
+                            + " is binary data, or text that is not UTF-8");
                 }
                 return WireFormat.write(
                         found.id(), found.schema().encode(new String(json, StandardCharsets.UTF_8), message));
             } catch (FormatException e) {
+                boolean isCutOff = readsLines && e.getMessage().contains("Unexpected end-of-input");
                 throw CliException.usage(
                         place + " does not fit " + subject + ": " + e.getMessage(),
-                        "mini-kafka schemas show " + subject + " prints the schema");
+                        isCutOff
+                                ? "each line is a record; --whole reads JSON of several lines as one"
+                                : "mini-kafka schemas show " + subject + " prints the schema");
             }
         }
 
@@ -60,6 +74,13 @@ final class SchemaOptions {
         boolean replaces(Header header) {
             return found != null && header.key().equals(part.headerName());
         }
+    }
+
+    /** The fields of {@code consume --json} that are encoded in place of the stored bytes. */
+    Set<String> decodedFields() {
+        return key && value
+                ? Set.of("keyAsJson", "valueAsJson")
+                : key ? Set.of("keyAsJson") : value ? Set.of("valueAsJson") : Set.of();
     }
 
     boolean encodesValues() {
@@ -76,13 +97,19 @@ final class SchemaOptions {
         }
         try (Session session = new Session(common, AclOperation.WRITE)) {
             ParsedSchemas schemas = new ParsedSchemas(session);
-            Encoder keys = encoder(WireFormat.KEY, topic + "-key", key ? schemas : null, keyMessage);
-            Encoder values = encoder(WireFormat.VALUE, topic + "-value", value ? schemas : null, message);
+            Encoder keys = encoder(WireFormat.KEY, topic + "-key", key ? schemas : null, keyMessage, false);
+            Encoder values = encoder(
+                    WireFormat.VALUE,
+                    topic + "-value",
+                    value ? schemas : null,
+                    message,
+                    !common.json() && !isWhole.getAsBoolean());
             return (name, bytes) -> new Encoded(reader.open(name, bytes), keys, values);
         }
     }
 
-    private static Encoder encoder(WireFormat part, String subject, ParsedSchemas schemas, String message) {
+    private static Encoder encoder(
+            WireFormat part, String subject, ParsedSchemas schemas, String message, boolean readsLines) {
         ParsedSchemas.Found found = schemas == null ? null : schemas.latest(subject);
         if (found != null && !message.isEmpty() && found.schema().type() != SchemaType.PROTOBUF) {
             throw CliException.usage(
@@ -90,7 +117,7 @@ final class SchemaOptions {
                             + found.schema().type(),
                     "");
         }
-        return new Encoder(part, subject, found, message);
+        return new Encoder(part, subject, found, message, readsLines);
     }
 
     private record Encoded(RecordSource source, Encoder keys, Encoder values) implements RecordSource {

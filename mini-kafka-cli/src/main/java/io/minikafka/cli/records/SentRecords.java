@@ -83,6 +83,16 @@ final class SentRecords {
         }
     }
 
+    /** The broker's reason names the config of the topic that validates. */
+    private static String next(CliException told) {
+        if (told.getMessage().contains("confluent.key.schema.validation")) {
+            return "--key-schema encodes keys in JSON with the schema of the topic";
+        }
+        return told.getMessage().contains("schema.validation")
+                ? "--schema encodes values in JSON with the schema of the topic"
+                : told.next();
+    }
+
     private synchronized UnwrittenLines unwritten() {
         return new UnwrittenLines(last.unit(), failedLines.build().toArray());
     }
@@ -94,7 +104,7 @@ final class SentRecords {
                 return;
             }
             CliException told = Failures.of(exception, AclOperation.WRITE);
-            failure = new CliException(told.exitCode(), place + ": " + told.getMessage(), told.next(), told);
+            failure = new CliException(told.exitCode(), place + ": " + told.getMessage(), next(told), told);
         }
         Duration left = timeout.minusNanos(System.nanoTime() - sentNanos);
         producer.close(left.isNegative() ? Duration.ZERO : left);

@@ -138,7 +138,12 @@ public final class Json {
         JsonProcessingException json = (JsonProcessingException) e;
         JsonLocation at = json.getLocation();
         String where = at == null ? "" : " (line " + at.getLineNr() + ", column " + at.getColumnNr() + ")";
-        return json.getOriginalMessage() + where;
+        // What Jackson adds about its source and its switches is of no use to the sender.
+        return json.getOriginalMessage()
+                        .replaceFirst(
+                                "(?s) \\((start marker at|for \\w+ starting at|not recognized as one).*|: enable `.*",
+                                "")
+                + where;
     }
 
     /** Writes one value as UTF-8; {@code out} stays open. */

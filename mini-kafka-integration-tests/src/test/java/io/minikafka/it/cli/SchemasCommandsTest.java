@@ -156,6 +156,59 @@ final class SchemasCommandsTest extends CliTestBase {
     }
 
     @Test
+    void defaultsAreFoundAndACopyTakesWhatWasDecoded() throws IOException {
+        String bill =
+                "syntax = 'proto3'; enum Kind { CASH = 0; } message Bill { string base64 = 1; bool paid = 2; Kind kind = 3; }";
+        String line = "{\"base64\":\"é\",\"paid\":false,\"kind\":\"CASH\"}\n";
+        add("bills-value", "b.proto", bill);
+        add("bills-key", "k.avsc", "\"long\"");
+        produce("bills", "700|" + line, "--create", "-k", "|", "--schema", "--key-schema");
+        String read = ok(run("consume", "bills", "--json", "--where", "value.paid == false", "--search", "cash"))
+                .out();
+
+        produce(
+                "bills",
+                read.replace("false", "true").replace("AsJson\":700", "AsJson\":8"),
+                "--json",
+                "--schema",
+                "--key-schema");
+        produce("bills", read.replace("false", "true"), "--json");
+        produce(
+                "bills",
+                "{\"value\":{\"paid\":true},\"valueAsJson\":{}}\n{\"valueAsJson\":{}}",
+                "--json",
+                "--schema",
+                "--key",
+                "9",
+                "--key-schema");
+
+        assertThat(ok(run("consume", "bills", "--format", "{key} {value.paid}"))
+                        .out()
+                        .lines())
+                .containsExactlyInAnyOrder("700 false", "8 true", "700 false", "9 true", "9 false");
+    }
+
+    @Test
+    void aRefusedRecordNamesTheOptionThatHelps() throws IOException {
+        add("strict-value", "a.avsc", FIRST);
+        create("strict", 1);
+        ok(run("configs", "set", "strict", "confluent.value.schema.validation=true"));
+
+        assertThat(run("plain", Terminals.NONE, "produce", "strict").err()).contains("--schema encodes");
+        assertThat(run("{\n\"customer\":\"a\"}", Terminals.NONE, "produce", "strict", "--schema")
+                        .err())
+                .contains("--whole reads");
+        assertThat(run("{\n", Terminals.NONE, "produce", "strict", "--schema", "--whole")
+                        .err())
+                .contains("not JSON")
+                .doesNotContain("--whole");
+        assertThat(run("{\n" + FIRST.substring(1), Terminals.NONE, "schemas", "import", "-")
+                        .err())
+                .contains("line 1: ", "schemas export writes")
+                .doesNotContain("Source");
+    }
+
+    @Test
     void aFileWithARecordThatDoesNotFitWritesNothing() throws IOException {
         add("checked-value", "a.avsc", FIRST);
         create("checked", 1);
