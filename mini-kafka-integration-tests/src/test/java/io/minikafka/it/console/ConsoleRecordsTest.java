@@ -38,6 +38,24 @@ final class ConsoleRecordsTest extends ConsoleTestBase {
     }
 
     @Test
+    void anOpenRecordStaysInViewWithManyColumns() {
+        open("topics/orders?columns=a,b,c,d,e,f,g,h");
+        browser.click("tr[data-record='0:0'] button.expand");
+        browser.find("tr.details button");
+
+        for (int scrolled : List.of(0, 9999)) {
+            Object inView = browser.script("""
+                    const view = document.querySelector('.records').parentElement;
+                    view.scrollLeft = arguments[0];
+                    const { left, right } = view.getBoundingClientRect();
+                    return [...view.querySelectorAll('.details button')]
+                        .filter(e => e.getBoundingClientRect().left >= left && e.getBoundingClientRect().right <= right)
+                        .map(e => e.textContent).join();""", scrolled);
+            assertThat(inView).asString().as("scrolled by %d", scrolled).contains("Send again");
+        }
+    }
+
+    @Test
     void chosenFieldsAreColumnsAndStayInTheAddress() {
         open("topics/orders");
         browser.find("tr[data-record='0:0']");
