@@ -264,9 +264,14 @@ final class BrokerConfigTest {
                 "controller.listener.names", "",
                 "cluster.joinable", "true"));
         properties.putAll(Map.of(
-                "group.share.max.size", "51",
-                "group.share.max.share.sessions", "52",
-                "queue.memory.max.bytes", "53"));
+                "group.share.max.size",
+                "51",
+                "group.share.max.share.sessions",
+                "52",
+                "queue.memory.max.bytes",
+                "53",
+                "schema.registry.max.bytes",
+                "5400000"));
         GroupDefaults.KEYS.forEach(key -> properties.put(key.name(), "540")); // see GroupSettingsTest
         assertThat(properties.keySet())
                 .containsExactlyInAnyOrderElementsOf(BrokerConfig.KEYS.stream()
@@ -301,6 +306,7 @@ final class BrokerConfigTest {
                 .isEqualTo("HttpConfig[maxHeaderBytes=300, maxBodyBytes=1025, requestTimeout=PT0.034S, maxStreams=35, "
                         + "heartbeat=PT0.036S, allowedHosts=[[::1], broker.example, a.example, b.example]]");
         assertThat(config.queues()).isEqualTo(new QueueLimits(51, 52, 53));
+        assertThat(config.schemasMaxBytes()).isEqualTo(5_400_000);
         assertThat(config.dataDir()).isEqualTo(Path.of("/x"));
         assertThat(config.autoCreateTopics()).isFalse();
         assertThat(config.defaultPartitions()).isEqualTo(4);
@@ -312,7 +318,7 @@ final class BrokerConfigTest {
                         + "compaction=Optional[CompactionConfig[deleteRetentionMs=23, minDirtyRatio=0.25, minLagMs=24, "
                         + "maxLagMs=26]], flush=FlushConfig[policy=INTERVAL, intervalMs=21, messages=22]], "
                         + "maxMessageBytes=1000, compression=TopicCompression[type=Optional[LZ4], level=8], "
-                        + "timestamps=TimestampBounds[beforeMaxMs=17, afterMaxMs=18]]");
+                        + "timestamps=TimestampBounds[beforeMaxMs=17, afterMaxMs=18], validation=Optional.empty]");
         assertThat(config.retentionCheckInterval()).isEqualTo(Duration.ofMillis(27));
         assertThat(config.cleaner().toString())
                 .isEqualTo("CleanerConfig[dedupeBufferBytes=1028, ioBytesPerSecond=29, backoffMs=30]");

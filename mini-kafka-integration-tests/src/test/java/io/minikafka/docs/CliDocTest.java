@@ -55,10 +55,10 @@ final class CliDocTest {
 
             ## Decoded records
 
-            `consume` prints a key or value as JSON if it names a schema of the registry and decodes to its last byte. `--raw` prints the bytes, which a copy through a pipe needs.
+            `consume` prints a key or value as JSON if it names a schema of the registry and decodes to its last byte. `--raw` prints the bytes. To copy records, use `consume --json | produce --json`, since bytes may contain line feeds.
             `--value-as` and `--key-as` read numbers, UUIDs and other bytes. What does not decode is printed as it is, with one warning if its schema is known or its length is wrong.
 
-            With `--json`, `key` and `value` are always the stored bytes. What is decoded is beside them, in `keyAsJson` and `valueAsJson`, and the ids of its schemas in `keySchemaId` and `valueSchemaId`.
+            With `--json`, `key` and `value` are always the stored bytes. What is decoded is beside them, in `keyAsJson` and `valueAsJson`, and the ids of its schemas in `keySchemaId` and `valueSchemaId`. `produce --json` writes the stored bytes. With `--schema` it encodes `valueAsJson`, so that edits there count, unless `value` is null or itself JSON (an object or an array). `--key-schema` does the same for keys.
 
             ## Files and standard input
 
@@ -80,7 +80,7 @@ final class CliDocTest {
             `produce --raw` keeps the bytes as they are: only a line feed ends a line, and nothing is decoded. In `-k` and in `consume --separator`, `\\t` is a tab, and `\\\\t` is those two characters.
 
             `produce --json` reads what `consume --json` writes: objects, each beginning on a line of its own, or an array of them. The fields are `value`, `key`, `headers` and `timestamp`;
-            `topic`, `partition`, `offset` and what `consume` has decoded are skipped. A key or value is text, null, `{"base64":"…"}` for bytes, or another object or an array, which is written as JSON without white space.
+            `topic`, `partition`, `offset` and what `consume` has decoded are skipped ([unless it is encoded again](#decoded-records)). A key or value is text, null, `{"base64":"…"}` for bytes, or another object or an array, which is written as JSON without white space.
             An unknown field is an error if it resembles one that is missing, such as `Key`. Any other gets a warning, and is not written.
 
             `produce` reads a file twice: it checks the form of each record and its size against `max.request.size`, and writes only if all pass. That holds for `-F FILE`, and except on

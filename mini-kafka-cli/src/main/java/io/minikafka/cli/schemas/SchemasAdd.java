@@ -38,6 +38,9 @@ public final class SchemasAdd implements Callable<Integer> {
             Map.of("avsc", SchemaType.AVRO, "proto", SchemaType.PROTOBUF, "json", SchemaType.JSON);
     private static final Pattern REFERENCE = Pattern.compile("([^=]+)=(.+):([^:]+)");
 
+    private static final Pattern KEYWORD = Pattern.compile(
+            "\"(\\$\\w+|type|properties|required|items|enum|const|(all|any|one)Of|not|if|pattern|(min|max)imum)\"\\s*:");
+
     private final Streams streams;
 
     @Mixin
@@ -79,19 +82,34 @@ public final class SchemasAdd implements Callable<Integer> {
                 InputFile.read(streams, file, UserText.MAX_BYTES),
                 references.stream().map(SchemasAdd::reference).toList());
         try (Session session = new Session(common)) {
+            if (schema.type == SchemaType.JSON && looksLikeARecord(schema.text)) {
+                streams.err()
+                        .println(
+                                SafeText.of(
+                                        "mini-kafka schemas add: " + InputFile.name(file)
+                                                + " has no keyword such as type or properties, so it may be a sample record and no JSON Schema"));
+            }
             return check ? check(session, schema) : add(session, schema);
         } catch (CliException e) {
-            if (e.getCause() instanceof BrokerException refusal
-                    && refusal.code() == ErrorCode.INVALID_SCHEMA
-                    && type == null) {
-                throw new CliException(
-                        e.exitCode(),
-                        e.getMessage(),
-                        file + " was read as " + schema.type + " because of its ending; --type chooses another",
-                        e);
+            if (e.getCause() instanceof BrokerException refusal && refusal.code() == ErrorCode.INVALID_SCHEMA) {
+                throw new CliException(e.exitCode(), e.getMessage(), advice(schema, e.getMessage()), e);
             }
             throw e;
         }
+    }
+
+    private String advice(Schema schema, String reason) {
+        if (reason.contains("needs a reference") || reason.contains("add a reference")) {
+            return "--reference NAME=SUBJECT:VERSION names a schema that was added before";
+        }
+        return type != null || schema.type == SchemaType.PROTOBUF // only the two formats in JSON get mixed up
+                ? ""
+                : file + " was read as " + schema.type + " because of its ending; --type chooses another";
+    }
+
+    /** JSON Schema ignores unknown keywords, so nearly any object is a schema. */
+    private static boolean looksLikeARecord(String text) {
+        return text.contains(":") && !KEYWORD.matcher(text).find();
     }
 
     private int add(Session session, Schema schema) {

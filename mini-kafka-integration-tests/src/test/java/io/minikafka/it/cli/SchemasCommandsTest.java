@@ -209,6 +209,26 @@ final class SchemasCommandsTest extends CliTestBase {
     }
 
     @Test
+    void aDoubtfulSchemaGetsTheHintThatFits() throws IOException {
+        Map<String, String> lackAReference =
+                Map.of("i.proto", "import 'm.proto';", "i.avsc", "\"Money\"", "i.json", "{\"$ref\":\"m\"}");
+        for (String name : lackAReference.keySet()) {
+            assertThat(run("schemas", "add", "hints", file(name, lackAReference.get(name)))
+                            .err())
+                    .contains("--reference")
+                    .doesNotContain("--type");
+        }
+        assertThat(run("schemas", "add", "hints", file("i.proto", "message {")).err())
+                .contains("INVALID_SCHEMA")
+                .doesNotContain("--type");
+        assertThat(run("schemas", "add", "hints", file("i.json", FIRST)).err()).contains("--type");
+        assertThat(run("schemas", "add", "hints", file("i.json", "{\"name\":\"a\",\"age\":3}"))
+                        .err())
+                .contains("sample record");
+        assertThat(add("no-hints", "i.json", "{\"type\":\"object\"}").err()).isEmpty();
+    }
+
+    @Test
     void aFileWithARecordThatDoesNotFitWritesNothing() throws IOException {
         add("checked-value", "a.avsc", FIRST);
         create("checked", 1);
