@@ -344,7 +344,11 @@ final class BrokerConfigTest {
                                 + "maxOpenPartitions=20000, maxEpoch=32766]]");
         assertThat(InternalConfigs.compacted(Map.of("__consumer_offsets", config.offsetsSegmentBytes()))
                         .configs())
-                .isEqualTo(Map.of("__consumer_offsets", Map.of("cleanup.policy", "compact", "segment.bytes", "1032")));
+                .isEqualTo(Map.of(
+                        "__consumer_offsets",
+                        Map.of("cleanup.policy", "compact", "segment.bytes", "1032"),
+                        "__schemas",
+                        Map.of("cleanup.policy", "compact", "flush.policy", "commit", "segment.bytes", "67108864")));
     }
 
     @ParameterizedTest
