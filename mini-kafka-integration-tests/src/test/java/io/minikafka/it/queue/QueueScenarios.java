@@ -206,7 +206,7 @@ abstract class QueueScenarios {
             assertThat(received).hasToString("[committed#1]");
             eventually(() -> {
                 assertThat(queue.receiveNow(9)).isEmpty();
-                assertThat(queue.call("describeQueues", "{groups:['$']}")
+                assertThat(queue.call("describeQueues", "{forward:true,groups:['$']}")
                                 .findPath("startOffset")
                                 .asLong())
                         .isEqualTo(4);
@@ -382,7 +382,9 @@ abstract class QueueScenarios {
         queue.produce("a", "b", "c");
         queue.acknowledge("accept", queue.receive(2));
 
-        queue.call("alterOffsets", "{groupId:'$',share:true,partitions:[{topic:'$',partition:0,to:'earliest'}]}");
+        queue.call(
+                "alterOffsets",
+                "{forward:true,groupId:'$',share:true,partitions:[{topic:'$',partition:0,to:'earliest'}]}");
 
         assertThat(queue.receiveNow(9)).hasToString("[a#1, b#1, c#1]");
     }
@@ -399,7 +401,7 @@ abstract class QueueScenarios {
 
         assertThat(result.at("/receipts/0/error/code").asInt()).isEqualTo(121);
         assertThat(queue.client()
-                        .call("describeQueues", "{groups:['misspelt']}")
+                        .call("describeQueues", "{forward:true,groups:['misspelt']}")
                         .result()
                         .at("/groups/0/error/code")
                         .asInt())

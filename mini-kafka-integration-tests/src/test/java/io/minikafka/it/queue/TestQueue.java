@@ -126,7 +126,7 @@ final class TestQueue implements AutoCloseable {
 
     /** Waits until the description of the first partition has these texts, which are written without quotes. */
     void awaitDescribed(String... texts) {
-        eventually(() -> assertThat(call("describeQueues", "{groups:['$']}")
+        eventually(() -> assertThat(call("describeQueues", "{forward:true,groups:['$']}")
                         .at("/groups/0/partitions/0")
                         .toString()
                         .replace("\"", ""))
