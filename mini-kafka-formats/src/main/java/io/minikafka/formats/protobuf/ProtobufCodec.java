@@ -36,8 +36,7 @@ final class ProtobufCodec {
         printer = JsonFormat.printer()
                 .usingTypeRegistry(symbols.types())
                 .preservingProtoFieldNames()
-                .alwaysPrintFieldsWithNoPresence() // so that a search finds false and 0; the limit of the JSON bounds
-                                                   // them
+                .alwaysPrintFieldsWithNoPresence() // so that a search finds false and 0
                 .omittingInsignificantWhitespace();
     }
 
