@@ -13,6 +13,7 @@ import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RebalanceInProgressException;
 
 /** Consumers that share a topic in one group. One thread polls them in turns. */
 final class Members implements AutoCloseable {
@@ -61,9 +62,20 @@ final class Members implements AutoCloseable {
         return member;
     }
 
+    /** Commits first. Kafka's client gives up the commit of {@code close} if a cooperative rebalance is under way. */
     void leave(Member member) {
+        pollUntil("a commit of the member that leaves", () -> commits(member));
         members.remove(member);
         member.consumer.close();
+    }
+
+    private static boolean commits(Member member) {
+        try {
+            member.consumer.commitSync();
+            return true;
+        } catch (RebalanceInProgressException e) {
+            return false;
+        }
     }
 
     /** Polls until the condition holds; fails after half a minute. */
