@@ -1,6 +1,7 @@
 package io.minikafka.broker;
 
 import io.minikafka.broker.metadata.LocalMetadata;
+import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.QuorumLog;
@@ -151,7 +152,8 @@ final class LeaveCluster {
                 image.security(),
                 image.brokerConfigs().only(broker),
                 image.groupConfigs(),
-                image.mirrors());
+                image.mirrors(),
+                MetadataFormat.inUse(image));
     }
 
     /** The next cluster has to know the epochs that are in the log. */

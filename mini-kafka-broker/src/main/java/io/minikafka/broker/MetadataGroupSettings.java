@@ -1,5 +1,6 @@
 package io.minikafka.broker;
 
+import io.minikafka.broker.coordinator.NotYetException;
 import io.minikafka.broker.group.LiveSettings;
 import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataStore;
@@ -28,6 +29,7 @@ record MetadataGroupSettings(MetadataStore metadata, GroupSettings settings, int
 
     @Override
     public void requireShareGroups() {
-        MetadataFormat.requireAll(metadata.image().brokers(), MetadataFormat.QUEUES);
+        NotYetException.unless(
+                metadata.useFormat(MetadataFormat.QUEUES), "the cluster has stored that it has share groups");
     }
 }

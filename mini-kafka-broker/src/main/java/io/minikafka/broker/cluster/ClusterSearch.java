@@ -130,7 +130,7 @@ final class ClusterSearch {
                 List.of(),
                 context.config().role());
         LOG.info("Broker {} founds cluster {}", context.brokerId(), folder.clusterId());
-        voter.found(address, FirstImage.of(single, founder));
+        voter.found(address, FirstImage.of(single, founder, folder.format()));
         joined(folder.clusterId());
     }
 

@@ -1,6 +1,7 @@
 package io.minikafka.broker.cluster;
 
 import io.minikafka.broker.metadata.BrokerImage;
+import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicImage;
@@ -17,8 +18,11 @@ final class FirstImage {
 
     private FirstImage() {}
 
-    /** @param founder has all partitions, and registers next */
-    static MetadataImage of(MetadataImage single, BrokerImage founder) {
+    /**
+     * @param founder has all partitions, and registers next
+     * @param folderFormat of the founder, which also covers what its internal topics contain
+     */
+    static MetadataImage of(MetadataImage single, BrokerImage founder, int folderFormat) {
         Map<String, TopicImage> topics = new TreeMap<>();
         single.topics().forEach((name, topic) -> topics.put(name, converted(topic, founder.id())));
         return new MetadataImage(
@@ -29,7 +33,8 @@ final class FirstImage {
                 single.security(),
                 single.brokerConfigs(),
                 single.groupConfigs(),
-                single.mirrors());
+                single.mirrors(),
+                Math.max(single.format(), MetadataFormat.ofFolder(folderFormat)));
     }
 
     private static TopicImage converted(TopicImage topic, int founder) {

@@ -190,6 +190,16 @@ public final class QuorumMetadata implements MetadataStore {
     }
 
     @Override
+    public CompletableFuture<Void> useFormat(int format) {
+        MetadataImage known = newest.get();
+        MetadataFormat.requireAll(known.brokers(), format);
+        // The second check also covers a controller that does not know the command: see MetadataFormat.inUse.
+        return known.format() >= format || MetadataFormat.inUse(known) >= format
+                ? CompletableFuture.completedFuture(null)
+                : submit(new MetadataCommand.UseFormat(format)).thenApply(stored -> null);
+    }
+
+    @Override
     public CompletableFuture<MetadataImage> check(Function<MetadataImage, MetadataCommand> decision) {
         return CompletableFuture.supplyAsync(() -> Controller.preview(image, decision.apply(image)), owner);
     }

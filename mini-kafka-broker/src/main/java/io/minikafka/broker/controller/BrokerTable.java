@@ -27,6 +27,7 @@ final class BrokerTable {
     }
 
     void register(RegisterBroker request, Draft draft) {
+        requireFormat(request.id(), request.format(), ErrorCode.UNSUPPORTED_VERSION, draft);
         BrokerImage before = draft.brokers().get(request.id());
         if (before != null
                 && before.state() == State.ACTIVE
@@ -41,12 +42,6 @@ final class BrokerTable {
                     "process.roles is controller, and broker " + request.id()
                             + " has partitions; allowed: the role broker" + " too, until \"cluster remove "
                             + request.id() + "\" has moved them away");
-        }
-        if (request.format() < MetadataFormat.MIRRORS && !draft.mirrors().isEmpty()) {
-            throw new BrokerException(
-                    ErrorCode.UNSUPPORTED_VERSION,
-                    "broker " + request.id() + " is of a release without mirrors, and the cluster has "
-                            + draft.mirrors().keySet() + "; upgrade the broker");
         }
         boolean newFolder = before == null || !before.folderId().equals(request.folderId());
         boolean leaving = before != null && before.leaving();
@@ -70,8 +65,20 @@ final class BrokerTable {
         removeFromIsrs(request.id(), draft);
     }
 
+    /** An older broker would skip what it does not know, such as a retention for all brokers, and act on the rest. */
+    private static void requireFormat(int id, int format, ErrorCode refusal, Draft draft) {
+        if (format < MetadataFormat.NEWEST && format < draft.formatInUse()) {
+            throw new BrokerException(
+                    refusal,
+                    "broker " + id + " is of an older release, which knows metadata formats up to " + format
+                            + ", and the cluster uses format " + draft.formatInUse() + "; upgrade the broker");
+        }
+    }
+
     void heartbeat(Heartbeat request, Draft draft) {
         BrokerImage broker = requireEpoch(draft, request.id(), request.epoch());
+        // A controller of an earlier release may have admitted it. All releases end their process at this error.
+        requireFormat(broker.id(), broker.format(), ErrorCode.STALE_BROKER_EPOCH, draft);
         heardMs.put(request.id(), draft.nowMs);
         offline.put(request.id(), request.offline());
         if (!request.offline().isEmpty()) {

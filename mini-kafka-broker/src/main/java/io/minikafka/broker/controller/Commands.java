@@ -13,6 +13,11 @@ final class Commands {
 
     static void apply(MetadataCommand command, Draft draft) {
         MetadataFormat.requireAll(draft.brokers(), command);
+        change(command, draft);
+        draft.useFormat(command.format()); // only now, because the command may have been refused
+    }
+
+    private static void change(MetadataCommand command, Draft draft) {
         if (command instanceof MetadataCommand.ChangeSecurity security) {
             draft.change(security.change());
             return;

@@ -5,6 +5,7 @@ import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.BrokerImage.State;
 import io.minikafka.broker.metadata.GroupConfigs;
 import io.minikafka.broker.metadata.MetadataChange;
+import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MirrorImage;
 import io.minikafka.broker.metadata.PartitionImage;
@@ -45,6 +46,8 @@ final class Draft {
     private GroupConfigs groupConfigs;
     private final Map<String, MirrorImage> firstMirrors;
     private Map<String, MirrorImage> mirrors;
+    private final MetadataImage first;
+    private int format;
 
     Draft(MetadataImage image, long nowMs) {
         this.nowMs = nowMs;
@@ -59,6 +62,8 @@ final class Draft {
         groupConfigs = image.groupConfigs();
         firstMirrors = image.mirrors();
         mirrors = firstMirrors;
+        first = image;
+        format = image.format();
     }
 
     /** The version of the metadata once the changes are applied. */
@@ -122,6 +127,15 @@ final class Draft {
         mirrors = all;
     }
 
+    /** See {@link MetadataFormat#inUse}. */
+    int formatInUse() {
+        return Math.max(format, MetadataFormat.inUse(first));
+    }
+
+    void useFormat(int used) {
+        format = Math.max(format, used);
+    }
+
     /** See {@link BrokerConfigs#withSharedDefaults}. */
     TopicImage withSharedDefaults(String topic) {
         return brokerConfigs.withSharedDefaults(topics.get(topic));
@@ -129,7 +143,8 @@ final class Draft {
 
     /** The image with the changes so far, except those of partitions. */
     MetadataImage image() {
-        return new MetadataImage(base, topics, brokers, nextProducerId, security, brokerConfigs, groupConfigs, mirrors);
+        return new MetadataImage(
+                base, topics, brokers, nextProducerId, security, brokerConfigs, groupConfigs, mirrors, format);
     }
 
     void put(BrokerImage broker) {
@@ -230,7 +245,10 @@ final class Draft {
                 .filter(next -> next != firstProducerId)
                 .map(MetadataChange.PutNextProducerId::new);
         Stream<MetadataChange> ofSecurity = securityChanges.stream().map(MetadataChange.ChangeSecurity::new);
+        Stream<MetadataChange> ofFormat =
+                Stream.of(format).filter(used -> used != first.format()).map(MetadataChange.PutFormat::new);
         return Stream.of(
+                        ofFormat,
                         ofFirstBrokers,
                         ofTopics,
                         ofPartitions,

@@ -56,9 +56,19 @@ final class CoordinatorThread {
     /** @param turns run the task on the owner */
     <T> CompletableFuture<T> call(Executor turns, Supplier<Answer<T>> task, Runnable after) {
         CompletableFuture<T> future = new CompletableFuture<>();
+        attempt(turns, task, after, future, true);
+        return future;
+    }
+
+    private <T> void attempt(
+            Executor turns, Supplier<Answer<T>> task, Runnable after, CompletableFuture<T> future, boolean isFirst) {
         run(turns, future, () -> {
             Answer<T> answer = answer(task);
             answer.result().whenComplete((result, failure) -> {
+                if (isFirst && failure instanceof NotYetException notYet) {
+                    notYet.awaited().whenComplete((done, failed) -> attempt(turns, task, after, future, false));
+                    return;
+                }
                 CompletableFuture<Void> settled = failure == null ? settled(answer) : SETTLED;
                 if (settled.isDone()) {
                     complete(future, result, failure, settled);
@@ -71,7 +81,6 @@ final class CoordinatorThread {
                 }
             });
         });
-        return future;
     }
 
     private <T> Answer<T> answer(Supplier<Answer<T>> task) {

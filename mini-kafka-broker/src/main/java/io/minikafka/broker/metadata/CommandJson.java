@@ -54,6 +54,9 @@ public final class CommandJson {
         if (in.has("security")) {
             return new ChangeSecurity(SecurityJson.readChange(in.object("security")));
         }
+        if (in.has("useFormat")) {
+            return new MetadataCommand.UseFormat(in.int32("useFormat", MetadataFormat.FIRST, MetadataFormat.NEWEST));
+        }
         if (in.has("mirror")) {
             return MirrorJson.readCommand(in);
         }
@@ -86,6 +89,8 @@ public final class CommandJson {
             SecurityJson.write(out, security.change());
         } else if (command instanceof ReserveProducerIds reserve) {
             out.writeNumberField("reserveProducerIds", reserve.count());
+        } else if (command instanceof MetadataCommand.UseFormat use) {
+            out.writeNumberField("useFormat", use.format());
         } else if (command instanceof MirrorCommand ofMirror) {
             MirrorJson.writeFields(out, ofMirror);
         } else {

@@ -28,6 +28,9 @@ public final class EntryJson {
     }
 
     private static MetadataChange readChange(JsonObject in) {
+        if (in.has("putFormat")) {
+            return new MetadataChange.PutFormat(MetadataFormat.requireKnown(in.int32("putFormat")));
+        }
         if (in.has("putTopic")) {
             return new PutTopic(TopicJson.read(in.object("putTopic")));
         }
@@ -109,6 +112,12 @@ public final class EntryJson {
             MirrorJson.write(out, put.mirror());
         } else if (change instanceof MetadataChange.RemoveMirror remove) {
             out.writeStringField("removeMirror", remove.name());
+        } else if (change instanceof MetadataChange.PutFormat put) {
+            out.writeNumberField("putFormat", put.format());
+            if (put.format() < MetadataFormat.STORED_FORMAT) {
+                // The cluster still admits releases that do not know this change. They read it as one without effect.
+                out.writeStringField("removeTopic", "");
+            }
         }
     }
 }

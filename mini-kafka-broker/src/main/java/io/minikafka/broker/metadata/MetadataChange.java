@@ -43,6 +43,9 @@ public sealed interface MetadataChange {
 
     record RemoveMirror(String name) implements MetadataChange {}
 
+    /** Raises {@link MetadataImage#format}. */
+    record PutFormat(int format) implements MetadataChange {}
+
     /** All smaller producer ids are assigned. */
     record PutNextProducerId(long next) implements MetadataChange {}
 }

@@ -24,6 +24,7 @@ public sealed interface MetadataCommand
                 MetadataCommand.AlterGroupConfigs,
                 MetadataCommand.ChangeSecurity,
                 MetadataCommand.ReserveProducerIds,
+                MetadataCommand.UseFormat,
                 MirrorCommand {
     /**
      * Returns the image with this change.
@@ -37,7 +38,7 @@ public sealed interface MetadataCommand
         return false;
     }
 
-    /** The {@link MetadataFormat} that all brokers must have before the controller decides it. */
+    /** The {@link MetadataFormat} that all brokers must have before the controller decides it. The cluster uses it from then on. */
     default int format() {
         return MetadataFormat.FIRST;
     }
@@ -326,6 +327,19 @@ public sealed interface MetadataCommand
         @Override
         public MetadataImage applyTo(MetadataImage image) {
             return image.withNextProducerId(image.nextProducerId() + count);
+        }
+    }
+
+    /** Only for a cluster: stores that it uses a {@link MetadataFormat}. See {@link MetadataStore#useFormat}. */
+    record UseFormat(int format) implements MetadataCommand {
+        @Override
+        public String name() {
+            return "";
+        }
+
+        @Override
+        public MetadataImage applyTo(MetadataImage image) {
+            return image.withFormat(format);
         }
     }
 }

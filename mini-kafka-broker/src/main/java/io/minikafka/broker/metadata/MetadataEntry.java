@@ -34,6 +34,7 @@ public record MetadataEntry(long base, List<MetadataChange> changes) {
         Map<Integer, BrokerImage> brokers = new TreeMap<>(image.brokers());
         Map<String, MirrorImage> mirrors = new TreeMap<>(image.mirrors());
         long nextProducerId = image.nextProducerId();
+        int format = MetadataFormat.inUse(image); // it stays when the entry removes what has needed it
         SecurityImage security = image.security();
         BrokerConfigs configs = image.brokerConfigs();
         Map<String, List<PartitionImage>> changed = new TreeMap<>(); // copied once, however many partitions change
@@ -67,6 +68,8 @@ public record MetadataEntry(long base, List<MetadataChange> changes) {
                 mirrors.put(put.mirror().name(), put.mirror());
             } else if (change instanceof MetadataChange.RemoveMirror remove) {
                 mirrors.remove(remove.name());
+            } else if (change instanceof MetadataChange.PutFormat put) {
+                format = Math.max(format, put.format());
             }
         }
         changed.forEach(
@@ -74,6 +77,6 @@ public record MetadataEntry(long base, List<MetadataChange> changes) {
         GroupConfigs groups =
                 ofGroups.isEmpty() ? image.groupConfigs() : image.groupConfigs().with(ofGroups);
         return new MetadataImage(
-                image.version() + 1, topics, brokers, nextProducerId, security, configs, groups, mirrors);
+                image.version() + 1, topics, brokers, nextProducerId, security, configs, groups, mirrors, format);
     }
 }

@@ -16,6 +16,7 @@ public final class MetadataFeatures {
 
     public static Set<FolderFeature> of(MetadataImage image) {
         Set<FolderFeature> features = EnumSet.noneOf(FolderFeature.class);
+        addFormat(image.format(), features);
         if (!image.security().isEmpty()) {
             features.add(FolderFeature.SECURITY);
         }
@@ -55,9 +56,17 @@ public final class MetadataFeatures {
                 features.add(FolderFeature.GROUP_CONFIGS);
             } else if (change instanceof MetadataChange.PutMirror) {
                 features.add(FolderFeature.MIRRORS);
+            } else if (change instanceof MetadataChange.PutFormat put) {
+                addFormat(put.format(), features);
             }
         }
         return features;
+    }
+
+    private static void addFormat(int format, Set<FolderFeature> features) {
+        if (format >= MetadataFormat.STORED_FORMAT) {
+            features.add(FolderFeature.METADATA_FORMAT_9);
+        }
     }
 
     /** @param configs of a topic */

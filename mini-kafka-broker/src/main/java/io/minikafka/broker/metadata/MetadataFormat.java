@@ -11,6 +11,10 @@ import java.util.Set;
  * What the brokers of a cluster understand of each other. Each registers with the newest format that it has. So a new kind of
  * command or change gets a new format, and waits until the last broker is upgraded: an older one would ignore half of the
  * command, or could not go on after the change.
+ *
+ * <p>The metadata keeps the highest format that has been {@linkplain #inUse in use}, and the controller admits no broker below it.
+ * A command raises it to its {@link MetadataCommand#format}. What is stored without a command, for example a new kind of record
+ * in an internal topic, needs {@link MetadataStore#useFormat} first.
  */
 public final class MetadataFormat {
     /** Of brokers that do not say which one they have. */
@@ -37,9 +41,57 @@ public final class MetadataFormat {
     /** There are mirrors, topics that they copy, and producer resets in their logs. */
     public static final int MIRRORS = 8;
 
-    public static final int NEWEST = MIRRORS;
+    /** The metadata has the highest format in use, and the controller knows {@link MetadataCommand.UseFormat}. */
+    public static final int STORED_FORMAT = 9;
+
+    public static final int NEWEST = STORED_FORMAT;
+
+    /** For each format of a data folder, from 1 on: the format that a broker needs for whatever such a folder may have. */
+    private static final int[] OF_FOLDERS = {FIRST, FIRST, MIRRORS, STORED_FORMAT};
 
     private MetadataFormat() {}
+
+    /** What a broker must have to serve everything that a data folder of this format may contain. */
+    public static int ofFolder(int folderFormat) {
+        return OF_FOLDERS[folderFormat - 1];
+    }
+
+    /**
+     * The highest format that the cluster has used. Releases before {@link #STORED_FORMAT} did not store it, so the content of
+     * the image is examined, too.
+     */
+    public static int inUse(MetadataImage image) {
+        int oldest = NEWEST;
+        for (BrokerImage broker : image.brokers().values()) {
+            oldest = Math.min(oldest, broker.format());
+        }
+        int format = image.format();
+        if (oldest >= QUEUES && oldest < STORED_FORMAT) {
+            format = Math.max(format, oldest); // such brokers create share groups without a trace in the metadata
+        }
+        for (FolderFeature feature : MetadataFeatures.of(image)) {
+            // A node may get a role during a rolling upgrade, and the older brokers still have to be able to restart.
+            if (feature != FolderFeature.NODE_ROLES || oldest >= KAFKA_CONFIGS) {
+                format = Math.max(format, ofFolder(feature.format()));
+            }
+        }
+        return format;
+    }
+
+    /**
+     * Returns a format that was read from the metadata.
+     *
+     * @throws BrokerException {@link ErrorCode#UNSUPPORTED_VERSION} if it is that of a later release
+     */
+    static int requireKnown(int format) {
+        if (format > NEWEST) {
+            throw new BrokerException(
+                    ErrorCode.UNSUPPORTED_VERSION,
+                    "the cluster uses metadata format " + format + ", and this release knows up to " + NEWEST
+                            + "; upgrade the broker");
+        }
+        return format;
+    }
 
     /** What a broker must have to serve a topic with these configs. */
     static int ofConfigs(Map<String, String> configs) {

@@ -14,6 +14,7 @@ import java.util.TreeMap;
  *
  * @param version how many entries of the metadata log it contains; 0 without a cluster
  * @param brokers those of the cluster; empty without one
+ * @param format the highest {@link MetadataFormat} that is known to have been used; see {@link MetadataFormat#inUse}
  */
 public record MetadataImage(
         long version,
@@ -23,7 +24,8 @@ public record MetadataImage(
         SecurityImage security,
         BrokerConfigs brokerConfigs,
         GroupConfigs groupConfigs,
-        Map<String, MirrorImage> mirrors) {
+        Map<String, MirrorImage> mirrors,
+        int format) {
     public static final MetadataImage EMPTY = new MetadataImage(Map.of(), 0);
 
     public MetadataImage {
@@ -39,7 +41,16 @@ public record MetadataImage(
             Map<Integer, BrokerImage> brokers,
             long nextProducerId,
             SecurityImage security) {
-        this(version, topics, brokers, nextProducerId, security, BrokerConfigs.EMPTY, GroupConfigs.EMPTY, Map.of());
+        this(
+                version,
+                topics,
+                brokers,
+                nextProducerId,
+                security,
+                BrokerConfigs.EMPTY,
+                GroupConfigs.EMPTY,
+                Map.of(),
+                MetadataFormat.FIRST);
     }
 
     /** The metadata of a broker without a cluster and without users. */
@@ -95,7 +106,22 @@ public record MetadataImage(
     }
 
     public MetadataImage withNextProducerId(long next) {
-        return new MetadataImage(version, topics, brokers, next, security, brokerConfigs, groupConfigs, mirrors);
+        return new MetadataImage(
+                version, topics, brokers, next, security, brokerConfigs, groupConfigs, mirrors, format);
+    }
+
+    /** Returns this image with at least this format. */
+    public MetadataImage withFormat(int least) {
+        return new MetadataImage(
+                version,
+                topics,
+                brokers,
+                nextProducerId,
+                security,
+                brokerConfigs,
+                groupConfigs,
+                mirrors,
+                Math.max(format, least));
     }
 
     /** Without users, permissions, quotas and the source configs of mirrors, for everybody else than brokers. */
@@ -120,12 +146,12 @@ public record MetadataImage(
 
     MetadataImage withMirrors(Map<String, MirrorImage> newMirrors) {
         return new MetadataImage(
-                version, topics, brokers, nextProducerId, security, brokerConfigs, groupConfigs, newMirrors);
+                version, topics, brokers, nextProducerId, security, brokerConfigs, groupConfigs, newMirrors, format);
     }
 
     MetadataImage with(SecurityImage newSecurity) {
         return new MetadataImage(
-                version, topics, brokers, nextProducerId, newSecurity, brokerConfigs, groupConfigs, mirrors);
+                version, topics, brokers, nextProducerId, newSecurity, brokerConfigs, groupConfigs, mirrors, format);
     }
 
     /** How many partitions all topics have. */
@@ -146,15 +172,16 @@ public record MetadataImage(
 
     MetadataImage with(Map<String, TopicImage> newTopics) {
         return new MetadataImage(
-                version, newTopics, brokers, nextProducerId, security, brokerConfigs, groupConfigs, mirrors);
+                version, newTopics, brokers, nextProducerId, security, brokerConfigs, groupConfigs, mirrors, format);
     }
 
     MetadataImage with(BrokerConfigs newConfigs) {
-        return new MetadataImage(version, topics, brokers, nextProducerId, security, newConfigs, groupConfigs, mirrors);
+        return new MetadataImage(
+                version, topics, brokers, nextProducerId, security, newConfigs, groupConfigs, mirrors, format);
     }
 
     MetadataImage with(GroupConfigs newConfigs) {
         return new MetadataImage(
-                version, topics, brokers, nextProducerId, security, brokerConfigs, newConfigs, mirrors);
+                version, topics, brokers, nextProducerId, security, brokerConfigs, newConfigs, mirrors, format);
     }
 }

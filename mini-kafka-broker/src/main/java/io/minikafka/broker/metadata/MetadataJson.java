@@ -6,6 +6,7 @@ import io.minikafka.broker.security.SecurityJson;
 import io.minikafka.common.api.Endpoint;
 import io.minikafka.common.api.NodeRole;
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import java.io.ByteArrayOutputStream;
@@ -46,11 +47,16 @@ public final class MetadataJson {
             }
             return reader.apply(json);
         } catch (BrokerException e) {
-            throw new IOException(file + " is not what a broker wrote: " + e.getMessage(), e);
+            String what = e.code() == ErrorCode.UNSUPPORTED_VERSION
+                    ? " is of a later release: "
+                    : " is not what a broker wrote: ";
+            throw new IOException(file + what + e.getMessage(), e);
         }
     }
 
     public static MetadataImage readImage(JsonObject in) {
+        int format = MetadataFormat.requireKnown(
+                in.int32("formatInUse", MetadataFormat.FIRST, Integer.MAX_VALUE, MetadataFormat.FIRST));
         return new MetadataImage(
                 in.int64("version", 0, Long.MAX_VALUE, 0),
                 in.list("topics", TopicJson::read).stream()
@@ -61,7 +67,8 @@ public final class MetadataJson {
                 in.has("security") ? SecurityJson.readImage(in.object("security")) : SecurityImage.EMPTY,
                 readBrokerConfigs(in),
                 readGroupConfigs(in),
-                readMirrors(in));
+                readMirrors(in),
+                format);
     }
 
     private static Map<String, MirrorImage> readMirrors(JsonObject in) {
@@ -147,6 +154,9 @@ public final class MetadataJson {
         out.writeNumberField("format", FORMAT);
         if (image.version() > 0) {
             out.writeNumberField("version", image.version());
+        }
+        if (image.format() != MetadataFormat.FIRST) {
+            out.writeNumberField("formatInUse", image.format());
         }
         out.writeNumberField("nextProducerId", image.nextProducerId());
         if (!image.brokers().isEmpty()) {

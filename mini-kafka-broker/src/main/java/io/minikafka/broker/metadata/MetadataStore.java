@@ -103,6 +103,17 @@ public interface MetadataStore {
     void requireRoom();
 
     /**
+     * Completes when the cluster has stored that it uses a {@link MetadataFormat}, and so admits no older broker. Call it before
+     * storing anything of this format outside the metadata. The future is complete at once if that has happened before, and on a
+     * single broker, which is protected by the format of its data folder.
+     *
+     * @throws BrokerException {@link ErrorCode#UNSUPPORTED_VERSION} while the cluster has an older broker
+     */
+    default CompletableFuture<Void> useFormat(int format) {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /**
      * Applies a command after all that were submitted before.
      *
      * @return the image with this change; or a {@link BrokerException}: that of the command, or

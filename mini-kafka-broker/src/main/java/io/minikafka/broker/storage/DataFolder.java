@@ -194,6 +194,11 @@ public final class DataFolder implements AutoCloseable {
         }
     }
 
+    /** The format version of the folder; see {@link FolderFeature}. */
+    public int format() {
+        return meta.formatVersion();
+    }
+
     /** Whether the format of the folder is such that {@code feature} may have stored something. */
     public boolean mayHave(FolderFeature feature) {
         return meta.allows(feature);

@@ -5,7 +5,7 @@ package io.minikafka.broker.storage;
  * folder whose format it does not know.
  *
  * <p>A feature that stores something new adds a row with the format of its release, and calls {@link DataFolder#require}
- * before it writes. A release that adds rows takes the next number. The number of a row never changes.
+ * before it writes. docs/storage.md gets a row that begins with its description. A release that adds rows takes the next number. The number of a row never changes.
  */
 public enum FolderFeature {
     CLUSTER(2, "the metadata of a cluster"),
@@ -22,7 +22,8 @@ public enum FolderFeature {
     QUEUE_TOPICS(3, "a topic config for queues"),
     SHARE_GROUPS(3, "a share group"),
     SCHEMAS(3, "schemas, or a topic config for their validation"),
-    MIRRORS(3, "a mirror");
+    MIRRORS(3, "a mirror"),
+    METADATA_FORMAT_9(4, "metadata of format 9");
 
     private final int format;
     private final String description;
@@ -32,11 +33,11 @@ public enum FolderFeature {
         this.description = description;
     }
 
-    int format() {
+    public int format() {
         return format;
     }
 
-    String description() {
+    public String description() {
         return description;
     }
 

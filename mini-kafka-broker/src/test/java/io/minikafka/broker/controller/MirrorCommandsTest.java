@@ -98,7 +98,10 @@ final class MirrorCommandsTest {
     void producerIdsMoveAwayBeforeTheFirstMirrorExistsAndOnlyThen() {
         apply(createMirror("move"), new MirrorCommand.Create(mirror("second", LOGIN, 1), 1L << 50));
 
-        assertThat(history).allMatch(each -> each.nextProducerId() == FIRST_PRODUCER_ID);
+        assertThat(history.get(0).mirrors())
+                .as("the first entry has only the format")
+                .isEmpty();
+        assertThat(history.subList(1, history.size())).allMatch(each -> each.nextProducerId() == FIRST_PRODUCER_ID);
         assertThat(move().sharesProducerIds()).isFalse();
     }
 
@@ -139,7 +142,7 @@ final class MirrorCommandsTest {
         apply(createMirror("move"));
         assertThat(refusal(new ControllerRequest.RegisterBroker(
                         2, "other", "host", 9093, "", MetadataFormat.SCHEMAS, false)))
-                .contains("broker 2 is of a release without mirrors");
+                .contains("broker 2 is of an older release");
     }
 
     @Test

@@ -53,7 +53,8 @@ final class RandomMetadata {
                 random.nextBoolean() ? SecurityImage.EMPTY : security(),
                 BrokerConfigs.EMPTY.with(BrokerConfigs.ALL, configs()).with(id(), configs()),
                 GroupConfigs.EMPTY.with(Map.of(text(), configs())),
-                some(this::mirror).collect(Collectors.toMap(MirrorImage::name, Function.identity(), (a, b) -> a)));
+                some(this::mirror).collect(Collectors.toMap(MirrorImage::name, Function.identity(), (a, b) -> a)),
+                1 + random.nextInt(MetadataFormat.NEWEST));
     }
 
     private MirrorImage mirror() {

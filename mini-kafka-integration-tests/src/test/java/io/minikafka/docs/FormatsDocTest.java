@@ -1,0 +1,41 @@
+package io.minikafka.docs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minikafka.broker.metadata.MetadataFormat;
+import io.minikafka.broker.storage.FolderFeature;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The tables of docs/storage.md have every format of the data directory and of the metadata. */
+final class FormatsDocTest {
+    private static List<String> rows(String header) throws IOException {
+        return Papers.read("docs/storage.md")
+                .lines()
+                .dropWhile(line -> !line.startsWith("| " + header + " |"))
+                .takeWhile(line -> line.startsWith("|"))
+                .skip(2)
+                .toList();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void eachFeatureOfTheDataDirectoryHasARow(FolderFeature feature) throws IOException {
+        assertThat(rows("directory format"))
+                .anyMatch(row -> row.startsWith("| " + feature.format() + " | " + feature.description()));
+    }
+
+    @Test
+    void eachFormatOfTheMetadataHasARow() throws IOException {
+        assertThat(rows("metadata format").stream()
+                        .map(row -> Integer.valueOf(row.split(" ", 3)[1]))
+                        .distinct())
+                .containsExactlyElementsOf(IntStream.rangeClosed(MetadataFormat.FIRST, MetadataFormat.NEWEST)
+                        .boxed()
+                        .toList());
+    }
+}
