@@ -63,7 +63,10 @@ final class CliDocTest {
             ## Files and standard input
 
             Records, JSON, schemas, settings, certificates, passwords and tokens are read in the same way, by the commands, the clients and the broker. A byte-order mark is skipped,
-            and UTF-16 or UTF-32 that has one is decoded. CRLF and a lone CR end a line. UTF-16 without a mark, gzip and ZIP are refused by name.
+            and UTF-16 or UTF-32 that has one is decoded. CRLF ends a line, and so does a lone CR, except in the lines of `produce`. UTF-16 without a mark, gzip and ZIP are refused by name.
+
+            In the lines of `produce`, a lone CR is part of the record, as in progress logs and HL7 messages. It ends a line only if the input has no line feed at all. Such
+            an input may have 64 MiB, is written when it has ended, and gets a warning.
 
             | input | blank lines | a line that is not UTF-8 | limit |
             |---|---|---|---|
@@ -81,10 +84,15 @@ final class CliDocTest {
 
             `produce --json` reads what `consume --json` writes: objects, each beginning on a line of its own, or an array of them. The fields are `value`, `key`, `headers` and `timestamp`;
             `topic`, `partition`, `offset` and what `consume` has decoded are skipped ([unless it is encoded again](#decoded-records)). A key or value is text, null, `{"base64":"…"}` for bytes, or another object or an array, which is written as JSON without white space.
-            An unknown field is an error if it resembles one that is missing, such as `Key`. Any other gets a warning, and is not written.
+            An unknown field is an error if it is a misspelling of one that is missing, such as `Key` or `vaule`. Any other, such as `keys` or `time`, gets a warning, and is not written.
 
-            `produce` reads a file twice: it checks the form of each record and its size against `max.request.size`, and writes only if all pass. That holds for `-F FILE`, and except on
-            Windows for `< FILE`. The broker can still refuse a record, for example for `max.message.bytes`. A pipe or a terminal is written as it comes, and an error says how many records were written before it.
+            `produce` reads a file twice, and writes only if all records pass its checks. That holds for `-F FILE`, and except on Windows for `< FILE`. It checks the form of each
+            record and its size against `max.request.size`. If the user has the permission DESCRIBE_CONFIGS on the topic, it also checks the topic's limits for sizes and timestamps,
+            and that each record for a compacted topic has a key. A pipe or a terminal is written as it comes. If a write fails, the error says which lines were not acknowledged.
+
+            In the file of `--command-config`, an unknown name gets a warning. It is an error if it is a misspelling of a setting that the file lacks, and that setting is `user`,
+            `password`, `acks`, `enable.idempotence`, `transactional.id`, `isolation.level` or `partitioner.class`, or begins with `security.`, `ssl.` or `sasl.`. A line such as `tls=on`
+            is an error, too, unless the file has `security.protocol`.
 
             ## Exit codes
 

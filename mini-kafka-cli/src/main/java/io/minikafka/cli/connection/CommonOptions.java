@@ -53,8 +53,8 @@ public final class CommonOptions {
             names = "--command-config",
             paramLabel = "FILE",
             description =
-                    "File with settings of the client, key=value in each line, such as user and password. A mistyped name"
-                            + " is an error, and a setting without effect gets a warning. Default: what"
+                    "File with settings of the client, key=value in each line, such as user and password. A name without"
+                            + " effect gets a warning, but a misspelt setting of security or delivery is an error. Default: what"
                             + " mini-kafka login has saved. For a broker that was started in this folder, nothing is needed.")
     private Path configFile;
 

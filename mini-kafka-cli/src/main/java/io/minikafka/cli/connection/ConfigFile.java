@@ -36,6 +36,17 @@ record ConfigFile(String option, Path path, SortedMap<String, String> settings) 
 
     private static final String PROTOCOL = ClientTls.SECURITY_PROTOCOL.name();
 
+    /** Without one of these settings, a connection is less secure, or other records are read or written than were meant. */
+    private static final Pattern VITAL =
+            Pattern.compile("(security|ssl|sasl)\\..+|user|password|acks|enable\\.idempotence"
+                    + "|transactional\\.id|isolation\\.level|partitioner\\.class");
+
+    /** The names with which other programs turn TLS on, and the protocol with a prefix or without its equals sign. */
+    private static final Pattern LIKE_PROTOCOL =
+            Pattern.compile("(?i)(use[._-]?)?(ssl|tls)([._-]?enabled?)?|protocol|.*security[._-]?protocol.*");
+
+    private static final Pattern WITHOUT_TLS = Pattern.compile("(?i)\\s*(off|false|no|0|plaintext)\\s*");
+
     static ConfigFile read(Path path) {
         return read("--command-config", path);
     }
@@ -58,7 +69,7 @@ record ConfigFile(String option, Path path, SortedMap<String, String> settings) 
     /**
      * Returns the names in the file that mean nothing to clients with these keys.
      *
-     * @throws CliException for a name that may be a mistake
+     * @throws CliException for a misspelling of a setting that the file lacks, if that loses data or security
      */
     List<String> unused(List<Key<?>> keys) {
         Set<String> used = new HashSet<>();
@@ -75,21 +86,18 @@ record ConfigFile(String option, Path path, SortedMap<String, String> settings) 
         return unused;
     }
 
-    /**
-     * Files have settings of other libraries, too, such as {@code schema.registry.url}. But in a file without {@code
-     * security.protocol}, any unknown name may have been meant to turn TLS on.
-     */
+    /** Files have settings of other libraries, too, such as {@code schema.registry.url}. So most unknown names are no error. */
     private void requireNoMistake(String unknown, Set<String> known) {
-        if (Nearest.of(unknown, known).isPresent() || !settings.containsKey(PROTOCOL)) {
-            String visible = unknown.replace("\uFEFF", "");
-            Optional<String> meant = Nearest.setting(visible, known)
-                    .or(() -> Optional.of(PROTOCOL).filter(visible::startsWith)); // it lacks its equals sign
-            String otherwise = settings.containsKey(PROTOCOL)
-                    ? "remove it"
-                    : "remove it, or set " + PROTOCOL + " to say whether to use TLS";
+        String visible = unknown.replace("\uFEFF", "");
+        boolean asksForTls = LIKE_PROTOCOL.matcher(visible).matches()
+                && !WITHOUT_TLS.matcher(settings.get(unknown)).matches();
+        Optional<String> meant = Nearest.setting(visible, known)
+                .or(() -> Optional.of(PROTOCOL).filter(name -> asksForTls))
+                .filter(name -> VITAL.matcher(name).matches() && !settings.containsKey(name));
+        if (meant.isPresent()) {
             throw CliException.usage(
                     option + ": " + path + " has " + unknown + ", which is not a setting",
-                    meant.map(name -> "did you mean " + name + "?").orElse(otherwise));
+                    "did you mean " + meant.get() + "?");
         }
     }
 

@@ -95,10 +95,9 @@ public final class Consume implements Callable<Integer> {
     @Option(
             names = "--isolation-level",
             paramLabel = "LEVEL",
-            defaultValue = "read_uncommitted",
             description =
                     "read_committed prints only the records of committed transactions, and those without one. Default:"
-                            + " ${DEFAULT-VALUE}.")
+                            + " isolation.level of --command-config, else read_uncommitted.")
     private String isolationLevel;
 
     @Option(
@@ -197,7 +196,9 @@ public final class Consume implements Callable<Integer> {
         Map<String, String> own = new HashMap<>();
         filter.addTo(own);
         own.put("enable.auto.commit", "false");
-        own.put("isolation.level", isolationLevel);
+        if (isolationLevel != null) {
+            own.put("isolation.level", isolationLevel);
+        }
         own.put("auto.offset.reset", place.kind() == StartPlace.Kind.LATEST ? "latest" : EARLIEST);
         own.put("default.api.timeout.ms", Long.toString(common.timeoutMs()));
         if (group != null) {

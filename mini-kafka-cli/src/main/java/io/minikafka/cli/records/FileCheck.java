@@ -2,6 +2,7 @@ package io.minikafka.cli.records;
 
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.records.RecordSource.Place;
 import io.minikafka.cli.terminal.Progress;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.References;
@@ -23,6 +24,15 @@ final class FileCheck {
 
     private final Progress progress;
     private final Settings limits;
+    private final boolean isCompressed;
+
+    // The records that a limit of the topic would hit first. Each is null while the file has no such record.
+    private Extreme largest;
+    private Extreme oldest;
+    private Extreme newest;
+    private Place withoutKey;
+
+    private record Extreme(Place place, long value) {}
 
     FileCheck(Progress progress, Map<String, String> producerSettings) {
         Map<String, String> given = new HashMap<>(producerSettings);
@@ -30,6 +40,10 @@ final class FileCheck {
         References.resolve(given);
         this.progress = progress;
         this.limits = Settings.parse(LIMITS, given);
+        this.isCompressed = !producerSettings
+                .getOrDefault("compression.type", "none")
+                .strip()
+                .equals("none");
     }
 
     /** @throws CliException for the first record that is wrong, or too large for the producer */
@@ -45,15 +59,54 @@ final class FileCheck {
                         record.key(), record.value(), record.headers().toList());
                 requireFit(source, bytes, ProducerConfig.MAX_REQUEST_SIZE, maxRequestSize);
                 requireFit(source, bytes, ProducerConfig.BUFFER_MEMORY, bufferMemory);
+                note(source.place(), record, bytes);
                 progress.show(() -> "checking " + source.place());
             }
         } catch (CliException e) {
-            throw new CliException(e.exitCode(), e.getMessage() + NOTHING, e.next(), e);
+            throw withNothingWritten(e);
         } catch (TextException e) {
             throw new CliException(ExitCode.USAGE, e.getMessage() + NOTHING, InputFormat.RAW_HINT, e);
         } finally {
             progress.clear();
         }
+    }
+
+    private void note(Place place, ProducerRecord<byte[], byte[]> record, int bytes) {
+        if (largest == null || bytes > largest.value) {
+            largest = new Extreme(place, bytes);
+        }
+        Long timestamp = record.timestamp();
+        if (timestamp != null && (oldest == null || timestamp < oldest.value)) {
+            oldest = new Extreme(place, timestamp);
+        }
+        if (timestamp != null && (newest == null || timestamp > newest.value)) {
+            newest = new Extreme(place, timestamp);
+        }
+        if (withoutKey == null && record.key() == null) {
+            withoutKey = place;
+        }
+    }
+
+    /** @throws CliException if the broker would refuse one of the records that {@link #run} has read */
+    void requireAllowedBy(TopicLimits topic, long nowMs) {
+        try {
+            if (largest != null && !isCompressed) { // the limit applies to the compressed size
+                topic.requireSize(largest.place, largest.value);
+            }
+            if (withoutKey != null) {
+                topic.requireNoKeyNeeded(withoutKey);
+            }
+            if (oldest != null) {
+                topic.requireTimestamp(oldest.place, oldest.value, nowMs);
+                topic.requireTimestamp(newest.place, newest.value, nowMs);
+            }
+        } catch (CliException e) {
+            throw withNothingWritten(e);
+        }
+    }
+
+    private static CliException withNothingWritten(CliException e) {
+        return new CliException(e.exitCode(), e.getMessage() + NOTHING, e.next(), e);
     }
 
     private static void requireFit(RecordSource source, int bytes, Key<?> setting, long limit) {

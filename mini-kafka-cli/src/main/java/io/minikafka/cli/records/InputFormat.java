@@ -2,7 +2,6 @@ package io.minikafka.cli.records;
 
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.common.text.TextInput;
-import io.minikafka.common.text.UserText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.stream.Stream;
@@ -23,7 +22,7 @@ final class InputFormat {
     @Option(
             names = "--raw",
             description = "Keeps the bytes as they are: only a line feed ends a line, and nothing is decoded. Default:"
-                    + " CRLF and CR end a line too, a byte-order mark is skipped, and UTF-16 with one becomes UTF-8.")
+                    + " CRLF ends a line too, a byte-order mark is skipped, and UTF-16 with one becomes UTF-8.")
     private boolean raw;
 
     @Option(
@@ -90,17 +89,12 @@ final class InputFormat {
                 : schemas.encodesValues() ? LineRecords.Kind.VALUE_UNLESS_BLANK : LineRecords.Kind.VALUE;
         String between = separator == null ? null : Separator.of(separator);
         return (name, bytes) -> {
-            InputStream in = raw ? bytes : new TextInput(name, bytes);
             if (json) {
+                InputStream in = raw ? bytes : new TextInput(name, bytes);
                 return new JsonRecords(in, template, warnings, schemas.decodedFields());
             }
-            return new LineRecords(in, template, between, kind, (place, line) -> {
-                if (!raw && !UserText.isUtf8Text(line)) {
-                    warnings.tell(
-                            place,
-                            "is not text in UTF-8, and is not converted; save text as UTF-8, or use --raw for binary data");
-                }
-            });
+            Lines lines = raw ? new LineReader(bytes, RecordSource.MAX_BYTES) : new TextLines(name, bytes, warnings);
+            return new LineRecords(lines, template, between, kind);
         };
     }
 }

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -148,18 +149,25 @@ final class JsonFields {
         return true;
     }
 
-    /** A name like that of a missing field is a mistake. Other programs may add fields of their own, so those only get a warning. */
+    /** A misspelling of a missing field is a mistake, which would lose its content. Other programs may add fields of their own, so those only get a warning. */
     private void nameUnknown(String prefix, Set<String> names, List<String> known) {
         for (String name : names) {
             if (!known.contains(name)) {
                 String unknown = "has the unknown field " + prefix + shown(name);
-                Optional<String> meant = Nearest.of(name, known).filter(similar -> !names.contains(similar));
+                Optional<String> meant = Nearest.setting(name, known)
+                        .filter(similar -> !names.contains(similar) && !isOtherWord(name, similar));
                 if (meant.isPresent()) {
                     throw CliException.usage(place + " " + unknown, "did you mean " + meant.get() + "?");
                 }
                 warnings.tell(place, unknown + ", which is not written; known: " + String.join(", ", known));
             }
         }
+    }
+
+    /** Such as {@code keys}, {@code key2} or {@code _key} for {@code key}, and {@code readers} for {@code headers}. */
+    private static boolean isOtherWord(String name, String similar) {
+        String word = name.toLowerCase(Locale.ROOT).strip();
+        return word.matches(".+" + similar + "|" + similar + "([s\\d]|..+)") || word.indexOf(similar.charAt(0)) < 0;
     }
 
     private String string(String path) throws IOException {

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /** Reads lines as bytes, so that binary data stays unchanged. The last line may lack its line feed. */
-final class LineReader {
+final class LineReader implements Lines {
     private static final int BUFFER_BYTES = 64 * 1024;
 
     private final InputStream in;
@@ -15,6 +15,7 @@ final class LineReader {
     private int position;
     private int limit;
     private long lines;
+    private boolean hadLineFeed;
 
     /** @param maxBytes the length of the longest line that is accepted */
     LineReader(InputStream in, int maxBytes) {
@@ -22,13 +23,10 @@ final class LineReader {
         this.maxBytes = maxBytes;
     }
 
-    /**
-     * Returns the next line without its line feed, or null at the end.
-     *
-     * @throws CliException if the line is too long
-     */
-    byte[] next() throws IOException {
+    @Override
+    public byte[] next() throws IOException {
         ByteArrayOutputStream line = null;
+        hadLineFeed = false;
         while (true) {
             if (position == limit && !fill()) {
                 return line == null ? null : counted(line);
@@ -44,14 +42,20 @@ final class LineReader {
             }
             if (position < limit) {
                 position++;
+                hadLineFeed = true;
                 return counted(line);
             }
         }
     }
 
-    /** The number of the last line that {@link #next} has returned. The first one is 1. */
-    long lineNumber() {
+    @Override
+    public long lineNumber() {
         return lines;
+    }
+
+    /** Whether the last line that {@link #next} has returned ended with a line feed, and not with the input. */
+    boolean hadLineFeed() {
+        return hadLineFeed;
     }
 
     private byte[] counted(ByteArrayOutputStream line) {

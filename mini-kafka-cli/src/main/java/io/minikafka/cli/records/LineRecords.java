@@ -3,12 +3,10 @@ package io.minikafka.cli.records;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.producer.ProducerRecord;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 
 /**
  * Records as lines. Without a separator, {@link Kind} says what a line is. With a separator a line is a key and a value, and
@@ -22,29 +20,22 @@ final class LineRecords implements RecordSource {
         KEY_OF_TOMBSTONE
     }
 
-    private final LineReader lines;
+    private final Lines lines;
     private final Kind kind;
     private final RecordTemplate template;
     private final byte[] separator;
-    private final BiConsumer<Place, byte[]> inspector;
 
-    /**
-     * @param separator between key and value; null for lines without keys
-     * @param inspector sees each line
-     */
-    LineRecords(
-            InputStream in, RecordTemplate template, String separator, Kind kind, BiConsumer<Place, byte[]> inspector) {
+    /** @param separator between key and value; null for lines without keys */
+    LineRecords(Lines lines, RecordTemplate template, String separator, Kind kind) {
         this.kind = kind;
-        this.lines = new LineReader(in, MAX_BYTES);
+        this.lines = lines;
         this.template = template;
         this.separator = separator == null ? null : separator.getBytes(StandardCharsets.UTF_8);
-        this.inspector = inspector;
     }
 
     @Override
     public Optional<ProducerRecord<byte[], byte[]>> next() throws IOException {
         for (byte[] line = lines.next(); line != null; line = lines.next()) {
-            inspector.accept(place(), line);
             if (separator == null) {
                 if (kind != Kind.VALUE && isBlank(line)) {
                     continue;

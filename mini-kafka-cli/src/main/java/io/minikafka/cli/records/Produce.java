@@ -99,11 +99,17 @@ public final class Produce implements Callable<Integer> {
         boolean readsTypedLines = file == null && !format.needsNoInput(template) && !format.isWhole();
         Map<String, String> producerSettings = settings.over(common, common.producerTimeouts(), ProducerConfig.KEYS);
         try (ProduceInput input = file == null ? ProduceInput.standard(streams.in()) : ProduceInput.open(file)) {
+            FileCheck check = new FileCheck(new Progress(streams), producerSettings);
             if (input.isRegularFile()) {
-                new FileCheck(new Progress(streams), producerSettings).run(input.records(reader));
+                check.run(input.records(reader));
                 input.rewind();
             }
             checkTopic();
+            if (input.isRegularFile()) {
+                TopicLimits limits = limits();
+                check.requireAllowedBy(limits, System.currentTimeMillis());
+                limits.batchSize().ifPresent(size -> producerSettings.putIfAbsent("batch.size", size));
+            }
             ByteArraySerializer bytes = new ByteArraySerializer();
             try (MiniKafkaProducer<byte[], byte[]> producer = new MiniKafkaProducer<>(producerSettings, bytes, bytes)) {
                 SentRecords records = new SentRecords(producer, Duration.ofMillis(common.timeoutMs()));
@@ -133,6 +139,15 @@ public final class Produce implements Callable<Integer> {
                 throw new CliException(e.exitCode(), e.getMessage(), next, e);
             }
             createTopic();
+        }
+    }
+
+    /** Without the permission to read the configs, the broker's refusal of a record is the first sign of a limit. */
+    private TopicLimits limits() {
+        try (Session session = new Session(common)) {
+            return new TopicLimits(
+                    topic,
+                    session.getIfAllowed(session.admin().describeConfigs(topic)).orElse(List.of()));
         }
     }
 

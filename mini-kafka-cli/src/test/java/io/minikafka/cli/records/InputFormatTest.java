@@ -41,6 +41,51 @@ final class InputFormatTest {
     }
 
     @Test
+    void aLoneCarriageReturnStaysInItsLine() throws IOException {
+        assertThat(pairs("50%\r100%\nnext\r\n\r\uFEFFlast\r"))
+                .containsExactly("null|50%\r100%", "null|next", "null|\r\uFEFFlast\r");
+        assertThat(pairs("job=copying\rrate=5\n", "-k", "=")).containsExactly("job|copying\rrate=5");
+        assertThat(pairs("a\rb\n", "--tombstone")).containsExactly("a\rb|null");
+        assertThat(pairs(open(new ByteArrayInputStream("\uFEFFa\rb\r\n".getBytes(UTF_16LE)))))
+                .containsExactly("null|a\rb");
+        assertThat(warnings.size()).isZero();
+    }
+
+    @Test
+    void carriageReturnsEndTheLinesOfAnInputWithoutAnyLineFeed() throws IOException {
+        assertThat(pairs("a\r\rb\r")).containsExactly("null|a", "null|", "null|b");
+        assertThat(warnings.toString(UTF_8))
+                .contains("input has no line feed, so each carriage return ends a line")
+                .hasLineCount(1);
+    }
+
+    @Test
+    void binaryLinesThatBeginLikeUtf16StayAsTheyAre() throws IOException {
+        byte[] lines = "\u00ff\u00feab\n\u00ff\u00fecd\n".getBytes(ISO_8859_1);
+        RecordSource source = open(inPieces(lines, new Random(1)));
+
+        assertThat(source.next().orElseThrow().value()).isEqualTo("\u00ff\u00feab".getBytes(ISO_8859_1));
+        assertThat(source.next().orElseThrow().value()).isEqualTo("\u00ff\u00fecd".getBytes(ISO_8859_1));
+        assertThat(source.next()).isEmpty();
+        assertThat(pairs(open(new ByteArrayInputStream("\uFEFF上海".getBytes(UTF_16LE)))))
+                .containsExactly("null|上海");
+        InputStream many =
+                new ByteArrayInputStream("\u00ff\u00feab\n".repeat(5000).getBytes(ISO_8859_1));
+        assertThatThrownBy(() -> open(many).next()).hasMessageContaining("may be binary data");
+    }
+
+    @Test
+    void binaryLinesWithAZeroAfterEachCharacterStayAsTheyAre() throws IOException {
+        assertThat(pairs("a\0b\0\n")).containsExactly("null|a\0b\0");
+        assertThat(pairs("a\0b\0\nc\0\nd\0")).containsExactly("null|a\0b\0", "null|c\0", "null|d\0");
+        for (String text : List.of("ab\n", "a上b\n", "ab\ncd\n")) {
+            assertThatThrownBy(() -> open(new ByteArrayInputStream(text.getBytes(UTF_16LE)))
+                            .next())
+                    .hasMessageContaining("looks like UTF-16");
+        }
+    }
+
+    @Test
     void theFirstSeparatorEndsTheKey() throws IOException {
         assertThat(pairs("k::v::w", "-k", "::")).containsExactly("k|v::w");
     }
@@ -129,6 +174,21 @@ final class InputFormatTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"keys", "key2", "keyId", "time", "timestamp_ms", "@timestamp", "head", "readers", "values"})
+    void aFieldThatIsAnotherWordIsNoMisspelling(String name) throws IOException {
+        assertThat(pairs("{\"value\":\"v\",\"" + name + "\":[\"a\"]}", JSON)).containsExactly("null|v");
+        assertThat(warnings.toString(UTF_8)).contains("line 1 has the unknown field " + name + ",");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"KEY", "kye", "ky", "keyy", "key ", "header", "haeders", "timeStamp", "time_stamp", "timstamp"})
+    void aMisspeltFieldWhoseContentWouldBeLostIsRefused(String name) {
+        assertThatThrownBy(() -> pairs("{\"value\":\"v\",\"" + name + "\":1}", JSON))
+                .hasMessage("line 1 has the unknown field " + name);
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             {"key":"k"}                                     | line 3.value is missing
             {"value":5}                                     | line 3.value is 5
@@ -191,7 +251,7 @@ final class InputFormatTest {
     @ValueSource(strings = {"UTF-8", "UTF-16"})
     void aRecordDoesNotWaitForTheNext(String encoding) throws IOException {
         assertThat(open(thenSilent("\n", encoding)).next()).isPresent();
-        assertThat(open(thenSilent("a\r", encoding)).next()).isPresent();
+        assertThat(open(thenSilent("a\r\n", encoding)).next()).isPresent();
         assertThat(open(thenSilent("[{\"value\":\"a\"}\n", encoding), JSON).next())
                 .isPresent();
     }
@@ -215,7 +275,7 @@ final class InputFormatTest {
                     .as("seed " + seed)
                     .isEqualTo(clean);
         }
-        assertThat(warnings.size()).isZero();
+        assertThat(warnings.toString(UTF_8).lines()).allMatch(line -> line.contains("has no line feed"));
     }
 
     /** The bytes of some of these are like those of a line end, or of a byte-order mark. */
@@ -238,7 +298,7 @@ final class InputFormatTest {
                         array ? oneOf(random, ",", ",\n") : "\n", array ? "[" : "", array ? "]" : ""));
     }
 
-    /** With blank lines, any line ends, marks where files were joined, and in any encoding. */
+    /** With blank lines, with LF and CRLF or with CR alone, with marks where files were joined, and in any encoding. */
     private static byte[] saved(String text, Random random) {
         Charset charset =
                 Charset.forName(oneOf(random, "UTF-8", "UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"));
@@ -246,9 +306,10 @@ final class InputFormatTest {
         String padded = oneOf(random, "", "\n") + text + oneOf(random, "", "\n", "\n\n");
         for (int i = 0; i < padded.length(); i++) {
             char c = padded.charAt(i);
-            saved.append(c == '\n' ? oneOf(random, "\n", "\r\n", "\r", "\r\n \t\r\n", "\n\uFEFF") : String.valueOf(c));
+            saved.append(c == '\n' ? oneOf(random, "\n", "\r\n", "\r\n \t\r\n", "\n\uFEFF") : String.valueOf(c));
         }
-        return saved.toString().getBytes(charset);
+        return (random.nextInt(4) == 0 ? saved.toString().replaceAll("\r?\n", "\r") : saved.toString())
+                .getBytes(charset);
     }
 
     private static String oneOf(Random random, String... choices) {
@@ -291,8 +352,9 @@ final class InputFormatTest {
         List<String> pairs = new ArrayList<>();
         for (Optional<ProducerRecord<byte[], byte[]>> next = source.next(); next.isPresent(); next = source.next()) {
             byte[] key = next.get().key();
+            byte[] value = next.get().value();
             pairs.add((key == null ? "null" : new String(key, UTF_8)) + "|"
-                    + new String(next.get().value(), UTF_8));
+                    + (value == null ? "null" : new String(value, UTF_8)));
         }
         return pairs;
     }

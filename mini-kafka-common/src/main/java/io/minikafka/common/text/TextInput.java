@@ -28,6 +28,7 @@ public final class TextInput extends InputStream {
 
     private final String name;
     private final InputStream in;
+    private final boolean keepsCarriageReturns;
 
     private Chunks chunks; // null until the first read
     private byte[] text = NONE;
@@ -48,8 +49,18 @@ public final class TextInput extends InputStream {
      * @param in is closed with this stream
      */
     public TextInput(String name, InputStream in) {
+        this(name, in, false);
+    }
+
+    private TextInput(String name, InputStream in, boolean keepsCarriageReturns) {
         this.name = name;
         this.in = in;
+        this.keepsCarriageReturns = keepsCarriageReturns;
+    }
+
+    /** The same for text in which a CR may be data. Each CR stays as it is, and only a line feed begins a new line. */
+    public static TextInput keepingCarriageReturns(String name, InputStream in) {
+        return new TextInput(name, in, true);
     }
 
     @Override
@@ -89,13 +100,15 @@ public final class TextInput extends InputStream {
         byte[] buffer = new byte[CHUNK_BYTES];
         int length = 0;
         int count = 0;
-        while (count >= 0 && length < buffer.length && !hasLineEnd(buffer, length - count, length)) {
+        boolean hasLine = false;
+        while (count >= 0 && length < buffer.length && (!hasLine || Encodings.isInDoubt(buffer, length))) {
             count = in.read(buffer, length, buffer.length - length);
+            hasLine |= hasLineEnd(buffer, length, length + count);
             length += Math.max(0, count);
         }
         byte[] head = Arrays.copyOf(buffer, length);
         InputStream rest = count < 0 ? InputStream.nullInputStream() : in; // a terminal reports its end once
-        Optional<Charset> wide = Encodings.of(name, head);
+        Optional<Charset> wide = Encodings.of(name, head, count < 0);
         if (wide.isPresent()) {
             chunks = decoded(new SequenceInputStream(new ByteArrayInputStream(head), rest), wide.get());
             return chunks.next();
@@ -139,10 +152,11 @@ public final class TextInput extends InputStream {
                 continue;
             }
             releaseHeld();
+            boolean endsLine = next == '\r' && !keepsCarriageReturns;
             if (next != '\n' || !afterCarriageReturn) {
-                text[limit++] = next == '\r' ? (byte) '\n' : next;
+                text[limit++] = endsLine ? (byte) '\n' : next;
             }
-            afterCarriageReturn = next == '\r';
+            afterCarriageReturn = endsLine;
             atLineStart = afterCarriageReturn || next == '\n';
         }
         ended = chunk.length == 0;

@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.admin.AdminConfig;
 import io.minikafka.cli.terminal.Terminals;
+import io.minikafka.common.serialization.StringSerializer;
+import io.minikafka.producer.MiniKafkaProducer;
+import io.minikafka.producer.ProducerRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -38,8 +42,12 @@ final class CommandConfigTest extends CliTestBase {
             SECURITY_PROTOCOL=SSL                        | did you mean security.protocol?
             security.protocolSSL                         | did you mean security.protocol?
             acks=1;\uFEFFsecurty.protocol=SSL            | did you mean security.protocol?
-            security.protocol=SSL;ssl.key.location=a     | remove it
-            tls=on                                       | remove it, or set security.protocol
+            security.protocl=SSL                         | did you mean security.protocol?
+            spring.kafka.security.protocol=SASL_SSL      | did you mean security.protocol?
+            tls=on                                       | did you mean security.protocol?
+            ssl.enabled=true                             | did you mean security.protocol?
+            pasword=a                                    | did you mean password?
+            isolation.levl=read_committed                | did you mean isolation.level?
             security.protocol=SSL;ssl.trustore.location= | did you mean ssl.truststore.location?
             """)
     void aNameThatMayBeAMistakeStopsTheCommandBeforeItWrites(String lines, String advice) throws IOException {
@@ -84,11 +92,35 @@ final class CommandConfigTest extends CliTestBase {
         assertThat(ran.err()).contains(names);
     }
 
-    @Test
-    void aSettingOfAnotherLibraryIsNamedIfTheFileSaysWhetherToUseTls() throws IOException {
-        Ran ran = runWith("security.protocol=PLAINTEXT\nschema.registry.url=x\n", "topics", "list");
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            client.id=till;schema.registry.url=x            | schema.registry.url
+            security.protocol=PLAINTEXT;group=billing       | group
+            security.protocol=PLAINTEXT;security.protocl=x  | security.protocl
+            clinet.id=till                                  | clinet.id
+            tls=off                                         | tls
+            """)
+    void anyOtherUnknownNameGetsAWarning(String lines, String name) throws IOException {
+        assertIgnores(runWith(lines.replace(';', '\n'), "topics", "list"), "topics list", name);
+    }
 
-        assertIgnores(ran, "topics list", "schema.registry.url");
+    @Test
+    void consumeObeysTheIsolationLevelOfTheFile() throws IOException {
+        create("isolated", 1);
+        Map<String, Object> settings = Map.of("bootstrap.servers", address(), "transactional.id", "isolated");
+        try (MiniKafkaProducer<String, String> producer =
+                new MiniKafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("isolated", "aborted"));
+            producer.flush();
+            producer.abortTransaction();
+        }
+
+        assertThat(ok(runWith("isolation.level=read_committed", "consume", "isolated"))
+                        .out())
+                .isEmpty();
+        assertThat(ok(run("consume", "isolated")).out()).isEqualTo("aborted\n");
     }
 
     @Test
@@ -103,7 +135,10 @@ final class CommandConfigTest extends CliTestBase {
                 .contains("ignoring bootstrap.servers", "--bootstrap-server is " + address());
         assertThat(runWith("request.timeout.ms=20s", "topics", "list").err())
                 .contains("ignoring request.timeout.ms", "--timeout");
-        assertIgnores(runWith("isolation.level=x", "consume", "overruled"), "consume", "isolation.level");
+        assertIgnores(
+                runWith("isolation.level=x", "consume", "overruled", "--isolation-level", "read_committed"),
+                "consume",
+                "isolation.level");
         ok(runWith("bootstrap.servers=" + address(), "topics", "list"));
     }
 

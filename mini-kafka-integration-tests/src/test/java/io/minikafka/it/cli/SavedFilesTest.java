@@ -17,6 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Files as editors and shells save them, through the commands that take them. */
 final class SavedFilesTest extends CliTestBase {
@@ -50,6 +52,37 @@ final class SavedFilesTest extends CliTestBase {
                 2,
                 "produce: " + unmarked + " looks like UTF-16 without a byte-order mark");
         assertThat(ok(run("topics", "list")).out()).doesNotContain("checked");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            max.message.bytes=200                 | {"key":"k","value":"LONG"}                       | line 2: the record takes
+            cleanup.policy=compact                | {"value":"v"}                                    | line 2 has no key
+            message.timestamp.after.max.ms=1000   | {"key":"k","value":"v","timestamp":99999999999999} | line 2 has the timestamp
+            message.timestamp.before.max.ms=60000 | {"key":"k","value":"v","timestamp":5}            | line 2 has the timestamp
+            """)
+    void aFileWithARecordThatTheTopicWouldRefuseWritesNothing(String config, String line, String said)
+            throws IOException {
+        String topic = config.substring(0, config.indexOf('='));
+        ok(run("topics", "create", topic, "-c", config));
+        String good = "{\"key\":\"k\",\"value\":\"good\"}\n";
+        String file = saved(good + line.replace("LONG", "x".repeat(200)) + "\n" + good, UTF_8);
+
+        Ran ran = run("produce", topic, "--json", "-F", file, "--set", "batch.size=0");
+
+        assertFails(ran, 1, "produce: " + said);
+        assertThat(ran.err()).contains("nothing was written");
+        assertThat(ok(run("consume", topic)).out()).isEmpty();
+    }
+
+    @Test
+    void batchesAreNoLargerThanTheTopicAllows() throws IOException {
+        ok(run("topics", "create", "small-batches", "-c", "max.message.bytes=200"));
+        String lines = "a short line\n".repeat(200);
+
+        ok(run("produce", "small-batches", "-F", saved(lines, UTF_8)));
+
+        assertThat(ok(run("consume", "small-batches")).out()).isEqualTo(lines);
     }
 
     @Test

@@ -1,0 +1,51 @@
+package io.minikafka.cli.records;
+
+import io.minikafka.common.text.TextInput;
+import io.minikafka.common.text.UserText;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Arrays;
+
+/**
+ * The lines of a text, which end with LF or CRLF. A lone CR is data, as in progress logs and HL7 messages. It ends a line only in
+ * an input without any line feed, which is known when that input has ended.
+ */
+final class TextLines implements Lines {
+    private static final byte[] CARRIAGE_RETURN = {'\r'};
+
+    private final String name;
+    private final InputWarnings warnings;
+    private LineReader reader;
+
+    TextLines(String name, InputStream bytes, InputWarnings warnings) {
+        this.name = name;
+        this.warnings = warnings;
+        this.reader = new LineReader(TextInput.keepingCarriageReturns(name, bytes), RecordSource.MAX_BYTES);
+    }
+
+    @Override
+    public byte[] next() throws IOException {
+        byte[] line = reader.next();
+        if (line == null) {
+            return null;
+        }
+        if (!reader.hadLineFeed() && reader.lineNumber() == 1 && ByteSearch.indexOf(line, CARRIAGE_RETURN) >= 0) {
+            warnings.tell(name, "has no line feed, so each carriage return ends a line; --raw keeps them", "");
+            reader = new LineReader(new TextInput(name, new ByteArrayInputStream(line)), RecordSource.MAX_BYTES);
+            return next();
+        }
+        if (!UserText.isUtf8Text(line)) {
+            warnings.tell(
+                    new RecordSource.Place("line", lineNumber()),
+                    "is not text in UTF-8, and is not converted; save text as UTF-8, or use --raw for binary data");
+        }
+        boolean endsWithCrlf = reader.hadLineFeed() && line.length > 0 && line[line.length - 1] == '\r';
+        return endsWithCrlf ? Arrays.copyOf(line, line.length - 1) : line;
+    }
+
+    @Override
+    public long lineNumber() {
+        return reader.lineNumber();
+    }
+}
