@@ -8,6 +8,7 @@ import io.minikafka.broker.group.GroupFeatures;
 import io.minikafka.broker.group.GroupLag;
 import io.minikafka.broker.group.LeaderLag;
 import io.minikafka.broker.group.LeaderOffsets;
+import io.minikafka.broker.group.LogEnds;
 import io.minikafka.broker.handler.GroupHandlers;
 import io.minikafka.broker.handler.HistoryHandler;
 import io.minikafka.broker.metadata.MetadataStore;
@@ -20,12 +21,15 @@ import io.minikafka.broker.security.Access;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FolderFeature;
 import io.minikafka.broker.topic.GroupSettings;
+import io.minikafka.broker.topic.LostRecords;
 import io.minikafka.broker.topic.OffsetTimestamps;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
+import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.Fetch;
 import io.netty.util.concurrent.EventExecutor;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -41,6 +45,15 @@ final class GroupStart {
     private final PartitionLeaders leaders;
     private final TopicRegistry registry;
     private CompletableFuture<Void> loaded; // null before the coordinator is built
+
+    private record Ends(TopicRegistry registry, Map<TopicPartition, Long> afterLoss) implements LogEnds {
+        @Override
+        public Fetch.Offsets offsets(TopicPartition partition) {
+            return registry.find(Access.BROKER, AclOperation.READ, partition.topic(), partition.partition())
+                    .map(Partition::offsets)
+                    .orElse(new Fetch.Offsets(0, 0, 0));
+        }
+    }
 
     GroupStart(StartContext context, MetadataStore metadata, PartitionLeaders leaders, TopicRegistry registry) {
         this.context = context;
@@ -67,9 +80,9 @@ final class GroupStart {
                         "Groups cannot be written. Their members go on reading, but new members and commits of offsets"
                                 + " have to wait",
                         (key, value) -> GroupFeatures.of(key, value).ifPresent(format)),
-                partition -> registry.find(Access.BROKER, AclOperation.READ, partition.topic(), partition.partition())
-                        .map(Partition::offsets)
-                        .orElse(new Fetch.Offsets(0, 0, 0)),
+                new Ends(
+                        registry,
+                        metadata.isCluster() ? Map.of() : LostRecords.ends(registry, folder.lostLastWrites())),
                 new CoordinatorClock(context.clock, context.ageClock, owner),
                 owner,
                 () -> UUID.randomUUID().toString());

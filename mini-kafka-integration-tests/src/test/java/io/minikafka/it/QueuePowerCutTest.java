@@ -1,6 +1,7 @@
 package io.minikafka.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.broker.disk.PowerLossDisk;
@@ -20,6 +21,8 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** After a power cut, a single broker gives the offsets of lost records to new ones. Their leader epoch tells them apart. */
 @Tag("slow")
@@ -31,6 +34,7 @@ final class QueuePowerCutTest extends BrokerTestBase {
     private PowerLossDisk disk;
     private RawClient client;
     private int lives;
+    private String flushPolicy = "commit";
 
     @BeforeEach
     void startOnANewDisk() throws IOException {
@@ -73,6 +77,86 @@ final class QueuePowerCutTest extends BrokerTestBase {
         assertThat(QueueCalls.receive(client, "mailers", RECORDS).keySet()).containsExactlyElementsOf(written);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"'latest'", "{offset:20}"})
+    void aResetSkipsNoNewRecordAtTheOffsetOfALostOne(String to) throws IOException {
+        write("old");
+        reset("share:true,groupId:'mailers'", to);
+
+        loseRecords();
+        List<String> written = write("new");
+
+        assertThat(QueueCalls.receive(client, "mailers", RECORDS).keySet()).containsExactlyElementsOf(written);
+    }
+
+    @Test
+    void theFirstStartOfAQueueIsOnTheDiskBeforeAWorkerGetsAResponse() throws IOException {
+        syncOnlyJobs();
+        client.call("receive", "{group:'mailers',topics:['jobs'],maxWaitMs:0}").result();
+        List<String> written = write("new");
+
+        loseAllThatIsNotSynced();
+
+        assertThat(QueueCalls.receive(client, "mailers", RECORDS).keySet()).containsExactlyElementsOf(written);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aConfirmedResetIsOnTheDisk(boolean isQueue) throws IOException {
+        syncOnlyJobs();
+        write("old");
+        reset("share:" + isQueue + ",groupId:'mailers'", "{offset:5}");
+
+        loseAllThatIsNotSynced();
+
+        if (isQueue) {
+            assertThat(QueueCalls.receive(client, "mailers", 1)).containsOnlyKeys("old5");
+        } else {
+            assertThat(committed("mailers")).isEqualTo(5);
+        }
+    }
+
+    @Test
+    void aDeadRecordIsFinishedOnlyWhenItsDeadLetterIsOnTheDisk() throws IOException {
+        createTopic(client, "dead", 1, "{'flush.policy':'os','errors.deadletterqueue.group.enable':'true'}");
+        useQueues();
+        client.call("alterConfigs", "{groups:[{name:'mailers',set:{'errors.deadletterqueue.topic.name':'dead'}}]}")
+                .result();
+        write("old");
+        String receipt = QueueCalls.receive(client, "mailers", 1).get("old0");
+        client.call("acknowledge", "{group:'mailers',reject:['" + receipt + "']}")
+                .result();
+        await().pollInSameThread()
+                .until(() -> client.call("describeQueues", "{groups:['mailers']}")
+                                .result()
+                                .findPath("startOffset")
+                                .asInt()
+                        == 1);
+
+        loseAllThatIsNotSynced();
+
+        assertThat(values(fetchJson(client, "dead", 0, 0))).startsWith("old0");
+    }
+
+    @Test
+    void anOffsetThatIsCommittedBeyondTheRemainingRecordsGoesBackToTheFirstNewOne() throws IOException {
+        write("old");
+        for (String group : List.of("ahead:20", "behind:0")) {
+            String commit = "{groupId:'%s',partitions:[{topic:'jobs',partition:0,offset:%s}]}";
+            client.call("offsetCommit", commit.formatted((Object[]) group.split(":", -1)))
+                    .result();
+        }
+
+        long kept = loseRecords();
+        write("new");
+
+        assertThat(committed("ahead")).isEqualTo(kept);
+        assertThat(committed("behind")).isZero();
+        stop();
+        startAgain();
+        assertThat(committed("ahead")).isEqualTo(kept);
+    }
+
     @Test
     void kafkasConsumerGoesOnWithTheFirstNewRecord() throws Exception {
         useQueues();
@@ -113,6 +197,37 @@ final class QueuePowerCutTest extends BrokerTestBase {
 
         assertThat(epoch()).isZero();
         assertThat(data().resolve("meta.json")).content().contains("\"formatVersion\" : 1,");
+    }
+
+    private void reset(String group, String to) throws IOException {
+        JsonNode moved = client.call(
+                        "alterOffsets", "{" + group + ",partitions:[{topic:'jobs',partition:0,to:" + to + "}]}")
+                .result();
+        assertThat(moved.findValues("error")).isEmpty();
+    }
+
+    private long committed(String group) {
+        return await().pollInSameThread()
+                .until(
+                        () -> client.call("offsetFetch", "{groupId:'" + group + "'}")
+                                .envelope(),
+                        response -> response.has("result"))
+                .at("/result/partitions/0/offset")
+                .asLong(-1);
+    }
+
+    /** From now on records are synced at once, and the state of groups is not. */
+    private void syncOnlyJobs() throws IOException {
+        client.call("alterConfigs", "{topics:[{name:'jobs',set:{'flush.policy':'commit'}}]}")
+                .result();
+        stop();
+        flushPolicy = "os";
+        startAgain();
+        committed("any"); // the groups are loaded
+    }
+
+    private void loseAllThatIsNotSynced() throws IOException {
+        reboot(disk.cutToSynced(folder.resolve("life" + ++lives)));
     }
 
     private KafkaConsumer<String, String> consumer() {
@@ -170,9 +285,13 @@ final class QueuePowerCutTest extends BrokerTestBase {
         startAgain();
     }
 
-    /** The state of groups is synced at once, and records are not. */
+    /** At first, the state of groups is synced at once, and records are not. */
     private void startAgain() throws IOException {
-        start(disk, "data.dir=" + data(), "log.flush.policy=commit", "log.flush.offset.checkpoint.interval.ms=3600000");
+        start(
+                disk,
+                "data.dir=" + data(),
+                "log.flush.policy=" + flushPolicy,
+                "log.flush.offset.checkpoint.interval.ms=3600000");
         client = connect();
     }
 }

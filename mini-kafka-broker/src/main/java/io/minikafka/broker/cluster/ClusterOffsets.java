@@ -26,6 +26,7 @@ public record ClusterOffsets(PartitionLeaders leaders, Peers peers) implements L
     }
 
     private CompletableFuture<OffsetMove> find(AlterOffsets.Partition asked, int leader) {
+        int epoch = leaders.leaderEpoch(asked.partition);
         CompletableFuture<ListOffsets.Found> start = ask(leader, asked.partition, ListOffsets.EARLIEST);
         CompletableFuture<ListOffsets.Found> end = ask(leader, asked.partition, ListOffsets.LATEST);
         CompletableFuture<Long> value = switch (asked.to.kind) {
@@ -41,7 +42,13 @@ public record ClusterOffsets(PartitionLeaders leaders, Peers peers) implements L
         return start.thenCombine(
                         end,
                         (first, last) -> value.thenApply(offset -> new OffsetMove(
-                                asked.partition, first.topicId.orElseThrow(), first.offset, last.offset, how, offset)))
+                                asked.partition,
+                                first.topicId.orElseThrow(),
+                                epoch,
+                                first.offset,
+                                last.offset,
+                                how,
+                                offset)))
                 .thenCompose(move -> move);
     }
 

@@ -106,6 +106,8 @@ public final class InternalTopicLogs implements InternalTopic {
         private long nextOffset; // to replay
         private int lastEpoch = RecordBatch.NO_LEADER_EPOCH; // of what was replayed
         private boolean damaged;
+        private CompletableFuture<Void>
+                synced; // null unless responses wait for an fsync that the flush policy does not demand
 
         Log(Partition partition, int leaderEpoch) {
             this.partition = partition;
@@ -196,8 +198,18 @@ public final class InternalTopicLogs implements InternalTopic {
         }
 
         @Override
+        public void sync() {
+            synced = partition.log().syncNow();
+        }
+
+        @Override
         public CompletableFuture<Void> settled() {
-            return role.whenCommitted(partition.log().logEndOffset()).handle((committed, failure) -> {
+            CompletableFuture<Void> safe = role.whenCommitted(partition.log().logEndOffset());
+            if (synced != null) {
+                safe = CompletableFuture.allOf(safe, synced);
+                synced = synced.isDone() ? null : synced;
+            }
+            return safe.handle((committed, failure) -> {
                 if (failure != null) {
                     throw ofCoordinator(BrokerException.of(failure));
                 }

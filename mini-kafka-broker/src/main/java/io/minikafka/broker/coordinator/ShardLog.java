@@ -32,6 +32,9 @@ public interface ShardLog {
      */
     CompletableFuture<Void> settled();
 
+    /** Makes {@link #settled} also wait until the records appended so far are on this broker's disk, whatever the flush policy. */
+    default void sync() {}
+
     /** The epoch in which this broker leads the partition, as long as the shard is loaded. */
     int leaderEpoch();
 

@@ -9,6 +9,11 @@ package io.minikafka.broker.group;
  * @param metadata any text of the application
  */
 record CommittedOffset(String topicId, long offset, int leaderEpoch, String metadata, long commitTimeMs) {
+    /** The epoch of the record before that offset is not known. */
+    CommittedOffset movedTo(long newOffset) {
+        return new CommittedOffset(topicId, newOffset, -1, metadata, commitTimeMs);
+    }
+
     CommittedOffset at(long timeMs) {
         return new CommittedOffset(topicId, offset, leaderEpoch, metadata, timeMs);
     }

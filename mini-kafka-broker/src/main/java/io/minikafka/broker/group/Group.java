@@ -5,6 +5,7 @@ import io.minikafka.broker.group.classic.ClassicMembers;
 import io.minikafka.broker.group.classic.ConsumerProtocol;
 import io.minikafka.broker.group.classic.JoinGroup;
 import io.minikafka.broker.group.classic.JoinedGroup;
+import io.minikafka.common.Redrive;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.AlterOffsets;
 import io.minikafka.common.api.ConsumerGroupHeartbeat;
@@ -243,6 +244,7 @@ final class Group {
         }
         commit(new OffsetCommit.Request(id, "", -1, commits));
         if (!commits.isEmpty()) {
+            context.log().sync();
             journal.log().happened(commits.size() + " offsets were moved by hand");
         }
         return moved;
@@ -304,6 +306,9 @@ final class Group {
      */
     boolean expire(int most) {
         if (isShareGroup() || members.size() > 0 || !offsets.pending().isEmpty() || isEmptySinceUnknown()) {
+            return false;
+        }
+        if (id.endsWith(Redrive.SUFFIX) && offsets.size() > 0) {
             return false;
         }
         long lastMs = context.clock().ageMillis()

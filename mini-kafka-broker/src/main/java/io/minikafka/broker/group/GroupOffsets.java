@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -173,6 +174,35 @@ final class GroupOffsets {
             pending.put(producerId, transaction);
         }
         return result;
+    }
+
+    /**
+     * Moves commits that are beyond these ends of logs back to them, or the group would skip the new records at the offsets of
+     * lost ones. Returns how many it has moved. They stay moved even if that cannot be written.
+     */
+    int moveBackTo(Map<TopicPartition, Long> ends) {
+        List<StateRecord> records = new ArrayList<>();
+        moveBack(offsets, ends, (partition, moved) -> records.add(GroupRecords.offset(groupId, partition, moved)));
+        pending.forEach((producerId, transaction) -> moveBack(
+                transaction.offsets(),
+                ends,
+                (partition, moved) -> records.add(GroupRecords.pendingOffset(
+                        groupId, producerId, transaction.producerEpoch(), partition, moved))));
+        context.write(records);
+        return records.size();
+    }
+
+    private static void moveBack(
+            Map<TopicPartition, CommittedOffset> commits,
+            Map<TopicPartition, Long> ends,
+            BiConsumer<TopicPartition, CommittedOffset> moved) {
+        for (Map.Entry<TopicPartition, CommittedOffset> commit : commits.entrySet()) {
+            long end = ends.getOrDefault(commit.getKey(), Long.MAX_VALUE);
+            if (commit.getValue().offset() > end) {
+                commit.setValue(commit.getValue().movedTo(end));
+                moved.accept(commit.getKey(), commit.getValue());
+            }
+        }
     }
 
     /** The transactions that commit offsets when they end, by producer id. */

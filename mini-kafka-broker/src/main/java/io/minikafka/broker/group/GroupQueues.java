@@ -144,7 +144,12 @@ final class GroupQueues {
                     .filter(queue -> accepts(queue, write, changes))
                     .isPresent());
         }
+        boolean begins = changes.keySet().stream()
+                .anyMatch(queue -> !queue.state.head().position().hasBegun());
         store(changes);
+        if (begins) {
+            context.log().sync(); // if this start were lost, the next one would skip the records that have come since
+        }
         return new QueueStore.Written(stored, memory.isFull());
     }
 
@@ -165,13 +170,14 @@ final class GroupQueues {
     }
 
     /** Forgets all unfinished records of these partitions. Their leaders are refused when they write next. */
-    void reset(Map<TopicIdPartition, Long> offsets, String host) {
+    void reset(Map<TopicIdPartition, Position> positions, String host) {
         Map<GroupQueue, StoredQueue.Change> changes = new LinkedHashMap<>();
-        offsets.forEach((id, offset) -> {
+        positions.forEach((id, position) -> {
             GroupQueue queue = findOrAdd(id, host);
-            changes.put(queue, queue.state.reset(Position.at(offset)));
+            changes.put(queue, queue.state.reset(position));
         });
         store(changes);
+        context.log().sync();
         changes.keySet().forEach(queue -> queue.report = Optional.empty());
     }
 

@@ -92,6 +92,27 @@ final class GroupShard implements CoordinatorShard {
         } catch (BrokerException e) {
             LOG.warn("group {}: the records of its dropped members could not be removed: {}", id, e.getMessage());
         }
+        if (!context.logEnds().afterLoss().isEmpty()) {
+            moveBackAfterLoss(groups.get(id));
+        }
+    }
+
+    private void moveBackAfterLoss(Group group) {
+        try {
+            int moved = group.offsets().moveBackTo(context.logEnds().afterLoss());
+            if (moved > 0) {
+                context.log().sync();
+                LOG.warn(
+                        "group {}: {} offsets were moved back to the end of logs that have lost records",
+                        group.id(),
+                        moved);
+            }
+        } catch (BrokerException e) {
+            LOG.warn(
+                    "group {}: offsets were moved back to the end of logs that have lost records, but that is not stored: {}",
+                    group.id(),
+                    e.getMessage());
+        }
     }
 
     Collection<Group> all() {

@@ -8,11 +8,14 @@ import io.minikafka.common.error.ErrorCode;
  * A change of a committed offset by an administrator. The result stays within the log.
  *
  * @param topicId of the partition's topic
+ * @param leaderEpoch of the partition, read before {@code logEnd}. If the log loses records, a later epoch gives their offsets to
+ *     new ones
  * @param logStart the lowest result
  * @param logEnd the highest result
  * @param how the meaning of {@code value}
  */
-public record OffsetMove(TopicPartition partition, String topicId, long logStart, long logEnd, How how, long value) {
+public record OffsetMove(
+        TopicPartition partition, String topicId, int leaderEpoch, long logStart, long logEnd, How how, long value) {
     public enum How {
         /** To the offset {@code value}. */
         TO,

@@ -95,15 +95,16 @@ public final class ShareGroups implements QueueStore {
     List<AlterOffsets.Moved> move(Group group, String host, boolean dryRun, List<OffsetMove> moves) {
         group.requireShareGroupOrNew();
         group.checkEmpty("its offsets can be moved when all of them have left");
-        Map<TopicIdPartition, Long> offsets = new LinkedHashMap<>();
+        Map<TopicIdPartition, Position> offsets = new LinkedHashMap<>();
         List<AlterOffsets.Moved> moved = new ArrayList<>();
         for (OffsetMove move : moves) {
             TopicIdPartition id = new TopicIdPartition(move.partition(), move.topicId());
             long start = group.isShareGroup() ? group.queues().position(id).start() : -1;
             try {
                 GroupQueues.requireTopic(groups.topics(), id);
-                offsets.put(id, move.from(start));
-                moved.add(new AlterOffsets.Moved(id.partition, start, offsets.get(id), Optional.empty()));
+                long offset = move.from(start);
+                offsets.put(id, Position.at(offset, move.leaderEpoch()));
+                moved.add(new AlterOffsets.Moved(id.partition, start, offset, Optional.empty()));
             } catch (BrokerException e) {
                 moved.add(new AlterOffsets.Moved(id.partition, start, -1, Optional.of(RpcError.of(e))));
             }

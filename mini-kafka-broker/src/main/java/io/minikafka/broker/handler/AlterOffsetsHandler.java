@@ -97,8 +97,9 @@ public final class AlterOffsetsHandler implements Handler<AlterOffsets.Request, 
 
     private OffsetMove move(Access access, AlterOffsets.Partition asked, OffsetSearch search) {
         Partition partition = lookup.partition(access, AclOperation.READ, asked.partition, Optional.empty());
+        int epoch = partition.leaderEpoch();
         long logStart = partition.logStartOffset();
-        long logEnd = partition.highWatermark();
+        long logEnd = partition.latestOffset(IsolationLevel.READ_UNCOMMITTED);
         OffsetMove.How how = asked.to.kind == AlterOffsets.To.Kind.SHIFT ? OffsetMove.How.BY : OffsetMove.How.TO;
         long value = switch (asked.to.kind) {
             case EARLIEST -> logStart;
@@ -109,7 +110,7 @@ public final class AlterOffsetsHandler implements Handler<AlterOffsets.Request, 
                         .orElse(logEnd);
             case OFFSET, SHIFT -> asked.to.value;
         };
-        return new OffsetMove(partition.id(), partition.topicId(), logStart, logEnd, how, value);
+        return new OffsetMove(partition.id(), partition.topicId(), epoch, logStart, logEnd, how, value);
     }
 
     /** Merges the refused elements with the others, in the order of the request. */

@@ -431,7 +431,12 @@ public final class PartitionLog implements AutoCloseable {
         return scheduler.whenDurable(offset);
     }
 
-    /** The same, but completes when {@link #storedOffset} has reached {@code offset}, the end of an append. */
+    /** Syncs all records that are appended, whatever the flush policy. Completes as {@link #whenDurable} does. */
+    public CompletableFuture<Void> syncNow() {
+        return scheduler.syncNow();
+    }
+
+    /** Like {@link #whenDurable}, but completes when {@link #storedOffset} has reached {@code offset}, the end of an append. */
     public CompletableFuture<Void> whenStored(long offset) {
         return scheduler.whenStored(offset);
     }

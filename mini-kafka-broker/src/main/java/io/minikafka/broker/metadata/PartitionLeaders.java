@@ -60,6 +60,15 @@ public final class PartitionLeaders {
         return leader.isPresent() && leader.getAsInt() == brokerId;
     }
 
+    /** The current leader epoch of a partition in a cluster; -1 if there is no such partition. */
+    public int leaderEpoch(TopicPartition partition) {
+        return metadata.image()
+                .topic(partition.topic())
+                .filter(topic -> partition.partition() < topic.partitionCount())
+                .map(topic -> topic.replicas().get(partition.partition()).leaderEpoch())
+                .orElse(-1);
+    }
+
     /** The epoch of the last leader that was elected without all committed records; -1 if there was none. */
     public int lossyEpoch(TopicPartition partition) {
         return metadata.image()

@@ -16,7 +16,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Writes to the partitions that this broker leads. */
+/**
+ * Writes to the partitions that this broker leads, and syncs them: the original of a dead letter is deleted next, and a power cut
+ * must not take both.
+ */
 public record LocalAppender(TopicRegistry registry, BatchWriter writer, ScheduledExecutorService timers)
         implements Appender {
     @Override
@@ -28,12 +31,13 @@ public record LocalAppender(TopicRegistry registry, BatchWriter writer, Schedule
         long last = writer.write(Runnable::run, partition, batch, writer.newBudget())
                 .appended()
                 .lastOffset();
-        CompletableFuture<Void> committed = role.whenCommitted(last + 1);
+        CompletableFuture<Void> committed = CompletableFuture.allOf(
+                role.whenCommitted(last + 1), partition.log().syncNow());
         Future<?> timer = timers.schedule(
                 () -> committed.completeExceptionally(BrokerException.ofElement(
                         ErrorCode.REQUEST_TIMED_OUT,
-                        "not all replicas in sync of " + id.partition + " have the record after " + TIMEOUT_MS
-                                + " ms")),
+                        "the record is not on the disk and on all replicas in sync of " + id.partition + " after "
+                                + TIMEOUT_MS + " ms")),
                 TIMEOUT_MS,
                 TimeUnit.MILLISECONDS);
         return committed.whenComplete((safe, failure) -> timer.cancel(false));

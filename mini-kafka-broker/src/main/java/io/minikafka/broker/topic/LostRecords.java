@@ -40,6 +40,19 @@ public final class LostRecords {
         }
     }
 
+    /** The ends of the logs that may have lost records. Called at the start, before anybody writes. */
+    public static Map<TopicPartition, Long> ends(TopicRegistry registry, boolean afterPowerCut) {
+        Map<TopicPartition, Long> ends = new HashMap<>();
+        for (Partition partition : registry.partitions()) {
+            boolean mayHaveLost = afterPowerCut || registry.loss(partition.id()).isPresent();
+            // A log that is out of service looks empty, and a mirror copies the same records again.
+            if (mayHaveLost && !partition.isOutOfService() && !partition.isMirrored()) {
+                ends.put(partition.id(), partition.log().logEndOffset());
+            }
+        }
+        return ends;
+    }
+
     private static int latestEpoch(TopicImage topic, LogManager logs) {
         int latest = 0;
         for (TopicPartition id : topic.partitions()) {

@@ -100,9 +100,16 @@ public final class PowerLossDisk implements FileSystem {
      * be in then, as a disk of its own in the folder {@code target}, which must not be there yet.
      */
     public synchronized PowerLossDisk cut(Path target) {
+        return cut(target, Survival.any(random), Survival.any(random));
+    }
+
+    /** The same, but only what was synced survives. */
+    public synchronized PowerLossDisk cutToSynced(Path target) {
+        return cut(target, Survival.NOTHING, Survival.NOTHING);
+    }
+
+    private PowerLossDisk cut(Path target, Survival ofNames, Survival ofContents) {
         cut = true;
-        Survival ofNames = Survival.any(random);
-        Survival ofContents = Survival.any(random);
         try {
             leave(names, target, ofNames, ofContents);
         } catch (IOException e) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minikafka.broker.health.PeriodicTasks;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.OffsetCommit;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -348,5 +350,24 @@ final class OffsetsExpiryTest {
         harness.coordinator
                 .commit(Access.BROKER, new OffsetCommit.Request(group, "", -1, List.of(element)))
                 .join();
+    }
+
+    @Test
+    void thePositionOfARedriveLastsAsLongAsItsTopic() {
+        OffsetCommit.Partition position = new OffsetCommit.Partition(order(0), Optional.empty(), 2, "");
+        harness.commit(new OffsetCommit.Request("pay.redrive", "", -1, List.of(position)));
+        Supplier<DescribeGroups.Group> described = () -> harness.coordinator
+                .describe(Access.BROKER, new DescribeGroups.Request(List.of("pay.redrive")))
+                .join()
+                .groups
+                .get(0);
+
+        harness.restartAfterMs(MONTH_MS);
+        harness.clock.advanceMs(MONTH_MS);
+        assertThat(described.get().partitions).singleElement().matches(partition -> partition.committedOffset == 2);
+
+        harness.deleteTopic("orders");
+        harness.clock.advanceMs(CHECK_MS);
+        assertThat(described.get().state).isEqualTo("dead");
     }
 }

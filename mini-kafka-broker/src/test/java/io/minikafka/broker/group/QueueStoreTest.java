@@ -125,7 +125,7 @@ final class QueueStoreTest {
     }
 
     private AlterOffsets.Moved alter(OffsetMove.How how, long value, boolean dryRun) {
-        OffsetMove move = new OffsetMove(order(0), id(0).topicId, 0, 100, how, value);
+        OffsetMove move = new OffsetMove(order(0), id(0).topicId, 4, 0, 100, how, value);
         return outcome(shares().alterOffsets(Access.BROKER, GROUP, dryRun, List.of(move)))
                 .get(0);
     }
@@ -311,7 +311,7 @@ final class QueueStoreTest {
 
         assertThat(List.of(moved.oldOffset, moved.offset)).containsExactly(17L, 30L);
         assertThat(write(change(0, owner, 2, SOME))).containsExactly(false);
-        assertThat(load(0).head().position()).isEqualTo(Position.at(30));
+        assertThat(load(0).head().position()).isEqualTo(Position.at(30, 4));
         assertThat(load(0).pages()).isEmpty();
     }
 

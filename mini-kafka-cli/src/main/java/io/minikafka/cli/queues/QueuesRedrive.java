@@ -9,6 +9,7 @@ import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.ConsumerGroupMetadata;
 import io.minikafka.common.QueueHeaders;
+import io.minikafka.common.Redrive;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -104,7 +105,7 @@ public final class QueuesRedrive implements Callable<Integer> {
 
     /** The consumer group and transactional id with which a queue is redriven. */
     static String idOf(String groupId) {
-        return groupId + ".redrive";
+        return groupId + Redrive.SUFFIX;
     }
 
     private Map<String, String> consumerSettings() {

@@ -91,4 +91,27 @@ final class QueueFailoverTest {
         assertThat(queue.receive(9)).hasToString("[behind#1]");
         queue.awaitDescribed("held:2", "lag:2");
     }
+
+    @Test
+    void aResetSkipsNoNewRecordAfterAnUncleanElection() throws IOException {
+        try (TestQueue lossy = cluster.queue("lossy")) {
+            lossy.create(
+                    "replicationFactor:2,replicas:[{brokers:[" + cluster.leader + "," + cluster.third + "]}]",
+                    "'unclean.leader.election.enable':'true','min.insync.replicas':'1'",
+                    "");
+            eventually(() -> lossy.produce("kept"));
+            cluster.brokers.stop(cluster.third);
+            eventually(() -> lossy.produce("lost", "lost"));
+            lossy.moveTo(cluster.brokers.broker(cluster.coordinator).address());
+            eventually(() -> lossy.call(
+                    "alterOffsets", "{share:true,groupId:'$',partitions:[{topic:'$',partition:0,to:'latest'}]}"));
+
+            cluster.brokers.stop(cluster.leader);
+            cluster.brokers.start(cluster.third);
+            lossy.moveTo(cluster.brokers.broker(cluster.third).address());
+            eventually(() -> lossy.produce("a", "b", "c"));
+
+            assertThat(lossy.receive(9)).hasToString("[a#1, b#1, c#1]");
+        }
+    }
 }

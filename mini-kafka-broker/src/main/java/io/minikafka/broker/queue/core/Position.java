@@ -5,15 +5,22 @@ package io.minikafka.broker.queue.core;
  *
  * @param start the oldest unfinished record, or {@code next} if there is none
  * @param next the first new record
- * @param epoch the leader epoch of the record before {@code next}; -1 if it is not known
+ * @param epoch the leader epoch of the record before {@code next}, or a later one in which the log still had that record; -1 if it
+ *     is not known
  * @param unfinished how many records the pages have
  */
 public record Position(long start, long next, int epoch, long unfinished) {
     /** No leader has applied {@code share.auto.offset.reset} yet. */
     public static final Position NOT_BEGUN = at(-1);
 
+    /** Only for offsets that no lost record can be before; others need their epoch. */
     public static Position at(long offset) {
-        return new Position(offset, offset, -1, 0);
+        return at(offset, -1);
+    }
+
+    /** For an offset before which the log had all records in {@code leaderEpoch}. */
+    public static Position at(long offset, int leaderEpoch) {
+        return new Position(offset, offset, leaderEpoch, 0);
     }
 
     public boolean hasBegun() {
