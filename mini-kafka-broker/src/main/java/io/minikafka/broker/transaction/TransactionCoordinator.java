@@ -31,7 +31,7 @@ import java.util.function.Supplier;
  * says is as safe as the flush policy of {@code __transaction_state} demands.
  */
 public final class TransactionCoordinator implements TransactionEntry {
-    private static final int MAX_ID_CHARS = 1_000;
+    static final int MAX_ID_CHARS = 1_000;
     private static final int INIT_WAIT_MS = 5_000;
     private static final int WAIT_MS = 100;
 
@@ -123,10 +123,12 @@ public final class TransactionCoordinator implements TransactionEntry {
                     "transactionalId has " + sender.transactionalId().length() + " characters; allowed: 1 to "
                             + MAX_ID_CHARS + ", not all blank and no control characters"));
         }
-        Rule rule = (known, at) -> rules.initProducerId(known, sender, timeoutMs, at);
-        return isUsed()
-                ? request(access, sender.transactionalId(), INIT_WAIT_MS, rule)
-                : beginUse().thenCompose(begun -> request(access, sender.transactionalId(), INIT_WAIT_MS, rule));
+        Supplier<CompletableFuture<ProducerIdAndEpoch>> init = () -> runtime.call(
+                access,
+                sender.transactionalId(),
+                shard -> shard.initProducerId(sender, timeoutMs, INIT_WAIT_MS),
+                () -> {});
+        return isUsed() ? init.get() : beginUse().thenCompose(begun -> init.get());
     }
 
     /**

@@ -7,12 +7,12 @@ import io.minikafka.broker.coordinator.StateRecord;
 import io.minikafka.broker.health.OncePerMinute;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,24 +25,22 @@ final class TransactionExpiry {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionExpiry.class);
     private static final long INTERVAL_NANOS = TimeUnit.HOURS.toNanos(1);
 
-    /** If no id is idle, one whose transaction has been open for this time makes room. */
-    private static final long LONG_OPEN_MS = 30_000;
-
     /** The number of ids that one step removes. Other tasks run before the next step. */
     private static final int STEP = 1_000;
 
-    /** A longer id counts as several, because it takes as much heap. */
-    private static final int CHARS_OF_ONE = 200;
+    /** What the longest id counts for. A table with less room than this may have evicted one. */
+    private static final int MAX_SIZE_OF_ONE = IdleIds.sizeOf("x".repeat(TransactionCoordinator.MAX_ID_CHARS));
 
     private final TransactionConfig config;
     private final CoordinatorClock clock;
     private final ShardLog log;
     private final Map<String, TransactionalId> ids;
     private final IdsByProducer byProducer;
-    private final IdleIds idle = new IdleIds();
+    private final IdleIds idle;
     private final DeadlineTimer timer;
     private final OncePerMinute removals = new OncePerMinute(); // clients choose their ids
     private int size; // of all ids
+    private boolean hasEvicted; // perhaps, and an id that would not have expired yet
 
     /** Removes from {@code ids} and {@code byProducer}. */
     TransactionExpiry(
@@ -52,6 +50,7 @@ final class TransactionExpiry {
         this.log = log;
         this.ids = ids;
         this.byProducer = byProducer;
+        this.idle = new IdleIds(config.maxIds());
         this.timer = new DeadlineTimer(clock);
     }
 
@@ -63,6 +62,7 @@ final class TransactionExpiry {
                     added(id.getKey());
                     changed(id.getKey(), id.getValue().metadata());
                 });
+        hasEvicted = size > 0 && size + MAX_SIZE_OF_ONE > config.maxIds();
         checkAfter(INTERVAL_NANOS);
     }
 
@@ -83,6 +83,7 @@ final class TransactionExpiry {
                 .toList();
         try {
             remove(expired);
+            hasEvicted &= expired.isEmpty(); // the evicted ones were older
             checkAfter(expired.size() < STEP ? INTERVAL_NANOS : 0);
         } catch (BrokerException e) {
             LOG.warn("Expired transactional ids could not be removed; the next check will: {}", e.getMessage());
@@ -90,38 +91,33 @@ final class TransactionExpiry {
         }
     }
 
-    /** The id whose transaction has to end before there can be a new one, if there is such an id. */
-    Optional<String> inTheWayOf(String newId, long nowMs) {
-        int missing = size + sizeOf(newId) - config.maxIds();
-        for (Iterator<String> next = idle.inOrder(); missing > 0 && next.hasNext(); ) {
-            missing -= sizeOf(next.next());
+    /**
+     * To be called before a producer that has a producer id gets another one for an id that is not known. If that id was evicted,
+     * nobody knows whether a newer producer has replaced this one. To let it go on would fence the newer one instead.
+     */
+    void requireNotEvicted(TransactionSender sender) {
+        if (hasEvicted) {
+            throw new BrokerException(
+                    ErrorCode.PRODUCER_FENCED,
+                    sender
+                            + ": its transactional id was removed for newer ones, so another producer may have replaced it;"
+                            + " start a new producer");
         }
-        if (missing <= 0) {
-            return Optional.empty();
-        }
-        return ids.entrySet().stream()
-                .filter(id -> id.getValue().metadata().isOpenSince(nowMs - LONG_OPEN_MS))
-                .min(Comparator.comparingLong(
-                        id -> id.getValue().metadata().times().startMs()))
-                .map(Map.Entry::getKey);
     }
 
-    /** At the limit, idle ids are removed for a new one. */
+    /** At the limit, idle ids are removed for a new one. An open transaction is never aborted for it. */
     void makeRoom(String newId) {
-        int missing = size + sizeOf(newId) - config.maxIds();
-        List<String> removed = new ArrayList<>();
-        for (Iterator<String> next = idle.inOrder(); missing > 0 && removed.size() < STEP; ) {
-            if (!next.hasNext()) {
-                throw new BrokerException(
-                        ErrorCode.COORDINATOR_NOT_AVAILABLE,
-                        "no room for another transactional id: nearly all of " + ids.size()
-                                + " have an open transaction");
-            }
-            String id = next.next();
-            removed.add(id);
-            missing -= sizeOf(id);
+        int missing = size + IdleIds.sizeOf(newId) - config.maxIds();
+        if (missing <= 0) {
+            return;
         }
+        Set<String> removed = idle.victims(missing)
+                .orElseThrow(() -> new BrokerException(
+                        ErrorCode.COORDINATOR_NOT_AVAILABLE,
+                        "no room for another transactional id until a transaction ends: nearly all of " + ids.size()
+                                + " have an open one"));
         remove(removed);
+        hasEvicted = true;
         removed.forEach(id -> removals.say(unsaid -> LOG.warn(
                 "Removed transactional id {} for a new one{}; allowed in one partition: {}",
                 id,
@@ -131,7 +127,7 @@ final class TransactionExpiry {
 
     /** A new id was written. */
     void added(String id) {
-        size += sizeOf(id);
+        size += IdleIds.sizeOf(id);
     }
 
     /** To be called after each change of an id. */
@@ -139,15 +135,11 @@ final class TransactionExpiry {
         idle.changed(id, now);
     }
 
-    private static int sizeOf(String id) {
-        return 1 + id.length() / CHARS_OF_ONE;
-    }
-
     private static long updatedMs(TransactionalId id) {
         return id.metadata().times().updatedMs();
     }
 
-    private void remove(List<String> expired) {
+    private void remove(Collection<String> expired) {
         if (!expired.isEmpty()) {
             log.append(expired.stream()
                     .map(id -> new StateRecord(TransactionRecords.key(id), Optional.empty()))
@@ -155,7 +147,7 @@ final class TransactionExpiry {
             for (String id : expired) {
                 byProducer.remove(ids.remove(id).metadata().epochs());
                 idle.remove(id);
-                size -= sizeOf(id);
+                size -= IdleIds.sizeOf(id);
             }
         }
     }

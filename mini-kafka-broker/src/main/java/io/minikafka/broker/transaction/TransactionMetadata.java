@@ -37,16 +37,6 @@ record TransactionMetadata(
                 TransactionState.EMPTY, epochs, TransactionVersion.V2, NO_PARTITIONS, new Times(timeoutMs, -1, nowMs));
     }
 
-    /** Whether a transaction is open that has begun at this time or earlier. */
-    boolean isOpenSince(long timeMs) {
-        return state == TransactionState.ONGOING && times.startMs() <= timeMs;
-    }
-
-    /** Whether markers are being written for an outcome that was decided at this time or later. */
-    boolean isEndingSince(long timeMs) {
-        return state.isPrepared() && times.updatedMs() >= timeMs;
-    }
-
     TransactionMetadata joined(Collection<TransactionPartition> joining, TransactionVersion by, long nowMs) {
         boolean begins = state != TransactionState.ONGOING;
         SortedSet<TransactionPartition> all = new TreeSet<>(partitions);

@@ -216,7 +216,7 @@ final class TransactionRules {
         return new BrokerException(
                 ErrorCode.TRANSACTION_ABORTABLE,
                 "the transaction of " + sender + " was aborted, perhaps after its timeout of "
-                        + now.times().timeoutMs() + " ms, or to make room for others");
+                        + now.times().timeoutMs() + " ms");
     }
 
     private static BrokerException fenced(TransactionSender sender, TransactionMetadata now) {

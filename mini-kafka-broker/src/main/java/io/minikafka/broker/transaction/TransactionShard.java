@@ -3,7 +3,6 @@ package io.minikafka.broker.transaction;
 import io.minikafka.broker.coordinator.CoordinatorShard;
 import io.minikafka.broker.coordinator.ShardLog;
 import io.minikafka.broker.coordinator.StateRecord;
-import io.minikafka.broker.health.OncePerMinute;
 import io.minikafka.broker.log.TransactionMarker;
 import io.minikafka.broker.stats.TransactionStats;
 import io.minikafka.broker.transaction.OpenTransactionRules.Verdict;
@@ -51,7 +50,6 @@ final class TransactionShard implements CoordinatorShard {
     private final IdsByProducer byProducer = new IdsByProducer();
     private final TransactionExpiry expiry;
     private final OpenPartitions openPartitions;
-    private final OncePerMinute abortedForOthers = new OncePerMinute();
     private Optional<BrokerException> closed = Optional.empty();
 
     TransactionShard(TransactionContext context, TransactionRules rules, TransactionStats stats, ShardLog log) {
@@ -62,7 +60,7 @@ final class TransactionShard implements CoordinatorShard {
         this.spare = new SpareProducerId(context.producerIds());
         this.timeouts = new TransactionTimeouts(context.clock().ofBroker(), this::timedOut);
         this.expiry = new TransactionExpiry(context, log, ids, byProducer);
-        this.openPartitions = new OpenPartitions(context.config().maxOpenPartitions(), ids);
+        this.openPartitions = new OpenPartitions(context.config().maxOpenPartitions());
     }
 
     /**
@@ -128,6 +126,16 @@ final class TransactionShard implements CoordinatorShard {
         return Optional.ofNullable(ids.get(transactionalId)).map(id -> TransactionDescription.of(transactionalId, id));
     }
 
+    /** See {@link TransactionCoordinator#initProducerId}. */
+    CompletableFuture<ProducerIdAndEpoch> initProducerId(TransactionSender sender, int timeoutMs, long waitMs) {
+        return request(sender.transactionalId(), waitMs, (known, at) -> {
+            if (known.isEmpty() && !sender.producer().equals(ProducerIdAndEpoch.NONE)) {
+                expiry.requireNotEvicted(sender);
+            }
+            return rules.initProducerId(known, sender, timeoutMs, at);
+        });
+    }
+
     /**
      * Applies a rule to a transactional id, and writes the next state. Completes with the producer id and epoch of the next
      * transaction.
@@ -157,16 +165,6 @@ final class TransactionShard implements CoordinatorShard {
                     Optional.ofNullable(ids.get(request.transactionalId())).map(TransactionalId::metadata);
             Outcome outcome = request.rule().apply(now, at);
             if (!now.equals(Optional.of(outcome.next()))) {
-                Optional<String> inTheWay = now.isPresent()
-                        ? openPartitions.victimFor(now.get(), outcome.next(), at.nowMs())
-                        : expiry.inTheWayOf(request.transactionalId(), at.nowMs());
-                if (inTheWay.isPresent()) {
-                    if (ids.get(inTheWay.get()).end().isEmpty()) {
-                        abortForOthers(inTheWay.get(), at);
-                    }
-                    repeatAfterEnd(inTheWay.get(), request);
-                    return;
-                }
                 write(request.transactionalId(), outcome.next());
                 now.flatMap(outcome.next()::outcomeAfter).ifPresent(stats::ended);
             }
@@ -189,7 +187,7 @@ final class TransactionShard implements CoordinatorShard {
     private void answer(Request request, Outcome outcome) {
         Optional<TransactionEnd> end = ids.get(request.transactionalId()).end();
         if (outcome.then() == Then.REPEAT_WHEN_COMPLETE) {
-            repeatAfterEnd(request.transactionalId(), request);
+            repeatAfterEnd(request);
         } else if (end.isEmpty() || outcome.then() == Then.ANSWER) {
             request.answer().complete(outcome.answer());
         } else {
@@ -202,9 +200,8 @@ final class TransactionShard implements CoordinatorShard {
         }
     }
 
-    /** @param ending the transactional id whose transaction ends, or has ended */
-    private void repeatAfterEnd(String ending, Request request) {
-        Optional<TransactionEnd> end = ids.get(ending).end();
+    private void repeatAfterEnd(Request request) {
+        Optional<TransactionEnd> end = ids.get(request.transactionalId()).end();
         if (end.isPresent()) {
             long nanos = request.patienceNanos() - context.clock().nanos();
             end.get().untilComplete().add(request.answer(), nanos, complete -> repeat(request, complete));
@@ -308,16 +305,6 @@ final class TransactionShard implements CoordinatorShard {
                     open.partition());
         }
         return OpenTransactionRules.marker(verdict, Optional.of(now), open, log.leaderEpoch());
-    }
-
-    /** Its producer may go on with another transaction, as after a timeout. */
-    private void abortForOthers(String transactionalId, Moment at) {
-        write(transactionalId, rules.timedOut(ids.get(transactionalId).metadata(), at));
-        stats.ended(TransactionStats.Outcome.TIMED_OUT);
-        abortedForOthers.say(unsaid -> LOG.warn(
-                "Aborted the transaction of {} before its timeout{}: the open transactions left no room for others",
-                transactionalId,
-                OncePerMinute.more(unsaid, "other transactions")));
     }
 
     private void timedOut(String transactionalId) {

@@ -254,7 +254,7 @@ final class TransactionCoordinatorTest {
     }
 
     @Test
-    void newIdsTakeThePlaceOfThoseThatNobodyHasUsed() {
+    void idsThatNobodyHasUsedTakeAtMostHalfOfTheTable() {
         coordinator.endTransaction(Access.BROKER, begun("used"), true).join();
         for (int i = 1; i <= 4; i++) {
             clock.advanceMs(1);
@@ -304,48 +304,16 @@ final class TransactionCoordinatorTest {
     }
 
     @Test
-    void theLargestTransactionMakesRoomForASmallerOneAfterASecond() {
+    void aLargeTransactionIsNotAbortedForASmallerOne() {
         TransactionSender large = begun("large");
-        coordinator.join(Access.BROKER, large, partitions(1, MAX_OPEN_PARTITIONS - 1));
-        begun("small");
-        clock.advanceMs(1_000);
-        markerWritten = new CompletableFuture<>();
+        coordinator.join(Access.BROKER, large, partitions(1, MAX_OPEN_PARTITIONS));
+        clock.advanceMs(TIMEOUT_MS - 1);
         TransactionSender other = producer("other", init("other").join());
 
-        CompletableFuture<Void> larger = coordinator.join(Access.BROKER, other, partitions(0, MAX_OPEN_PARTITIONS));
-        CompletableFuture<Void> joined = coordinator.join(Access.BROKER, other, List.of(OUT));
-        markerWritten.complete(null);
-        clock.advanceMs(99);
+        assertThat(refusal(coordinator.join(Access.BROKER, other, List.of(OUT))))
+                .isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
 
-        assertThat(refusal(larger)).isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
-        assertThat(joined).isCompleted();
-        assertThat(state("large")).isEqualTo(TransactionState.COMPLETE_ABORT);
-        assertThat(state("small")).isEqualTo(TransactionState.ONGOING);
-        assertThat(refusal(coordinator.endTransaction(Access.BROKER, large, true)))
-                .isEqualTo(ErrorCode.TRANSACTION_ABORTABLE);
-    }
-
-    /** Writing thousands of markers takes longer than requests wait, and producers try again. */
-    @Test
-    void noFurtherTransactionIsAbortedWhileTheLargestOneMakesRoom() {
-        TransactionSender large = begun("large");
-        coordinator.join(Access.BROKER, large, partitions(1, MAX_OPEN_PARTITIONS - 2));
-        TransactionSender small = begun("small");
-        coordinator.join(Access.BROKER, small, partitions(1, 2));
-        clock.advanceMs(1_000);
-        markerWritten = new CompletableFuture<>();
-        TransactionSender other = producer("other", init("other").join());
-
-        CompletableFuture<Void> first = coordinator.join(Access.BROKER, other, List.of(OUT));
-        clock.advanceMs(100);
-        CompletableFuture<Void> second = coordinator.join(Access.BROKER, other, List.of(OUT));
-
-        assertThat(refusal(first)).isEqualTo(ErrorCode.CONCURRENT_TRANSACTIONS);
-        assertThat(state("small")).isEqualTo(TransactionState.ONGOING);
-        markerWritten.complete(null);
-        clock.advanceMs(99);
-        assertThat(second).isCompleted();
-        assertThat(state("small")).isEqualTo(TransactionState.ONGOING);
+        assertThat(state("large")).isEqualTo(TransactionState.ONGOING);
     }
 
     private static List<TransactionPartition> partitions(int from, int to) {
@@ -354,33 +322,56 @@ final class TransactionCoordinatorTest {
                 .toList();
     }
 
+    /** Flink stores the transaction in a checkpoint, and commits it after its recovery. */
     @Test
-    void ifAllIdsHaveATransactionTheOldestMakesRoomAfterHalfAMinute() {
-        begun("oldest");
-        clock.advanceMs(1);
+    void noTransactionIsAbortedForANewId() {
+        TransactionSender oldest = begun("oldest");
         begun("second");
         begun("third");
-        clock.advanceMs(29_998);
+        clock.advanceMs(TIMEOUT_MS - 1);
+
         assertThat(refusal(init("new"))).isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
-        clock.advanceMs(1);
 
+        assertThat(coordinator.endTransaction(Access.BROKER, oldest, true)).isCompleted();
         assertThat(init("new")).isCompleted();
-
-        assertThat(ids()).containsExactly("new", "second", "third");
     }
 
     @Test
-    void ifAllIdsHaveATransactionSeveralMakeRoomForALongOne() {
-        begun("oldest");
-        clock.advanceMs(1);
-        begun("second");
-        clock.advanceMs(1);
-        begun("third");
-        clock.advanceMs(30_000);
+    void producersThatHaveJustStartedOutliveThoseThatFinishedLongAgo() {
+        start(10);
+        for (int i = 0; i < 10; i++) {
+            coordinator.endTransaction(Access.BROKER, begun("old" + i), true).join();
+        }
 
-        assertThat(init("x".repeat(250))).isCompleted();
+        List<TransactionSender> started = IntStream.range(0, 5)
+                .mapToObj(i -> producer("new" + i, init("new" + i).join()))
+                .toList();
 
-        assertThat(ids()).containsExactly("third", "x".repeat(250));
+        for (TransactionSender sender : started) {
+            assertThat(coordinator.join(Access.BROKER, sender, List.of(OUT))).isCompleted();
+        }
+        assertThat(ids()).contains("old5").doesNotContain("old4");
+    }
+
+    @Test
+    void aFencedProducerDoesNotComeBackWhenItsIdWasEvicted() {
+        TransactionSender zombie = producer("copier", init("copier").join());
+        init("copier").join();
+        for (int i = 0; i < MAX_IDS; i++) {
+            coordinator.endTransaction(Access.BROKER, begun("other" + i), true).join();
+        }
+        assertThat(ids()).doesNotContain("copier");
+
+        assertThat(refusal(coordinator.initProducerId(Access.BROKER, zombie, TIMEOUT_MS)))
+                .isEqualTo(ErrorCode.PRODUCER_FENCED);
+        start();
+        assertThat(refusal(coordinator.initProducerId(Access.BROKER, zombie, TIMEOUT_MS)))
+                .isEqualTo(ErrorCode.PRODUCER_FENCED);
+
+        clock.advanceMs(Duration.ofDays(8).toMillis());
+        assertThat(coordinator.initProducerId(Access.BROKER, zombie, TIMEOUT_MS))
+                .as("after the expiry, as in Kafka")
+                .isCompleted();
     }
 
     @Test
