@@ -57,6 +57,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -137,7 +138,7 @@ final class BrokerStart {
             cluster.reportOffline(registry);
             cluster.awaitActive();
         }
-        security.serve(folder, metadata);
+        security.serve(folder, metadata, this::change);
         BrokerState state = startState(identity, folder, metadata, registry, logs);
         if (cluster != null) {
             CoordinatorElections elections =
@@ -266,12 +267,8 @@ final class BrokerStart {
                 cluster == null ? 1 : cluster.replicationFactor(),
                 config.topicNames());
         Topics topics = new Topics(metadata, registry, newTopics, RandomIds::next, context.clock);
-        try {
-            if (cluster == null || cluster.hasPartitions()) {
-                topics.createInternal(config.offsetsTopic()).join();
-            }
-        } catch (CompletionException e) {
-            throw BrokerException.of(e);
+        if (cluster == null || cluster.hasPartitions()) {
+            change(() -> topics.createInternal(config.offsetsTopic()));
         }
         TopicChanges changes = new TopicChanges(metadata, registry, defaults, internal);
         context.dispatcher
@@ -286,6 +283,19 @@ final class BrokerStart {
                         configs(metadata)));
         context.metrics.with(new TopicMetrics(registry));
         return topics;
+    }
+
+    /** Makes a change of the metadata without which the broker cannot start. */
+    private void change(Supplier<CompletableFuture<?>> change) {
+        if (cluster != null) {
+            cluster.insist(change);
+            return;
+        }
+        try {
+            change.get().join();
+        } catch (CompletionException e) {
+            throw BrokerException.of(e);
+        }
     }
 
     private void serveRecords(BrokerState state) {

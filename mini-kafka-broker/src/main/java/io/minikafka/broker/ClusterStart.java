@@ -38,7 +38,9 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Builds what only a broker of a cluster has.
@@ -48,6 +50,7 @@ import java.util.concurrent.TimeUnit;
 final class ClusterStart {
     private static final Duration ISR_CHECKS = Duration.ofMillis(50);
     private static final Duration HIGH_WATERMARKS = Duration.ofSeconds(5);
+    private static final Duration MISSING_LOGS = Duration.ofSeconds(2);
 
     private final StartContext start;
     private final ClusterConfig config;
@@ -177,9 +180,17 @@ final class ClusterStart {
         metadataThread.submit(replicas::close).syncUninterruptibly();
     }
 
-    /** Lets the other brokers lead what this one cannot serve. */
+    /** Lets the other brokers lead what this one cannot serve, until it can. */
     void reportOffline(TopicRegistry registry) {
         mode.reportOffline(registry::offlineReplicas);
+        start.threads
+                .periodic()
+                .schedule(
+                        "logs that could not be created",
+                        registry::createMissingLogs,
+                        metadataThread,
+                        MISSING_LOGS,
+                        MISSING_LOGS);
     }
 
     /** Lets transactions have coordinators and partitions on several brokers. */
@@ -233,6 +244,11 @@ final class ClusterStart {
     /** Returns when this broker may lead partitions. */
     void awaitActive() {
         mode.awaitActive();
+    }
+
+    /** Returns when a change that the start needs has been made, also if the cluster has no controller for a long time. */
+    void insist(Supplier<CompletableFuture<?>> change) {
+        mode.insist(change, () -> start.failure.isDone() || start.removal.isDone());
     }
 
     /** Returns when a new cluster can replace its controller. */

@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Gives the broker users, if the settings want it. Only then are their classes loaded. */
 final class SecurityStart {
@@ -62,8 +63,13 @@ final class SecurityStart {
                 : context.logins;
     }
 
-    /** Adds the handlers for users and logins. */
-    void serve(DataFolder folder, MetadataStore metadata) throws IOException {
+    /**
+     * Adds the handlers for users and logins.
+     *
+     * @param atStart makes a change of the metadata and waits for it; it may repeat the change
+     */
+    void serve(DataFolder folder, MetadataStore metadata, Consumer<Supplier<CompletableFuture<?>>> atStart)
+            throws IOException {
         if (acls == null) {
             context.dispatcher.with(new WithoutAcls());
         } else {
@@ -72,7 +78,7 @@ final class SecurityStart {
         if (config.hasLogins()) {
             logins = Optional.of(logins(metadata));
         }
-        context.dispatcher.with(users(folder, metadata)).with(new LoginHandler(logins));
+        context.dispatcher.with(users(folder, metadata, atStart)).with(new LoginHandler(logins));
         Quotas quotas = new Quotas(System::nanoTime);
         follow(metadata, quotas::update);
         context.metrics.with(new QuotaMetrics(quotas));
@@ -160,12 +166,20 @@ final class SecurityStart {
         return String.join("", hints);
     }
 
-    private HandlerSet users(DataFolder folder, MetadataStore metadata) throws IOException {
+    private HandlerSet users(
+            DataFolder folder, MetadataStore metadata, Consumer<Supplier<CompletableFuture<?>>> atStart)
+            throws IOException {
         if (!config.hasLogins()) {
             return new WithoutUsers();
         }
-        Users users = new Users(() -> metadata.image().security(), change -> store(metadata, change), context.clock);
-        new FirstUser(users, folder.files(), folder.path()).prepare(config.adminPassword());
-        return new UserHandlers(users);
+        // The very same change is repeated: another password could replace one that was stored without an answer.
+        Users first = new Users(
+                () -> metadata.image().security(),
+                change ->
+                        CompletableFuture.runAsync(() -> atStart.accept(() -> store(metadata, change)), Runnable::run),
+                context.clock);
+        new FirstUser(first, folder.files(), folder.path()).prepare(config.adminPassword());
+        return new UserHandlers(
+                new Users(() -> metadata.image().security(), change -> store(metadata, change), context.clock));
     }
 }

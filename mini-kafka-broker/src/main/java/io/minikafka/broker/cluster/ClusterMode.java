@@ -30,7 +30,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -46,6 +49,7 @@ import org.slf4j.LoggerFactory;
 public final class ClusterMode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMode.class);
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration PAUSE = Duration.ofMillis(200);
 
     private static final Duration STOP_LIMIT = Duration.ofSeconds(30);
 
@@ -65,6 +69,7 @@ public final class ClusterMode implements AutoCloseable {
     private final IsrProposals proposals;
     private final WaitReason waiting = new WaitReason();
     private volatile long epoch; // of this start, or 0; written by the thread that starts the broker
+    private volatile boolean isWaitingAgain; // for the controller, after the registration; written by the same thread
     private volatile Supplier<Map<TopicPartition, EpochEnd>> logEnds = Map::of; // written by the same thread
     private volatile Supplier<List<TopicPartition>> offline = List::of; // the same
     private volatile Set<TopicPartition> lostTails = Set.of(); // the same
@@ -178,7 +183,7 @@ public final class ClusterMode implements AutoCloseable {
 
     /** What this broker does until it serves clients, in words for an operator. */
     public String waitingFor() {
-        return epoch == 0
+        return epoch == 0 || isWaitingAgain
                 ? "it waits for its cluster: " + waiting.get()
                 : "it recovers its logs, and waits until the cluster counts on it";
     }
@@ -246,6 +251,33 @@ public final class ClusterMode implements AutoCloseable {
     public void awaitActive() {
         metadata.when(image -> isActive(image.brokers().get(context.brokerId())))
                 .join();
+    }
+
+    /**
+     * Returns when a change that the start needs has been made. Waits for as long as there is no controller.
+     *
+     * @param change may be made several times
+     * @param isOver whether the broker has to end anyway
+     * @throws BrokerException if the controller refuses the change
+     */
+    public void insist(Supplier<CompletableFuture<?>> change, BooleanSupplier isOver) {
+        while (true) {
+            try {
+                change.get().join();
+                isWaitingAgain = false;
+                return;
+            } catch (CompletionException e) {
+                BrokerException failure = BrokerException.of(e);
+                if (!failure.retriable()
+                        || isOver.getAsBoolean()
+                        || Thread.currentThread().isInterrupted()) {
+                    throw failure;
+                }
+                waiting.set(failure.getMessage());
+                isWaitingAgain = true;
+                LockSupport.parkNanos(PAUSE.toNanos());
+            }
+        }
     }
 
     /** Returns when a cluster that was just founded can replace its controller, but after half a minute at the latest. */

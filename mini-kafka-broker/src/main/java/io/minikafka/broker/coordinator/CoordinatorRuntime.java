@@ -1,6 +1,7 @@
 package io.minikafka.broker.coordinator;
 
 import io.minikafka.broker.coordinator.CoordinatorThread.Answer;
+import io.minikafka.broker.health.PeriodicTasks;
 import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.broker.overload.TwoLevelExecutor;
 import io.minikafka.broker.security.Access;
@@ -9,7 +10,6 @@ import io.minikafka.common.error.ErrorCode;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,16 +17,19 @@ import java.util.Queue;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Runs a coordinator: one shard for each partition of its topic that this broker leads. Each shard is loaded and unloaded by
- * itself.
+ * itself. A load that fails for a reason that may pass, such as too few replicas in sync, is repeated until it succeeds.
  *
  * <p>Threads: {@code owner} alone touches the shards and runs all functions that are passed here. Any thread may call the
  * methods that return a future. The futures complete on the owner, with the result or with a {@link BrokerException}:
@@ -37,6 +40,9 @@ import org.slf4j.LoggerFactory;
 public final class CoordinatorRuntime<S extends CoordinatorShard> {
     /** An answer with more elements is long. */
     private static final int SHORT = 100;
+
+    private static final long FIRST_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long LAST_RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorRuntime.class);
 
@@ -49,7 +55,7 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
     private final SteppedResponses shortAnswers; // which need not wait for the long ones
     private final SteppedResponses longAnswers;
     private final SortedMap<Integer, Running> running = new TreeMap<>(); // loading or loaded, by partition
-    private final Map<Integer, String> notLoaded = new HashMap<>(); // why a partition has no shard, and will have none
+    private final Map<Integer, Failure> notLoaded = new ConcurrentHashMap<>(); // by partition; written by the owner
     private final Queue<Running> loads = new ArrayDeque<>(); // a task reads the first one
     private boolean closed;
 
@@ -63,6 +69,22 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
         this.fairOwner = TwoLevelExecutor.byTime(owner, System::nanoTime);
         this.shortAnswers = new SteppedResponses(name, owner);
         this.longAnswers = new SteppedResponses(name, owner);
+    }
+
+    /**
+     * Why the last load of a partition has failed. It stays while the load is repeated.
+     *
+     * @param retryNanos the pause before the next attempt
+     */
+    private record Failure(int leaderEpoch, Throwable cause, long retryNanos) {
+        boolean mayPass() {
+            return cause instanceof OutOfMemoryError || (cause instanceof BrokerException e && e.retriable());
+        }
+
+        /** A disk may stay broken, and the other shards have to be listed meanwhile. */
+        boolean mayLast() {
+            return !mayPass() || (cause instanceof BrokerException e && e.code() == ErrorCode.KAFKA_STORAGE_ERROR);
+        }
     }
 
     private final class Running {
@@ -94,16 +116,18 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
     public CompletableFuture<Void> loadAll() {
         List<CompletableFuture<Void>> all = new ArrayList<>();
         for (int partition = 0; partition < topic.partitionCount(); partition++) {
+            int number = partition;
             if (topic.refusal(partition).isEmpty()) {
-                all.add(load(partition, topic.leaderEpoch(partition))
-                        .exceptionally(failure -> ignoreDeposed(BrokerException.of(failure))));
+                all.add(load(partition, () -> topic.leaderEpoch(number))
+                        .exceptionally(failure -> ignoreDeposed(number, BrokerException.of(failure))));
             }
         }
         return CompletableFuture.allOf(all.toArray(new CompletableFuture<?>[0]));
     }
 
-    private static Void ignoreDeposed(BrokerException failure) {
-        if (failure.code() != ErrorCode.NOT_COORDINATOR) {
+    private Void ignoreDeposed(int partition, BrokerException failure) {
+        if (failure.code() != ErrorCode.NOT_COORDINATOR
+                && topic.refusal(partition).isEmpty()) {
             throw failure;
         }
         return null;
@@ -111,27 +135,44 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
 
     /**
      * Reads the shard of a partition that this broker leads from now on. Replaces the shard of an earlier epoch, and does
-     * nothing if there is one of this epoch. A failure is logged, and the requests for this shard are refused until it is
-     * loaded again.
+     * nothing if there is one of this epoch. The future fails if the first attempt does. That is logged, and the requests for
+     * this shard are refused until it is loaded.
      */
     public CompletableFuture<Void> load(int partition, int leaderEpoch) {
-        return thread.call(() -> Answer.settled(loadOnOwner(partition, leaderEpoch)), () -> {});
+        return load(partition, () -> leaderEpoch);
+    }
+
+    private CompletableFuture<Void> load(int partition, IntSupplier leaderEpoch) {
+        return thread.call(
+                thread.insisting(owner),
+                () -> {
+                    requireOpen();
+                    requireLeader(partition); // may have changed before this task could run
+                    return Answer.settled(loadOnOwner(partition, leaderEpoch.getAsInt()));
+                },
+                () -> {});
     }
 
     private CompletableFuture<Void> loadOnOwner(int partition, int leaderEpoch) {
-        requireOpen();
-        requireLeader(partition); // may have changed before this task could run
         Running now = running.get(partition);
         if (now != null && now.log.leaderEpoch() >= leaderEpoch) {
             return now.loaded;
         }
+        Failure failure = notLoaded.get(partition);
+        if (failure != null && failure.leaderEpoch >= leaderEpoch) {
+            throw notLoaded(partition);
+        }
         end(partition, loading(partition));
         notLoaded.remove(partition);
+        return begin(partition, leaderEpoch);
+    }
+
+    private CompletableFuture<Void> begin(int partition, int leaderEpoch) {
         Running next;
         try {
             next = new Running(partition, topic.log(partition, leaderEpoch));
-        } catch (RuntimeException e) {
-            throw failed(partition, e);
+        } catch (RuntimeException | OutOfMemoryError e) {
+            return CompletableFuture.failedFuture(failed(partition, leaderEpoch, e));
         }
         running.put(partition, next);
         loads.add(next);
@@ -169,33 +210,63 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
                 return true;
             }
             next.shard.loaded();
+            if (notLoaded.remove(next.partition) != null) {
+                LOG.info("Partition {} of the {} is loaded now", next.partition, name);
+            }
             next.loaded.complete(null);
         } catch (RuntimeException | Error e) { // errors too: the other shards can still be served
-            failed(next.partition, e);
+            failed(next.partition, next.log.leaderEpoch(), e);
         }
         return false;
     }
 
-    private BrokerException failed(int partition, Throwable e) {
-        LOG.error(
-                "Partition {} of the {} cannot be loaded; all requests for it are refused until a restart succeeds",
-                partition,
-                name,
-                e);
-        notLoaded.put(partition, e.toString());
+    private BrokerException failed(int partition, int leaderEpoch, Throwable cause) {
+        Failure before = notLoaded.get(partition);
+        long retryNanos = before == null ? FIRST_RETRY_NANOS : Math.min(LAST_RETRY_NANOS, 2 * before.retryNanos);
+        Failure failure = new Failure(leaderEpoch, cause, retryNanos);
+        notLoaded.put(partition, failure);
         end(partition, notLoaded(partition));
+        if (!failure.mayPass()) {
+            LOG.error(
+                    "Partition {} of the {} cannot be loaded; all requests for it are refused until a restart succeeds",
+                    partition,
+                    name,
+                    cause);
+            return notLoaded(partition);
+        }
+        if (before == null) {
+            LOG.warn(
+                    "Partition {} of the {} cannot be loaded now, and will be tried again: {}",
+                    partition,
+                    name,
+                    cause.toString());
+        }
+        PeriodicTasks.once("load of the " + name, () -> retry(partition, failure), owner, retryNanos);
         return notLoaded(partition);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // an unload or a later epoch ends the attempts of this very failure
+    private void retry(int partition, Failure failure) {
+        if (!closed && notLoaded.get(partition) == failure) {
+            begin(partition, failure.leaderEpoch);
+        }
+    }
+
+    /** Whether the last attempt to load some partition has failed. On any thread. */
+    public boolean hasFailedLoad() {
+        return !notLoaded.isEmpty();
     }
 
     private BrokerException notLoaded(int partition) {
         return new BrokerException(
                 ErrorCode.COORDINATOR_NOT_AVAILABLE,
-                "partition " + partition + " of the " + name + " could not be loaded: " + notLoaded.get(partition));
+                "partition " + partition + " of the " + name + " could not be loaded: "
+                        + notLoaded.get(partition).cause);
     }
 
     /** Ends the shard of a partition that this broker leads no longer. Requests that wait fail. */
     public CompletableFuture<Void> unload(int partition) {
-        return thread.call(() -> {
+        return thread.call(thread.insisting(owner), () -> {
             notLoaded.remove(partition);
             end(partition, topic.refusal(partition).orElseGet(() -> loading(partition)));
             return null;
@@ -252,7 +323,7 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
 
     /** The same for a change that all requests have to know which come after it. */
     public <T> CompletableFuture<T> callForAll(Supplier<T> task) {
-        return thread.call(fairOwner::executeFirst, task);
+        return thread.call(thread.insisting(fairOwner::executeFirst), task);
     }
 
     /** Makes a long answer of one element after the other. Other requests do not wait for all of them. */
@@ -294,7 +365,9 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
     public List<S> shards() {
         requireOpen();
         for (int partition = 0; partition < topic.partitionCount(); partition++) {
-            if (!notLoaded.containsKey(partition) && topic.refusal(partition).isEmpty()) {
+            Failure failure = notLoaded.get(partition);
+            if ((failure == null || !failure.mayLast())
+                    && topic.refusal(partition).isEmpty()) {
                 running(partition);
             }
         }

@@ -6,6 +6,8 @@ import io.netty.util.concurrent.EventExecutor;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,6 +20,8 @@ import org.slf4j.LoggerFactory;
 final class CoordinatorThread {
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorThread.class);
     private static final CompletableFuture<Void> SETTLED = CompletableFuture.completedFuture(null);
+
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final String name;
     private final EventExecutor owner;
@@ -38,6 +42,30 @@ final class CoordinatorThread {
         static <T> Answer<T> settled(CompletableFuture<T> result) {
             return new Answer<>(result, () -> SETTLED);
         }
+    }
+
+    /**
+     * For news that nobody sends twice, such as an election: the caller waits while the owner's queue is full. So the news keep
+     * their order.
+     */
+    Executor insisting(Executor turns) {
+        return task -> {
+            while (true) {
+                try {
+                    turns.execute(task);
+                    return;
+                } catch (RejectedExecutionException e) {
+                    if (owner.isShuttingDown()) {
+                        throw e;
+                    }
+                    if (owner.inEventLoop()) {
+                        task.run();
+                        return;
+                    }
+                    LockSupport.parkNanos(PAUSE_NANOS);
+                }
+            }
+        };
     }
 
     <T> CompletableFuture<T> call(Supplier<T> task) {

@@ -55,7 +55,7 @@ public final class GroupCoordinator {
     private final TransactionEnds transactionEnds = new TransactionEnds();
     private volatile MatchedTopics topics = MatchedTopics.NONE; // written by the owner
     private final OutdatedGroups outdated;
-    private volatile boolean ready; // written by the owner only
+    private volatile boolean ready; // whether each shard has had its first attempt to load, until the close
 
     /** @param memberIds unique ids for members that have none */
     public GroupCoordinator(
@@ -81,13 +81,13 @@ public final class GroupCoordinator {
     public CompletableFuture<Void> load(GroupTopics currentTopics) {
         return runtime.callForAll(() -> topics = topics.next(currentTopics))
                 .thenCompose(set -> runtime.loadAll())
+                .whenComplete((loaded, failure) -> ready = true) // a failed load counts until it has been repeated
                 .thenCompose(loaded -> runtime.call(() -> {
                     int count = 0;
-                    for (GroupShard shard : runtime.shards()) {
+                    for (GroupShard shard : runtime.loadedShards().values()) {
                         count += shard.all().size();
                     }
                     LOG.info("loaded {} groups", count);
-                    ready = true;
                     return null;
                 }));
     }
@@ -114,7 +114,7 @@ public final class GroupCoordinator {
 
     /** Whether the groups are loaded and not closed. */
     public boolean isReady() {
-        return ready;
+        return ready && !runtime.hasFailedLoad();
     }
 
     /** Tells the groups that topics were created, deleted or have more partitions. */

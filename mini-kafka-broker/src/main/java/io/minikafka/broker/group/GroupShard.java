@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,7 @@ final class GroupShard implements CoordinatorShard {
     private final Map<String, String> notLoaded = new HashMap<>();
     private final Map<Long, Set<String>> groupsInTransactions = new HashMap<>(); // by producer id
     private final Set<String> outdated = new LinkedHashSet<>(); // groups that do not know the latest change of topics
+    private final Set<String> notUpdated = new HashSet<>(); // could not store that change; each request tries again
     private final OncePerMinute failures = new OncePerMinute();
     private final DeadlineTimer removal;
     private final OffsetsExpiry expiry;
@@ -122,7 +124,8 @@ final class GroupShard implements CoordinatorShard {
     /** The group with this id. It knows the topics that exist now. */
     Optional<Group> find(String groupId) {
         Group group = groups.get(groupId);
-        if (outdated.remove(groupId) && group != null) {
+        boolean hasFailed = notUpdated.remove(groupId);
+        if ((outdated.remove(groupId) || hasFailed) && group != null) {
             update(groupId, group);
         }
         return Optional.ofNullable(group);
@@ -134,8 +137,9 @@ final class GroupShard implements CoordinatorShard {
             group.members().topicsChanged();
             group.members().notifyMembers();
         } catch (BrokerException e) {
+            notUpdated.add(groupId);
             failures.say(unsaid -> LOG.warn(
-                    "group {} keeps its assignment although topics have changed: {}{}",
+                    "group {} keeps its assignment for now, although topics have changed: {}{}",
                     groupId,
                     e.getMessage(),
                     OncePerMinute.more(unsaid, "such groups")));

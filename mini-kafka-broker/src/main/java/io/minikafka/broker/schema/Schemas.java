@@ -220,7 +220,9 @@ public final class Schemas {
             });
             Load last = load;
             int epoch = topic.logs().leaderEpoch(0);
-            return last != null && last.leaderEpoch == epoch ? last.done : elected(epoch);
+            return last != null && last.leaderEpoch == epoch && !last.done.isCompletedExceptionally()
+                    ? last.done
+                    : elected(epoch);
         });
     }
 

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 
 /**
  * The partitions that this broker serves, by topic and number.
@@ -111,10 +112,18 @@ public final class TopicRegistry {
         return !other.topic(topic.name()).map(TopicImage::replicas).equals(Optional.of(topic.replicas()));
     }
 
-    private void assignAgain(String topic) {
+    /** In a cluster: tries again to create the logs of replicas that have none, for example because the disk was full. */
+    public void createMissingLogs() {
+        assert owner.inEventLoop();
+        for (String topic : replicas.takeIncomplete()) {
+            replace(topic, replicas::complete);
+        }
+    }
+
+    private void replace(String topic, UnaryOperator<ServedTopic> change) {
         Map<String, ServedTopic> served = topics;
         Map<String, ServedTopic> next = new HashMap<>(served);
-        next.computeIfPresent(topic, (name, now) -> replicas.assignAgain(now));
+        next.computeIfPresent(topic, (name, now) -> change.apply(now));
         publish(next);
         leadership.tell(served, next);
     }
@@ -130,7 +139,7 @@ public final class TopicRegistry {
      * out of service.
      */
     public void open(MetadataImage image) {
-        roles.onDelayed(topic -> owner.execute(() -> assignAgain(topic)));
+        roles.onDelayed(topic -> owner.execute(() -> replace(topic, replicas::assignAgain)));
         roles.apply(image);
         publish(replicas.open(image));
     }

@@ -1,5 +1,6 @@
 package io.minikafka.broker.topic;
 
+import io.minikafka.broker.health.OncePerMinute;
 import io.minikafka.broker.log.LogManager;
 import io.minikafka.broker.log.LogSpec;
 import io.minikafka.broker.log.PartitionLog;
@@ -12,10 +13,12 @@ import io.minikafka.common.error.BrokerException;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +36,8 @@ final class TopicReplicas {
     private final InternalConfigs internal;
     private final EventExecutor owner;
     private final ReplicaRoles roles;
+    private final Set<String> incomplete = new HashSet<>();
+    private final OncePerMinute missingLogs = new OncePerMinute();
     private Map<String, String> currentDefaults;
     private Map<String, String> lastConfigs = Map.of();
     private TopicConfig lastConfig; // parsed from them, for the next topic; null after new defaults
@@ -167,6 +172,18 @@ final class TopicReplicas {
         return withRoles(served.image, served.traffic, served.replicas);
     }
 
+    /** The topics of which a log could not be created since the last call. */
+    Set<String> takeIncomplete() {
+        Set<String> topics = Set.copyOf(incomplete);
+        incomplete.clear();
+        return topics;
+    }
+
+    /** Tries again to create the logs that are missing. */
+    ServedTopic complete(ServedTopic served) {
+        return withRoles(served.image, served.traffic, moved(served.image, served.replicas, served.traffic));
+    }
+
     /** @param deleted null if the topic was not served */
     void delete(TopicImage topic, ServedTopic deleted) {
         if (deleted != null) {
@@ -263,12 +280,17 @@ final class TopicReplicas {
         return replicas;
     }
 
-    /** Returns null if the log cannot be opened. The next change of the topic tries it again. */
+    /** Returns null if the log cannot be opened. {@link #complete} tries it again. */
     private Partition newReplica(TopicImage topic, TopicPartition id, LogSpec spec, TopicTraffic traffic) {
         try {
             return newPartition(topic, id, spec, traffic);
         } catch (BrokerException e) {
-            LOG.error("{} is offline on this broker: {}", id, e.getMessage(), e);
+            incomplete.add(topic.name());
+            missingLogs.say(unsaid -> LOG.error(
+                    "{} is offline on this broker until its log can be created: {}{}",
+                    id,
+                    e.getMessage(),
+                    OncePerMinute.more(unsaid, "failed attempts")));
             return null;
         }
     }

@@ -20,6 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -39,6 +40,8 @@ public final class MemoryQuorum implements QuorumLog.Opener, AutoCloseable {
     private volatile Map<Integer, InetSocketAddress> voters = Map.of(); // written by the thread
     private volatile OptionalInt controller = OptionalInt.empty(); // written by the thread
     private volatile CompletableFuture<Void> votersMayChange = CompletableFuture.completedFuture(null);
+
+    private volatile Predicate<MetadataEntry> failing = entry -> false;
 
     public MemoryQuorum() {
         this(Duration.ofMillis(300));
@@ -185,6 +188,11 @@ public final class MemoryQuorum implements QuorumLog.Opener, AutoCloseable {
         return null;
     }
 
+    /** These entries are not decided from now on, as if the controller had lost its majority. */
+    public void failAppends(Predicate<MetadataEntry> which) {
+        failing = which;
+    }
+
     private void later(Runnable task) {
         thread.schedule(task, electionTimeout.toMillis(), TimeUnit.MILLISECONDS);
     }
@@ -245,6 +253,10 @@ public final class MemoryQuorum implements QuorumLog.Opener, AutoCloseable {
 
         @Override
         public CompletableFuture<Boolean> append(MetadataEntry entry) {
+            if (failing.test(entry)) {
+                return CompletableFuture.failedFuture(
+                        new BrokerException(ErrorCode.COORDINATOR_NOT_AVAILABLE, "no majority"));
+            }
             return asController(() -> {
                 boolean applies = entry.base() == decided.version();
                 decided = entry.applyTo(decided);

@@ -37,6 +37,7 @@ final class CoordinatorRuntimeTest {
             new CoordinatorRuntime<>("text coordinator", topic, TextShard::new, owner);
 
     private volatile Runnable whileLoading = () -> {};
+    private volatile Runnable whenLoaded = () -> {};
 
     private final class TextShard implements CoordinatorShard {
         private final ShardLog log;
@@ -57,7 +58,9 @@ final class CoordinatorRuntimeTest {
         }
 
         @Override
-        public void loaded() {}
+        public void loaded() {
+            whenLoaded.run();
+        }
 
         @Override
         public void close(BrokerException reason) {
@@ -190,6 +193,62 @@ final class CoordinatorRuntimeTest {
                 3, ErrorCode.COORDINATOR_NOT_AVAILABLE, "could not be loaded: java.lang.IllegalStateException: a bug");
         put(0, "served");
         assertThat(text(0)).isEqualTo("served");
+    }
+
+    private AtomicInteger failLoads() {
+        AtomicInteger attempts = new AtomicInteger();
+        whenLoaded = () -> {
+            attempts.incrementAndGet();
+            throw new BrokerException(ErrorCode.COORDINATOR_NOT_AVAILABLE, "replicas in sync: [1]; needed: 2");
+        };
+        return attempts;
+    }
+
+    @Test
+    void aLoadThatFailsForAPassingReasonIsRepeatedWithoutARequest() {
+        topic.put(keyOf(0), keyOf(0), "stored");
+        AtomicInteger attempts = failLoads();
+
+        assertFails(runtime.load(0, 0), ErrorCode.COORDINATOR_NOT_AVAILABLE, "replicas in sync");
+        await().until(() -> attempts.get() > 1);
+        assertRefuses(0, ErrorCode.COORDINATOR_NOT_AVAILABLE, "replicas in sync");
+        assertFails(runtime.call(runtime::shards), ErrorCode.COORDINATOR_NOT_AVAILABLE, "partition 0");
+        whenLoaded = () -> {};
+
+        await().until(() -> !runtime.hasFailedLoad());
+        assertThat(text(0)).isEqualTo("stored");
+        runtime.load(0, 0).join();
+    }
+
+    @Test
+    void anUnloadEndsTheAttempts() {
+        AtomicInteger attempts = failLoads();
+        runtime.load(0, 0).exceptionally(failure -> null).join();
+
+        runtime.unload(0).join();
+
+        int before = attempts.get();
+        owner.schedule(() -> {}, 500, TimeUnit.MILLISECONDS).syncUninterruptibly(); // after the next attempt
+        assertThat(attempts).hasValue(before);
+        assertThat(runtime.hasFailedLoad()).isFalse();
+    }
+
+    @Test
+    void anElectionIsNotLostWhileTheQueueIsFull() throws InterruptedException {
+        CompletableFuture<Void> busy = new CompletableFuture<>();
+        owner.execute(busy::join);
+        await().until(() -> owner.pendingTasks() == 0);
+        while (owner.pendingTasks() < QUEUE) {
+            owner.execute(() -> {});
+        }
+
+        Thread metadata = new Thread(() -> runtime.load(0, 0));
+        metadata.start();
+        await().until(() -> metadata.getState() != Thread.State.RUNNABLE);
+        busy.complete(null);
+        metadata.join();
+
+        await().ignoreExceptions().untilAsserted(() -> put(0, "served"));
     }
 
     @Test

@@ -18,6 +18,7 @@ public final class MemoryTopic implements InternalTopic {
     private static final int READ_RECORDS = 10;
 
     private final List<Stored> stored = new ArrayList<>();
+    private volatile boolean failingReads;
     private int appends;
     private boolean failing;
     private volatile int endless = -1;
@@ -72,6 +73,9 @@ public final class MemoryTopic implements InternalTopic {
 
         @Override
         public boolean replay(BiConsumer<byte[], byte[]> keyAndValue) {
+            if (failingReads) {
+                throw new BrokerException(ErrorCode.KAFKA_STORAGE_ERROR, "too many open files");
+            }
             int end = Math.min(stored.size(), read + READ_RECORDS);
             for (Stored each : stored.subList(read, end)) {
                 if (each.partition() == partition) {
@@ -127,6 +131,10 @@ public final class MemoryTopic implements InternalTopic {
 
     public void fail(boolean now) {
         failing = now;
+    }
+
+    public void failReads(boolean now) {
+        failingReads = now;
     }
 
     public int appends() {

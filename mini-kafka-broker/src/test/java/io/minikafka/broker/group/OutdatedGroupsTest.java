@@ -40,6 +40,17 @@ final class OutdatedGroupsTest {
     }
 
     @Test
+    void aMemberGetsTheNewPartitionsOnceItsAssignmentCanBeWritten() {
+        TestMember member = harness.joined("a").beat();
+        harness.store.fail(true);
+        harness.setTopic("orders", 8);
+
+        harness.store.fail(false);
+
+        assertThat(member.beat().beat().assigned).hasSize(8);
+    }
+
+    @Test
     void aGroupThatCannotWriteItsNewAssignmentStillAnswers() {
         join(GroupHarness.GROUP, "orders");
         harness.store.fail(true);

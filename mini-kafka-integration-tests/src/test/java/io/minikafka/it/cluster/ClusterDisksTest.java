@@ -111,6 +111,22 @@ final class ClusterDisksTest {
     }
 
     @Test
+    void aLogThatCouldNotBeCreatedIsCreatedLaterWithoutAnotherChange() throws Exception {
+        disk.failOpen(path -> path.toString().contains("orders-"));
+        create(Map.of());
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(partitions())
+                        .allSatisfy(partition -> assertThat(partition.isr()).containsExactlyInAnyOrder(2, 3)));
+        sendToEachPartition();
+
+        disk.failOpen(path -> false);
+
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(partitions())
+                        .allSatisfy(partition -> assertThat(partition.isr()).hasSize(3)));
+    }
+
+    @Test
     void aReplicaThatHasLostRecordsDoesNotLeadAsIfItHadThem() throws Exception {
         admin.createTopics(List.of(new NewTopic("orders", Map.of(0, List.of(1)))))
                 .all()
