@@ -3,19 +3,24 @@
 set -euf
 
 # Every listener serves the health checks. One without TLS comes first, because TLS may ask for a certificate.
-listeners=$(echo "${MINI_KAFKA_LISTENERS:-${KAFKA_LISTENERS:-}}" | tr -d ' ' | tr ',' '\n')
+listeners=$(echo "${MINI_KAFKA_LISTENERS:-${KAFKA_LISTENERS:-${KAFKA_CFG_LISTENERS:-}}}" | tr -d ' ' | tr ',' '\n')
 listener=$({ echo "$listeners" | grep -v SSL; echo "$listeners"; } | grep . | head -n 1)
-advertised=${KAFKA_ADVERTISED_LISTENERS:-}
+advertised=${KAFKA_ADVERTISED_LISTENERS:-${KAFKA_CFG_ADVERTISED_LISTENERS:-}}
 advertised=${advertised%%,*}
 if [ -n "$listener" ]; then
     address=${listener#*://}
 elif [ -n "$advertised" ]; then
     address=:${advertised##*:}
 else
-    case ${MINI_KAFKA_PORT:-} in
-        '' | *[!0-9]*) address=:9092 ;; # Kubernetes puts the URL of a service with the name mini-kafka there
-        *) address=:$MINI_KAFKA_PORT ;;
-    esac
+    # Kafka's former names of host and port apply only beside a ZooKeeper.
+    zookeeper=${KAFKA_ZOOKEEPER_CONNECT:-${KAFKA_CFG_ZOOKEEPER_CONNECT:-}}
+    address=${zookeeper:+${KAFKA_HOST_NAME:-}}:9092
+    for port in "${zookeeper:+${KAFKA_CFG_PORT:-}}" "${zookeeper:+${KAFKA_PORT:-}}" "${MINI_KAFKA_PORT:-}"; do
+        case $port in
+            '' | *[!0-9]*) ;; # Kubernetes puts the URL of a service with the name kafka or mini-kafka there
+            *) address=${address%:*}:$port ;;
+        esac
+    done
 fi
 case $address in
     :* | 0.0.0.0:* | '[::]':*) address=127.0.0.1:${address##*:} ;;

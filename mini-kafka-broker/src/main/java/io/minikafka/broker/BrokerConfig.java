@@ -265,6 +265,9 @@ public record BrokerConfig(
         if (cluster.isPresent() && listeners.needsClusterKey()) {
             ClusterKeys.requireKey(tls, security);
         }
+        if (cluster.isPresent()) {
+            GroupKeys.requireReplicasOfQueues(s.get(OFFSETS_REPLICAS), translation.others());
+        }
         return new BrokerConfig(
                 id,
                 dataDir,

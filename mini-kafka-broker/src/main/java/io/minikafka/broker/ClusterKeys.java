@@ -32,6 +32,12 @@ final class ClusterKeys {
             }),
             "Brokers of the cluster to which this one belongs, as --cluster: the same list for each. A name after a slash"
                     + " keeps brokers of different clusters apart. None means a single broker");
+    static final Key<String> TAG = new Key<>(
+            "cluster.tag",
+            "",
+            Parser.text(),
+            "In a cluster: a new broker refuses to join brokers that have another tag. The variable CLUSTER_ID of Kafka's images"
+                    + " sets it. It is not the id that clients get");
     static final Key<Integer> SESSION_TIMEOUT_MS = new Key<>(
             "broker.session.timeout.ms",
             "3000",
@@ -75,6 +81,7 @@ final class ClusterKeys {
             "In a cluster: where this broker is, such as a data centre. Consumers with the same client.rack read from it");
     static final List<Key<?>> KEYS = List.of(
             BROKERS,
+            TAG,
             QuorumKeys.VOTERS,
             QuorumKeys.BOOTSTRAP,
             QuorumKeys.LISTENER_NAMES,
@@ -115,6 +122,7 @@ final class ClusterKeys {
         }
         return Optional.of(new ClusterConfig(
                 name(brokers),
+                s.get(TAG),
                 s.get(RACK),
                 QuorumKeys.role(s),
                 brokers.isEmpty() ? controllers : addresses(brokers),

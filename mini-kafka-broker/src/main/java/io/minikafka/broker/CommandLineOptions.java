@@ -1,14 +1,12 @@
 package io.minikafka.broker;
 
+import io.minikafka.broker.EnvironmentSettings.Arguments;
 import io.minikafka.broker.GivenSettings.Value;
 import io.minikafka.broker.config.KafkaTable;
-import io.minikafka.broker.config.Variables;
-import io.minikafka.broker.config.Variables.Variable;
 import io.minikafka.broker.security.SecurityConfig;
 import io.minikafka.broker.topic.ConfigSource;
 import io.minikafka.common.SoftwareVersion;
 import io.minikafka.common.config.ConfigException;
-import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Nearest;
 import io.minikafka.common.text.UserText;
 import java.io.File;
@@ -16,13 +14,11 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
-import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -34,12 +30,15 @@ import picocli.CommandLine.Model.OptionSpec;
  * <p>Built without annotations, because reflection would slow the start.
  *
  * @param notes lines for the log, about values that do not count
+ * @param warnings lines for the log, about variables that may not do what was meant
  * @param answer what to print in place of a start
  */
 record CommandLineOptions(
         Map<String, String> properties,
         Map<String, ConfigSource> sources,
         List<String> notes,
+        List<String> warnings,
+        ValueOrigins origins,
         Optional<String> answer) {
     private static final String OVERRIDE = "--override";
     private static final String IGNORE_ENVIRONMENT = "--ignore-environment";
@@ -84,50 +83,64 @@ record CommandLineOptions(
             return answer("mini-kafka " + SoftwareVersion.withCommit());
         }
         List<String> problems = new ArrayList<>();
-        List<String> notes = new ArrayList<>();
-        GivenSettings given = new GivenSettings();
-        files(parsed, problems).forEach(file -> given.addLayer(read(file, problems)));
-        addVariables(variables(parsed, environment), given, notes);
-        given.addLayer(assignments(parsed, problems));
-        given.addLayer(flags(parsed));
-        if (parsed.hasMatchedOption(SECURE)) {
-            secure(given, problems);
+        Arguments arguments = new Arguments(
+                Optional.ofNullable(parsed.<String>matchedOptionValue(CONFIG, null))
+                        .map(Path::of),
+                file(parsed, problems),
+                List.of(assignments(parsed, problems), flags(parsed)),
+                parsed.hasMatchedOption(SECURE) ? secure() : List.of());
+        EnvironmentSettings settings =
+                new EnvironmentSettings(environment, parsed.hasMatchedOption(IGNORE_ENVIRONMENT), problems);
+        GivenSettings given = settings.combine(arguments, file -> read(file, problems));
+        for (Value secure : arguments.defaults()) {
+            if (SecurityConfig.OFF.equals(given.properties().get(secure.name()))) {
+                problems.add(SECURE + " and " + secure.name() + "=" + SecurityConfig.OFF + " contradict each other");
+            }
         }
+        ValueOrigins origins = ValueOrigins.of(given.values());
         if (!problems.isEmpty()) {
             addProblemsOf(given.properties(), problems);
-            throw new ConfigException(String.join(System.lineSeparator(), problems));
+            throw new ConfigException(origins.addTo(String.join(System.lineSeparator(), problems)));
         }
+        List<String> notes = new ArrayList<>(settings.notes());
         notes.addAll(given.overrides());
-        return new CommandLineOptions(given.properties(), given.sources(), notes, Optional.empty());
+        return new CommandLineOptions(
+                given.properties(), given.sources(), notes, settings.warnings(), origins, Optional.empty());
     }
 
     private static CommandLineOptions answer(String text) {
-        return new CommandLineOptions(Map.of(), Map.of(), List.of(), Optional.of(text));
+        return new CommandLineOptions(
+                Map.of(), Map.of(), List.of(), List.of(), ValueOrigins.of(List.of()), Optional.of(text));
     }
 
     /**
-     * The file of {@code --config}, and the first word that is no option. Names each unknown option as a problem, but not the
-     * word after it, which is its value.
+     * Parses and checks the settings.
+     *
+     * @throws ConfigException that names the variable from which each refused value comes
      */
-    private static List<Path> files(CommandLine.ParseResult parsed, List<String> problems) {
-        List<Path> files = new ArrayList<>();
-        if (parsed.hasMatchedOption(CONFIG)) {
-            files.add(Path.of(parsed.matchedOptionValue(CONFIG, "")));
+    BrokerConfig config() {
+        try {
+            return BrokerConfig.of(properties, sources);
+        } catch (ConfigException e) {
+            throw new ConfigException(origins.addToRefusal(e.getMessage()), e);
         }
+    }
+
+    /** The first word that is no option. Names each unknown option as a problem, but not the word after it, which is its value. */
+    private static Optional<Path> file(CommandLine.ParseResult parsed, List<String> problems) {
+        Optional<Path> file = Optional.empty();
         boolean valueFollows = false;
-        boolean hasFile = false;
         for (String word : parsed.unmatched()) {
             boolean isOption = word.startsWith("-");
-            if (!isOption && !valueFollows && !hasFile && isFile(word)) {
-                files.add(Path.of(word));
-                hasFile = true;
+            if (!isOption && !valueFollows && file.isEmpty() && isFile(word)) {
+                file = Optional.of(Path.of(word));
             } else if (isOption || !valueFollows) {
                 problems.add(word + " is not an option"
                         + hint(word, parsed.commandSpec().optionsMap().keySet()));
             }
             valueFollows = isOption && !word.contains("=") && !word.equals(DAEMON);
         }
-        return files;
+        return file;
     }
 
     private static boolean isFile(String word) {
@@ -147,26 +160,6 @@ record CommandLineOptions(
             problems.add(e.getMessage());
         }
         return List.of();
-    }
-
-    private static Variables variables(CommandLine.ParseResult parsed, Map<String, String> environment) {
-        Map<String, String> counted = new HashMap<>(environment);
-        if (parsed.hasMatchedOption(IGNORE_ENVIRONMENT)) {
-            counted.keySet().retainAll(Set.of(Variables.ADMIN_PASSWORD_FILE));
-        }
-        return Variables.of(counted, BrokerConfig.KEYS.stream().map(Key::name).collect(Collectors.toSet()));
-    }
-
-    private static void addVariables(Variables variables, GivenSettings given, List<String> notes) {
-        for (List<Variable> layer : variables.layers()) {
-            given.addLayer(layer.stream().map(CommandLineOptions::valueOf).toList());
-        }
-        variables.defaultListeners().map(CommandLineOptions::valueOf).ifPresent(given::addDefault);
-        variables.note().ifPresent(notes::add);
-    }
-
-    private static Value valueOf(Variable variable) {
-        return new Value(variable.name(), variable.value(), ConfigSource.ENVIRONMENT, variable.variable());
     }
 
     private static List<Value> assignments(CommandLine.ParseResult parsed, List<String> problems) {
@@ -193,14 +186,11 @@ record CommandLineOptions(
         return values;
     }
 
-    /** Keeps what was set, such as the certificate of {@code tls=on}. */
-    private static void secure(GivenSettings given, List<String> problems) {
-        SECURE_SETTINGS.forEach((name, value) -> {
-            if (SecurityConfig.OFF.equals(given.properties().get(name))) {
-                problems.add(SECURE + " and " + name + "=" + SecurityConfig.OFF + " contradict each other");
-            }
-            given.addDefault(new Value(name, value, ConfigSource.COMMAND_LINE, SECURE));
-        });
+    /** These are defaults, which keep what was set, such as the certificate of {@code tls=on}. */
+    private static List<Value> secure() {
+        return SECURE_SETTINGS.entrySet().stream()
+                .map(setting -> new Value(setting.getKey(), setting.getValue(), ConfigSource.COMMAND_LINE, SECURE))
+                .toList();
     }
 
     /** Only some settings are options, but each can be given with {@code --set}. */

@@ -2,11 +2,18 @@ package io.minikafka.broker;
 
 import io.minikafka.broker.config.KafkaTable;
 import io.minikafka.broker.config.Synonyms;
+import io.minikafka.broker.config.Translation;
+import io.minikafka.broker.config.Variables.Variable;
 import io.minikafka.broker.topic.ConfigSource;
+import io.minikafka.common.config.ConfigException;
+import io.minikafka.common.config.References;
+import io.minikafka.common.config.SettingText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -19,7 +26,30 @@ final class GivenSettings {
 
     /** @param origin the file, variable or option that has the value */
     record Value(String name, String text, ConfigSource source, String origin) {
-        private String shown() {
+        static Value of(Variable variable) {
+            return new Value(variable.name(), variable.value(), ConfigSource.ENVIRONMENT, variable.variable());
+        }
+
+        /** Whether it comes from a variable with this prefix. */
+        boolean isFrom(String prefix) {
+            return source == ConfigSource.ENVIRONMENT && origin.startsWith(prefix);
+        }
+
+        /** The text for the broker's own name of the setting, without references and units. Empty if it is not valid. */
+        Optional<String> meaning() {
+            Map<String, String> one = new HashMap<>(Map.of(name, text));
+            try {
+                References.resolve(one);
+            } catch (ConfigException e) {
+                return Optional.empty();
+            }
+            one.replaceAll(SettingText::toNumber);
+            return Optional.ofNullable(
+                            Translation.of(BrokerConfig.KEYS, one).settings().get(Synonyms.settingOf(name)))
+                    .map(String::strip);
+        }
+
+        String shown() {
             return name + (isSecret(name) ? "" : "=" + text) + " from " + origin;
         }
     }
@@ -45,6 +75,27 @@ final class GivenSettings {
     /** Adds a value below all layers. */
     void addDefault(Value value) {
         values.putIfAbsent(value.name(), value);
+    }
+
+    void remove(Value value) {
+        values.remove(value.name(), value);
+    }
+
+    List<Value> values() {
+        return List.copyOf(values.values());
+    }
+
+    /** The value that applies for a setting, under whichever of its names it was given. */
+    Optional<Value> get(String setting) {
+        return Synonyms.namesOf(setting).stream()
+                .map(values::get)
+                .filter(Objects::nonNull)
+                .findFirst();
+    }
+
+    /** The {@link Value#meaning} of a setting; empty if it is not given, or not valid. */
+    String text(String setting) {
+        return get(setting).flatMap(Value::meaning).orElse("");
     }
 
     Map<String, String> properties() {

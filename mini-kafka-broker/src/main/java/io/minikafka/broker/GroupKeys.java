@@ -8,6 +8,7 @@ import io.minikafka.common.config.Parser;
 import io.minikafka.common.config.Settings;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /** The settings of groups and their offsets. */
 final class GroupKeys {
@@ -115,5 +116,20 @@ final class GroupKeys {
 
     private static long groupMemoryBytes(Settings s) {
         return s.get(GROUP_MEMORY_BYTES) > 0 ? s.get(GROUP_MEMORY_BYTES) : HeapBudgets.GROUPS.bytes();
+    }
+
+    /**
+     * The state of queues is stored with the offsets of groups, so these need as many replicas as were asked for that state.
+     *
+     * @param ofKafka the settings of Kafka that are accepted without effect
+     */
+    static void requireReplicasOfQueues(int offsetsReplicas, Map<String, String> ofKafka) {
+        String name = "share.coordinator.state.topic.replication.factor";
+        int wanted = Integer.parseInt(ofKafka.getOrDefault(name, "0").strip());
+        if (offsetsReplicas > 0 && wanted > offsetsReplicas) {
+            throw new ConfigException(
+                    name + " is " + wanted + "; allowed: at most offsets.topic.replication.factor, which is "
+                            + offsetsReplicas + ", because the state of queues is stored with the offsets");
+        }
     }
 }

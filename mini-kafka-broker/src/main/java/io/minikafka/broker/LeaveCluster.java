@@ -52,7 +52,7 @@ final class LeaveCluster {
                 (options.isEmpty() ? err : out).println(USAGE);
                 return options.isEmpty() ? Main.EXIT_USAGE : 0;
             }
-            BrokerConfig config = BrokerConfig.of(parsed.properties(), parsed.sources());
+            BrokerConfig config = parsed.config();
             if (!Files.exists(config.dataDir().resolve("meta.json"))) {
                 err.println("leave-cluster: " + config.dataDir() + " is not the data folder of a broker");
                 return Main.EXIT_FAILED;

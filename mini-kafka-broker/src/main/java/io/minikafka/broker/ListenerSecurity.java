@@ -1,7 +1,6 @@
 package io.minikafka.broker;
 
 import io.minikafka.broker.network.SecurityProtocol;
-import io.minikafka.broker.security.JaasLine;
 import io.minikafka.broker.security.SaslConfig;
 import io.minikafka.broker.security.SecurityConfig;
 import io.minikafka.broker.tls.TlsConfig;
@@ -30,10 +29,6 @@ final class ListenerSecurity {
     private static final String CLUSTER_KEY = "cluster.keystore.location";
     private static final Set<String> CERTIFICATE =
             Set.of("ssl.certificate.location", "ssl.key.location", "ssl.keystore.location");
-    private static final String JAAS_FILE = "java.security.auth.login.config";
-    private static final String PLAIN_JAAS = "plain.sasl.jaas.config";
-    private static final List<String> SCRAM_JAAS =
-            List.of("scram-sha-256.sasl.jaas.config", "scram-sha-512.sasl.jaas.config");
 
     private final Settings s;
     private final Map<String, String> given;
@@ -63,7 +58,8 @@ final class ListenerSecurity {
                     String.join(", ", unused) + " cannot be obeyed; allowed after " + ListenerKeys.OVERRIDE
                             + " and the name of a listener in lower case: with SSL, the settings of certificates and "
                             + CLIENT_AUTH
-                            + "; with SASL, " + ListenerKeys.MECHANISMS.name() + " and " + PLAIN_JAAS
+                            + "; with SASL, " + ListenerKeys.MECHANISMS.name() + ", " + ListenerLogins.PLAIN_JAAS
+                            + " and " + ListenerLogins.USER + "NAME"
                             + ". See docs/listeners.md");
         }
         if (all.get(0).isNamed()
@@ -73,11 +69,6 @@ final class ListenerSecurity {
         if (given.containsKey(ListenerKeys.MECHANISMS.name())
                 && all.stream().noneMatch(listener -> listener.protocol().hasLogins())) {
             warnings.accept(ListenerKeys.MECHANISMS.name() + " has no effect, because no listener has logins");
-        }
-        if (System.getProperty(JAAS_FILE) != null
-                && all.stream().anyMatch(listener -> listener.protocol().hasLogins())) {
-            warnings.accept(JAAS_FILE + " has no effect: name its users in " + ListenerKeys.OVERRIDE + "NAME."
-                    + PLAIN_JAAS + ", or add them with mini-kafka users add");
         }
         return List.copyOf(all);
     }
@@ -112,8 +103,12 @@ final class ListenerSecurity {
                     .forEach(allowed::add);
         }
         if (protocol.hasLogins()) {
-            allowed.addAll(List.of(ListenerKeys.MECHANISMS.name(), PLAIN_JAAS));
-            allowed.addAll(SCRAM_JAAS);
+            allowed.add(ListenerKeys.MECHANISMS.name());
+            unused.stream()
+                    .filter(name -> name.startsWith(prefix))
+                    .map(name -> name.substring(prefix.length()))
+                    .filter(ListenerLogins::reads)
+                    .forEach(allowed::add);
         }
         for (String name : allowed) {
             if (unused.remove(prefix + name)) {
@@ -148,7 +143,7 @@ final class ListenerSecurity {
 
     private ListenerConfig listener(
             ListenerAddresses.Place place, SecurityProtocol protocol, TlsConfig tls, Map<String, String> own) {
-        SaslConfig sasl = protocol.hasLogins() ? sasl(own) : SaslConfig.DEFAULT;
+        SaslConfig sasl = protocol.hasLogins() ? sasl(place.bound().listener, own) : SaslConfig.DEFAULT;
         boolean isReadable = !protocol.hasTls() || !tls.isRequired();
         if (isReadable
                 && (sasl.mechanisms().contains(SaslConfig.PLAIN)
@@ -228,7 +223,7 @@ final class ListenerSecurity {
         }
     }
 
-    private SaslConfig sasl(Map<String, String> own) {
+    private SaslConfig sasl(String listener, Map<String, String> own) {
         List<Key<?>> key = List.of(ListenerKeys.MECHANISMS);
         List<String> mechanisms = (own.containsKey(ListenerKeys.MECHANISMS.name())
                         ? Settings.parse(key, select(key, own))
@@ -239,10 +234,7 @@ final class ListenerSecurity {
             throw new ConfigException(ListenerKeys.MECHANISMS.name()
                     + " has OAUTHBEARER, which needs sasl.oauthbearer.jwks.endpoint.url");
         }
-        SCRAM_JAAS.stream().filter(own::containsKey).forEach(name -> JaasLine.requireScram(name, own.get(name)));
-        return new SaslConfig(
-                mechanisms,
-                own.containsKey(PLAIN_JAAS) ? JaasLine.plainUsers(PLAIN_JAAS, own.get(PLAIN_JAAS)) : Map.of());
+        return ListenerLogins.of(listener, mechanisms, own, shared);
     }
 
     private boolean isGiven(String name, String value) {

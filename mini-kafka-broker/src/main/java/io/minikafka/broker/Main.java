@@ -12,6 +12,7 @@ import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -69,6 +70,7 @@ public final class Main {
 
     /** Returns the exit status, or -1 if a broker has started and runs until the process ends. */
     private static int run(String[] args) {
+        ValueOrigins origins = ValueOrigins.of(List.of());
         try {
             CommandLineOptions options = CommandLineOptions.parse(args);
             if (options.answer().isPresent()) {
@@ -77,11 +79,15 @@ public final class Main {
             }
             LogFormat.use(options.properties());
             options.notes().forEach(note -> LoggerFactory.getLogger(Main.class).info("{}", note));
-            start(BrokerConfig.of(options.properties(), options.sources()));
+            options.warnings()
+                    .forEach(warning -> LoggerFactory.getLogger(Main.class).warn("{}", warning));
+            BrokerConfig config = options.config();
+            origins = options.origins(); // for what is refused only at the start, such as a file
+            start(config);
             return -1;
         } catch (ConfigException e) {
             System.err.println("mini-kafka cannot start with these settings:");
-            e.getMessage().lines().forEach(line -> System.err.println("  " + line));
+            origins.addTo(e.getMessage()).lines().forEach(line -> System.err.println("  " + line));
             SettingText.advice(e.getMessage()).ifPresent(advice -> System.err.println("Note: " + advice + "."));
             System.err.println(
                     "Try --help, or docs/config.md for all settings, and docs/kafka-settings.md for those of Kafka.");
@@ -89,7 +95,7 @@ public final class Main {
         } catch (IOException | RuntimeException e) {
             Logger log = LoggerFactory.getLogger(Main.class);
             log.debug("Start failed", e);
-            System.err.println("mini-kafka cannot start: " + e.getMessage());
+            System.err.println("mini-kafka cannot start: " + origins.addTo(String.valueOf(e.getMessage())));
             if (e instanceof BindException) {
                 System.err.println("Try another --port, or stop the program that uses it.");
             }

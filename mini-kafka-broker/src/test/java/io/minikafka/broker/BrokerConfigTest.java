@@ -262,6 +262,7 @@ final class BrokerConfigTest {
                 "controller.quorum.voters", "",
                 "controller.quorum.bootstrap.servers", "",
                 "controller.listener.names", "",
+                "cluster.tag", "green",
                 "cluster.joinable", "true"));
         properties.putAll(Map.of(
                 "group.share.max.size",
@@ -283,7 +284,7 @@ final class BrokerConfigTest {
 
         assertThat(config.cluster().orElseThrow().toString())
                 .isEqualTo(
-                        "ClusterConfig[name=orders, rack=here, role=BROKER, brokers=[a/<unresolved>:1, b/<unresolved>:2], "
+                        "ClusterConfig[name=orders, tag=green, rack=here, role=BROKER, brokers=[a/<unresolved>:1, b/<unresolved>:2], "
                                 + "sessionTimeout=PT1.043S, replicationFactor=2, replicaLagMax=PT1.044S, replicaFetchers=3, moveBytesPerSecond=1045, "
                                 + "elections=ElectionConfig[unclean=true, preferred=false]]");
         assertThat(config.network().toString())

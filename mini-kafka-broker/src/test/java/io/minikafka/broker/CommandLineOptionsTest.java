@@ -110,10 +110,5 @@ final class CommandLineOptionsTest {
                 .hasMessageContaining("-daemon is not an option; the broker stays in the foreground")
                 .hasMessageContaining("zookeeper.connect is not a setting; as in Kafka 4, there is no ZooKeeper")
                 .hasMessageNotContaining("broker.id");
-        assertThat(CommandLineOptions.parse(new String[0], Map.of("KAFKA_CFG_NODE_ID", "1"))
-                        .notes())
-                .singleElement()
-                .asString()
-                .contains("KAFKA_CFG_NODE_ID (KAFKA_NODE_ID is one)");
     }
 }

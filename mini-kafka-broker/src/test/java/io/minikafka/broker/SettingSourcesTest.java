@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** How files, variables and options give settings together. */
 final class SettingSourcesTest {
@@ -83,6 +85,10 @@ final class SettingSourcesTest {
                 }
             }
 
+            if (sources == 0b101 || sources == 0b111) {
+                continue; // KAFKA_* would override --config, which StrayVariablesTest shows to be refused
+            }
+
             CommandLineOptions options = parse(variables, args.toArray(new String[0]));
 
             assertThat(BrokerConfig.of(options.properties()).dataDir())
@@ -126,7 +132,7 @@ final class SettingSourcesTest {
                 "MINI_KAFKA_PORT", "tcp://10.0.0.1:9092",
                 "KAFKA_HOST", "hush",
                 "KAFKA_NUM_PARTITION", "4",
-                "MINI_KAFKA_AUTHENTICATON", "required",
+                "MINI_KAFKA_LOG_FROMAT", "json",
                 "CLUSTER_ID", "hush"));
         List<String> named = List.copyOf(variables.keySet());
         variables.putAll(Map.of(
@@ -140,8 +146,70 @@ final class SettingSourcesTest {
                 .asString()
                 .contains(named)
                 .contains("KAFKA_HOST (MINI_KAFKA_HOST is one)", "(did you mean KAFKA_NUM_PARTITIONS?)")
-                .contains("(did you mean MINI_KAFKA_AUTHENTICATION?)")
+                .contains("(did you mean MINI_KAFKA_LOG_FORMAT?)")
                 .doesNotContain("hush", "MINI_KAFKA_OPTS", "BOOTSTRAP", "MINI_KAFKA_CACHE");
+    }
+
+    @Test
+    void aMisspeltVariableWithoutWhichTheBrokerWouldBeOpenStopsTheStart() {
+        Map<String, String> variables = Map.of("MINI_KAFKA_AUTHENTICATON", "required");
+
+        assertThatThrownBy(() -> parse(variables, "--broker-id", "1"))
+                .hasMessage("MINI_KAFKA_AUTHENTICATON is not a setting; did you mean MINI_KAFKA_AUTHENTICATION?");
+        assertThat(parse(variables, "--secure").notes())
+                .singleElement()
+                .asString()
+                .contains("AUTHENTICATON");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            KAFKA_NUM_PARTITIONS=0                                     | num.partitions is from KAFKA_NUM_PARTITIONS
+            KAFKA_CFG_LOG_RETENTION_HOURS=0                            | log.retention.hours is from KAFKA_CFG_LOG_RETENTION_HOURS
+            MINI_KAFKA_PORT=x                                          | port is from MINI_KAFKA_PORT
+            KAFKA_COMPRESSION_TYPE=none                                | compression.type is from KAFKA_COMPRESSION_TYPE
+            KAFKA_SASL_JAAS_CONFIG=hush                                | sasl.jaas.config is from KAFKA_SASL_JAAS_CONFIG
+            KAFKA_SSL_KEYSTORE_CREDENTIALS=none                        | is from KAFKA_SSL_KEYSTORE_CREDENTIALS
+            KAFKA_SSL_KEYSTORE_LOCATION=a.jks                          | come from KAFKA_SSL_KEYSTORE_LOCATION
+            KAFKA_LISTENERS=OUT://:9092                                | listeners is from KAFKA_LISTENERS
+            KAFKA_LISTENERS=SSL://:9092                                | listeners is from KAFKA_LISTENERS
+            KAFKA_LISTENER_NAME_OUT_SSL_CLIENT_AUTH=required           | is from KAFKA_LISTENER_NAME_OUT_SSL_CLIENT_AUTH
+            KAFKA_LOG_CLEANER_MAX_COMPACTION_LAG_MS=0                  | is from KAFKA_LOG_CLEANER_MAX_COMPACTION_LAG_MS
+            """)
+    void eachRefusalNamesTheVariableOfItsValue(String variable, String named) {
+        String[] parts = variable.split("=", 2);
+
+        assertThatThrownBy(() ->
+                        parse(Map.of(parts[0], parts[1]), "--broker-id", "1").config())
+                .hasMessageContaining(named)
+                .hasMessageNotContaining("hush");
+    }
+
+    @Test
+    void aNodeThatIsOnlyAControllerKeepsItsDataWhereKafkaWouldKeepTheMetadata() throws IOException {
+        Path logs = Files.createDirectory(folder.resolve("logs"));
+        Map<String, String> variables = Map.of(
+                "KAFKA_NODE_ID", "1",
+                "KAFKA_PROCESS_ROLES", "controller",
+                "KAFKA_CONTROLLER_QUORUM_VOTERS", "1@127.0.0.1:9092",
+                "KAFKA_LOG_DIRS", logs.toString(),
+                "KAFKA_METADATA_LOG_DIR", folder.resolve("volume").toString());
+
+        assertThat(parse(variables).config().dataDir()).isEqualTo(folder.resolve("volume"));
+        Files.createFile(logs.resolve("meta.json"));
+        assertThat(parse(variables).config().dataDir()).isEqualTo(logs);
+    }
+
+    @Test
+    void theStateOfQueuesGetsNoFewerReplicasThanWereAskedFor() {
+        Map<String, String> variables = Map.of(
+                "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR", "1",
+                "KAFKA_SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR", "3");
+
+        assertThatThrownBy(() -> parse(variables, "--broker-id", "1", "--cluster", "127.0.0.1:9092")
+                        .config())
+                .hasMessageStartingWith("share.coordinator.state.topic.replication.factor is 3; allowed: at most");
+        assertThat(parse(variables, "--broker-id", "1").config().cluster()).isEmpty();
     }
 
     @Test

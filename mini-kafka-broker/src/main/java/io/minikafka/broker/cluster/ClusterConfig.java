@@ -10,6 +10,7 @@ import java.util.List;
  * The settings of a broker in a cluster.
  *
  * @param name of the cluster; empty without one
+ * @param tag keeps a new broker from joining brokers that have another one; empty without one
  * @param rack where this broker is; empty if it does not say
  * @param role what this node does
  * @param brokers where to look for the cluster; not resolved
@@ -21,6 +22,7 @@ import java.util.List;
  */
 public record ClusterConfig(
         String name,
+        String tag,
         String rack,
         NodeRole role,
         List<InetSocketAddress> brokers,

@@ -52,7 +52,8 @@ final class ClusterSearch {
                 folder.folderId(),
                 context.config().name(),
                 !single.topics().values().stream().allMatch(TopicImage::isInternal),
-                true);
+                true,
+                context.config().tag());
     }
 
     /** Empty while the broker belongs to no cluster. */

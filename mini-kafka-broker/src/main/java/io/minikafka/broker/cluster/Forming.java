@@ -35,6 +35,7 @@ final class Forming {
     static Step next(DescribeCluster.Self self, Survey survey) {
         List<DescribeCluster.Result> answered = List.copyOf(survey.answers().values());
         answered.forEach(other -> requireSameName(self, other.self));
+        answered.forEach(other -> requireSameTag(self, other.self));
         answered.forEach(other -> requireOtherId(self, other.self));
         List<String> clusters = answered.stream()
                 .map(other -> other.clusterId)
@@ -85,6 +86,17 @@ final class Forming {
                     ErrorCode.INCONSISTENT_CLUSTER_ID,
                     "broker " + other.id + " belongs to the cluster \"" + other.clusterName + "\", not \""
                             + self.clusterName + "\" (cluster.brokers)");
+        }
+    }
+
+    /** Unlike the name, a tag may be missing: a cluster may be older than its tag, and older releases have none. */
+    private static void requireSameTag(DescribeCluster.Self self, DescribeCluster.Self other) {
+        if (!self.clusterTag.isEmpty() && !other.clusterTag.isEmpty() && !self.clusterTag.equals(other.clusterTag)) {
+            throw new BrokerException(
+                    ErrorCode.INCONSISTENT_CLUSTER_ID,
+                    "broker " + other.id + " has the cluster.tag (CLUSTER_ID) \"" + other.clusterTag
+                            + "\", and this one has \"" + self.clusterTag
+                            + "\"; allowed: the same for all brokers of a cluster");
         }
     }
 

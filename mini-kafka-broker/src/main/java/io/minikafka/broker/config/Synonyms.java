@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Kafka's other names and units for settings of the broker. */
 public final class Synonyms {
@@ -32,6 +33,16 @@ public final class Synonyms {
     /** The setting for which a name stands; the name itself if it is no synonym. */
     public static String settingOf(String name) {
         return find(name).map(Synonym::setting).orElse(name);
+    }
+
+    /** The setting and its synonyms. Each overrides those after it. */
+    public static List<String> namesOf(String setting) {
+        return Stream.concat(
+                        Stream.of(setting),
+                        ALL.stream()
+                                .filter(synonym -> synonym.setting().equals(setting))
+                                .map(Synonym::name))
+                .toList();
     }
 
     private static Optional<Synonym> find(String name) {

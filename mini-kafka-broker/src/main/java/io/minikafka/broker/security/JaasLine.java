@@ -14,9 +14,9 @@ import java.util.Set;
 
 /** Reads a line of JAAS as Kafka's brokers have it: {@code MODULE required NAME="VALUE" …;}. Its errors never show a value. */
 public final class JaasLine {
-    private static final String PLAIN_MODULE = "org.apache.kafka.common.security.plain.PlainLoginModule";
+    static final String PLAIN_MODULE = "org.apache.kafka.common.security.plain.PlainLoginModule";
     private static final String SCRAM_MODULE = "org.apache.kafka.common.security.scram.ScramLoginModule";
-    private static final String USER = "user_";
+    static final String USER = "user_";
 
     /** With these, Kafka's brokers log in at each other. Ours have the cluster's key. */
     private static final Set<String> OWN_LOGIN = Set.of("username", "password");
@@ -29,8 +29,13 @@ public final class JaasLine {
      * @throws ConfigException that names {@code setting}
      */
     public static Map<String, Secret> plainUsers(String setting, String line) {
+        return users(setting, options(setting, line, PLAIN_MODULE));
+    }
+
+    /** The same for options that have been parsed. */
+    static Map<String, Secret> users(String setting, Map<String, String> options) {
         Map<String, Secret> users = new HashMap<>();
-        options(setting, line, PLAIN_MODULE).forEach((name, value) -> {
+        options.forEach((name, value) -> {
             if (!name.startsWith(USER) || name.equals(USER) || value.isEmpty()) {
                 throw new ConfigException(
                         setting + " has an option that cannot be obeyed; allowed: username, password and " + USER

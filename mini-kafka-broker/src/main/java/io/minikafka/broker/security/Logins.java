@@ -95,7 +95,7 @@ public final class Logins {
         }
         return attempts.run(new LoginAttempts.Attempt(user, host, PASSWORD), () -> {
             passwords.check(own, password);
-            return new Login(access(user, host, PASSWORD), 0, now -> true);
+            return loginAtListener(user, host, PASSWORD);
         });
     }
 
@@ -161,6 +161,11 @@ public final class Logins {
                 }));
     }
 
+    /** A user of a listener exists for as long as the broker runs. */
+    private Login loginAtListener(String user, String host, String mechanism) {
+        return new Login(access(user, host, mechanism), 0, now -> true);
+    }
+
     private Login login(TokenImage token, String host) {
         return Login.of(token, access(token.user(), host, TOKEN));
     }
@@ -210,8 +215,15 @@ public final class Logins {
                             + (isPrivate || !sasl.mechanisms().isEmpty() ? "" : ", and with TLS also PLAIN"));
         }
         return ScramMechanism.of(mechanism)
-                .<SaslLogin>map(scram ->
-                        new ScramLogin(scram, image, nonce(), attempts, host, user -> login(user, host, mechanism)))
+                .<SaslLogin>map(scram -> new ScramLogin(
+                        scram,
+                        image,
+                        sasl,
+                        nonce(),
+                        attempts,
+                        host,
+                        (name, stored) -> stored.map(user -> login(user, host, mechanism))
+                                .orElseGet(() -> loginAtListener(name, host, mechanism))))
                 .orElseGet(
                         () -> mechanism.equals(PLAIN) ? new PlainLogin(this, sasl, host) : new BearerLogin(this, host));
     }

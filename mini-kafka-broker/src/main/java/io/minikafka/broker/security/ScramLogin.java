@@ -1,9 +1,9 @@
 package io.minikafka.broker.security;
 
 import io.minikafka.common.sasl.ScramMechanism;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** A login with SCRAM, which takes two tokens. */
@@ -14,23 +14,29 @@ final class ScramLogin implements SaslLogin {
     private final ScramServer server;
     private final LoginAttempts attempts;
     private final String host;
-    private final Function<UserImage, Login> proved;
+    private final SaslConfig sasl;
+    private final Proved proved;
 
-    /**
-     * @param image the users of this moment
-     * @param proved the login of a user
-     */
+    /** Makes the login of somebody who has proved who they are. */
+    interface Proved {
+        /** The stored user is empty for a user of the listener. */
+        Login of(String name, Optional<UserImage> stored);
+    }
+
+    /** @param image the users of this moment */
     ScramLogin(
             ScramMechanism mechanism,
             Supplier<SecurityImage> image,
+            SaslConfig sasl,
             String nonce,
             LoginAttempts attempts,
             String host,
-            Function<UserImage, Login> proved) {
+            Proved proved) {
         this.mechanism = mechanism;
         this.image = image;
         this.begun = image.get();
-        this.server = new ScramServer(mechanism, name -> Passwords.credential(begun, mechanism, name), nonce);
+        this.sasl = sasl;
+        this.server = new ScramServer(mechanism, this::credential, nonce);
         this.attempts = attempts;
         this.host = host;
         this.proved = proved;
@@ -45,13 +51,22 @@ final class ScramLogin implements SaslLogin {
         return CompletableFuture.completedFuture(new Answer(server.challenge(token), Optional.empty()));
     }
 
+    /** As with PLAIN, a user of the listener hides a stored one with the same name. */
+    private ScramCredential credential(String name) {
+        ScramCredential stored = Passwords.credential(begun, mechanism, name);
+        return sasl.scramUsers().getOrDefault(name, Map.of()).getOrDefault(mechanism, stored);
+    }
+
     private Answer finish(byte[] token) {
         byte[] proof = server.finish(token);
+        if (sasl.scramUsers().containsKey(server.user())) {
+            return new Answer(proof, Optional.of(proved.of(server.user(), Optional.empty())));
+        }
         UserImage user = image.get().users().get(server.user());
         UserImage before = begun.users().get(server.user());
         if (user == null || before == null || !user.credentials().equals(before.credentials())) {
             throw Passwords.wrong(); // he was removed, or has another password, since the login began
         }
-        return new Answer(proof, Optional.of(proved.apply(user)));
+        return new Answer(proof, Optional.of(proved.of(user.name(), Optional.of(user))));
     }
 }

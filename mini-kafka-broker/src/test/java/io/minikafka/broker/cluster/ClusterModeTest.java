@@ -65,7 +65,17 @@ final class ClusterModeTest {
                 .map(port -> InetSocketAddress.createUnresolved("127.0.0.1", port))
                 .toList();
         ClusterConfig config = new ClusterConfig(
-                name, "", NodeRole.COMBINED, brokers, SESSION, -1, SESSION, 1, Long.MAX_VALUE, ElectionConfig.DEFAULT);
+                name,
+                "",
+                "",
+                NodeRole.COMBINED,
+                brokers,
+                SESSION,
+                -1,
+                SESSION,
+                1,
+                Long.MAX_VALUE,
+                ElectionConfig.DEFAULT);
         Member member = new Member(id, ports.get(id - 1), folder.resolve("broker-" + id), config, quorum);
         members.put(id, member);
         return member;
@@ -201,6 +211,7 @@ final class ClusterModeTest {
     void aSecondBrokerWithTheSameIdIsRefused() throws IOException {
         start(1, 2, 3);
         ClusterConfig config = new ClusterConfig(
+                "",
                 "",
                 "",
                 NodeRole.COMBINED,

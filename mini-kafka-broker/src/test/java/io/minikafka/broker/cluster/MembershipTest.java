@@ -40,6 +40,7 @@ final class MembershipTest {
             ClusterConfig config = new ClusterConfig(
                     "",
                     "",
+                    "",
                     NodeRole.COMBINED,
                     List.of(),
                     SESSION,

@@ -1,6 +1,7 @@
 package io.minikafka.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.common.api.DescribeCluster;
@@ -46,6 +47,24 @@ final class SurveyTest {
 
         assertThat(survey.missing(List.of(broker(1, "old-1"), broker(2, "kafka-2"))))
                 .isEqualTo("no answer from broker 2 at kafka-2:9092, kafka-3:9092 (unknown host)");
+    }
+
+    @Test
+    void aNewBrokerJoinsNoBrokersWithAnotherTag() {
+        survey.answers()
+                .put(
+                        at("kafka-1"),
+                        new DescribeCluster.Result(tagged(1, "blue"), "cluster", -1, List.of(), 0, 1, List.of()));
+        answers(3, "cluster");
+
+        assertThat(Forming.next(tagged(2, "blue"), survey).kind()).isEqualTo(Forming.Kind.JOIN);
+        assertThat(Forming.next(tagged(2, ""), survey).kind()).isEqualTo(Forming.Kind.JOIN);
+        assertThatThrownBy(() -> Forming.next(tagged(2, "green"), survey))
+                .hasMessageContaining("broker 1 has the cluster.tag (CLUSTER_ID) \"blue\", and this one has \"green\"");
+    }
+
+    private static DescribeCluster.Self tagged(int id, String tag) {
+        return new DescribeCluster.Self(id, "folder", "", false, true, tag);
     }
 
     @Test

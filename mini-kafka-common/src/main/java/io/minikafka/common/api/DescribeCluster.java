@@ -124,11 +124,25 @@ public final class DescribeCluster {
         /** Whether its version keeps the addresses for clients apart from those among brokers. */
         public final boolean knowsListeners;
 
+        /** Its setting {@code cluster.tag}; may be empty. */
+        public final String clusterTag;
+
         public Self(int id, String folderId, String clusterName, boolean hasTopics) {
             this(id, folderId, clusterName, hasTopics, false);
         }
 
         public Self(int id, String folderId, String clusterName, boolean hasTopics, boolean knowsListeners) {
+            this(id, folderId, clusterName, hasTopics, knowsListeners, "");
+        }
+
+        public Self(
+                int id,
+                String folderId,
+                String clusterName,
+                boolean hasTopics,
+                boolean knowsListeners,
+                String clusterTag) {
+            this.clusterTag = clusterTag;
             this.knowsListeners = knowsListeners;
             this.id = id;
             this.folderId = folderId;
@@ -142,7 +156,8 @@ public final class DescribeCluster {
                     in.string("folderId"),
                     in.string("clusterName"),
                     in.bool("hasTopics", false),
-                    in.bool("knowsListeners", false));
+                    in.bool("knowsListeners", false),
+                    in.string("clusterTag", ""));
         }
 
         @Override
@@ -152,6 +167,9 @@ public final class DescribeCluster {
             out.writeStringField("clusterName", clusterName);
             out.writeBooleanField("hasTopics", hasTopics);
             out.writeBooleanField("knowsListeners", knowsListeners);
+            if (!clusterTag.isEmpty()) {
+                out.writeStringField("clusterTag", clusterTag);
+            }
         }
     }
 

@@ -84,14 +84,63 @@ final class ContainersTest {
                         () -> assertThat(broker.log()).contains("mini-kafka ready: broker 7 ", "data in /logs,"));
     }
 
+    @Test
+    void theVariablesAndTheVolumeOfBitnamisImageGiveABrokerWithLoginsAndItsDataThere() throws Exception {
+        Path config = Files.createDirectory(engine.volume("bitnami").resolve("config"));
+        Files.writeString(
+                config.resolve("kafka_jaas.conf"),
+                "KafkaServer { org.apache.kafka.common.security.plain.PlainLoginModule required user_app=\"its\"; };");
+        Files.writeString(config.resolve("app"), "sasl.mechanism=PLAIN\nuser=app\npassword=its\n");
+
+        Container broker = run(
+                Map.of("KAFKA_CFG_NODE_ID", "0", "KAFKA_CFG_LISTENERS", "SASL_PLAINTEXT://:9094"),
+                Map.of("/bitnami/kafka", "bitnami"));
+
+        String create = "mini-kafka topics create orders -b 127.0.0.1:9094";
+        assertThat(Engine.run(broker.exec(List.of("sh", "-c", create))).status())
+                .isEqualTo(1);
+        assertThat(Engine.run(broker.exec(List.of("sh", "-c", create + " --command-config /bitnami/kafka/config/app"))))
+                .satisfies(ran -> assertThat(ran.status()).as(ran.output()).isZero());
+        assertThat(engine.volume("bitnami").resolve("data/orders-0")).isDirectory();
+    }
+
+    @Test
+    void aNewVolumeDoesNotHideTheDataThatTheContainerHas() throws Exception {
+        run(Map.of("KAFKA_ZOOKEEPER_CONNECT", "unused", "KAFKA_PORT", "9094"), Map.of())
+                .stop();
+
+        Container refused = start(Map.of(), Map.of("/bitnami/kafka", "new"));
+
+        assertThat(refused.process().waitFor()).isEqualTo(2);
+        assertThat(refused.log()).contains("/data has the data of a broker, which would be left behind");
+    }
+
+    @Test
+    void theJarAtItsFormerPathStartsABrokerOfACluster() throws Exception {
+        Container container = run(Map.of(), Map.of());
+        String command =
+                "java -Xmx128m -Djava.io.tmpdir=/var/tmp -jar /opt/mini-kafka/mini-kafka-broker.jar --broker-id 2"
+                        + " --port 9095 --cluster 127.0.0.1:9095 --data-dir /var/tmp/second >/var/tmp/log 2>&1 &"
+                        + " until grep -q 'mini-kafka ready' /var/tmp/log || ! kill -0 $!; do sleep 0.1; done;"
+                        + " kill $!; wait; cat /var/tmp/log";
+
+        assertThat(Engine.run(container.exec(List.of("sh", "-c", command))).output())
+                .contains("mini-kafka ready: broker 2");
+    }
+
     /** As {@code docker run --read-only}; returns when the container is healthy. */
     private Container run(Map<String, String> environment, Map<String, String> volumes, String... arguments)
             throws IOException {
-        Map<String, String> mounts = ComposeService.anonymousVolumes("broker", image);
-        mounts.putAll(volumes);
-        Container broker = engine.start(new ContainerSpec("broker", environment, mounts, List.of(arguments)));
+        Container broker = start(environment, volumes, arguments);
         broker.awaitHealthy(image.healthCheck);
         return broker;
+    }
+
+    private Container start(Map<String, String> environment, Map<String, String> volumes, String... arguments)
+            throws IOException {
+        Map<String, String> mounts = ComposeService.anonymousVolumes("broker", image);
+        mounts.putAll(volumes);
+        return engine.start(new ContainerSpec("broker", environment, mounts, List.of(arguments)));
     }
 
     @Test

@@ -48,13 +48,8 @@ final class Image {
         List<String> rest = words.subList(1, words.size());
         switch (words.get(0)) {
             case "FROM", "EXPOSE" -> {}
-            case "RUN" -> { // it only makes the user and his folders
-                assertThat(line).matches("RUN useradd [^&]* && install -d [^&]*");
-                for (String folder :
-                        rest.stream().filter(word -> word.startsWith("/")).toList()) {
-                    Files.createDirectories(inside(folder));
-                }
-            }
+            case "RUN" ->
+                run(line, rest.stream().filter(word -> word.contains("/")).toList());
             case "COPY" -> copy(rest.subList(0, rest.size() - 1), inside(rest.get(rest.size() - 1)));
             case "ENV" -> {
                 String[] pair = rest.get(0).split("=", 2);
@@ -65,6 +60,22 @@ final class Image {
             case "HEALTHCHECK" -> healthCheck.addAll(list(line));
             case "ENTRYPOINT" -> entryPoint.addAll(list(line));
             default -> throw new AssertionError("the test cannot follow this line of the Dockerfile: " + line);
+        }
+    }
+
+    /** It only makes the user, directories and links. */
+    private void run(String line, List<String> paths) throws IOException {
+        assertThat(line).matches("RUN (useradd|install -d|ln -s) [^&;]*");
+        if (line.startsWith("RUN ln")) {
+            for (String target : paths.subList(0, paths.size() - 1)) {
+                Path link = inside(paths.get(paths.size() - 1))
+                        .resolve(Path.of(target).getFileName());
+                Files.createSymbolicLink(link, Path.of(target));
+            }
+            return;
+        }
+        for (String folder : paths) {
+            Files.createDirectories(inside(folder));
         }
     }
 

@@ -36,6 +36,15 @@ record ListenerClients(Map<String, Object> settings) {
                                 + "\" password=\"" + password + "\";");
     }
 
+    ListenerClients withScram(String protocol, String user, String password) {
+        return with("security.protocol", protocol)
+                .with("sasl.mechanism", "SCRAM-SHA-512")
+                .with(
+                        "sasl.jaas.config",
+                        "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"" + user
+                                + "\" password=\"" + password + "\";");
+    }
+
     Admin admin() {
         return Admin.create(settings);
     }

@@ -1,12 +1,16 @@
 package io.minikafka.it.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.minikafka.admin.MiniKafkaAdmin;
 import io.minikafka.doubles.BrokerProcess;
+import io.minikafka.doubles.RawClient;
 import io.minikafka.doubles.StablePort;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +23,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -111,6 +116,59 @@ final class ServerPropertiesTest {
                             ": num.io.threads, share.coordinator.state.topic.replication.factor, socket.send.buffer.bytes")
                     .contains("num.partitions=4 from KAFKA_NUM_PARTITIONS overrides num.partitions=1 from " + folder)
                     .contains("KAFKA_HOME", "MINI_KAFKA_PORT");
+        }
+    }
+
+    @Test
+    void theUsersOfBitnamisVariablesLogInAndNobodyElseIsServed() throws Exception {
+        int port = freePort();
+        List<String> variables = List.of(
+                "env",
+                "KAFKA_CFG_NODE_ID=0",
+                "KAFKA_CFG_LOG_DIRS=" + folder.resolve("bitnami"),
+                "KAFKA_CFG_LISTENERS=SASL_PLAINTEXT://127.0.0.1:" + port,
+                "KAFKA_CLIENT_USERS=app",
+                "KAFKA_CLIENT_PASSWORDS=short");
+
+        try (BrokerProcess broker =
+                BrokerProcess.launch(variables, BrokerProcess.classPathAndMain(), folder, List.of())) {
+            broker.awaitReady();
+            ListenerClients clients = ListenerClients.at(port);
+
+            assertThat(clients.withPlain("SASL_PLAINTEXT", "app", "short").brokers())
+                    .hasSize(1);
+            assertThat(clients.withScram("SASL_PLAINTEXT", "app", "short").brokers())
+                    .hasSize(1);
+            assertThatThrownBy(clients.withScram("SASL_PLAINTEXT", "app", "wrong")::brokers)
+                    .hasCauseInstanceOf(SaslAuthenticationException.class);
+            try (RawClient stranger = new RawClient(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))) {
+                assertThat(stranger.call("metadata", "{}").message()).contains("log in");
+            }
+            assertThat(broker.err()).doesNotContain("short");
+        }
+    }
+
+    @Test
+    void theUsersOfAJaasFileLogIn() throws Exception {
+        int port = freePort();
+        Path jaas = Files.writeString(
+                folder.resolve("jaas.conf"),
+                "KafkaServer { org.apache.kafka.common.security.plain.PlainLoginModule required user_ann=\"hers\"; };");
+        String settings = """
+                node.id=1
+                listeners=PLAINTEXT://127.0.0.1:%d
+                listener.security.protocol.map=PLAINTEXT:SASL_PLAINTEXT
+                sasl.enabled.mechanisms=PLAIN
+                """.formatted(port);
+
+        try (BrokerProcess broker =
+                launch("jaas", settings, "JAVA_TOOL_OPTIONS=-Djava.security.auth.login.config=" + jaas)) {
+            broker.awaitReady();
+
+            assertThat(ListenerClients.at(port)
+                            .withPlain("SASL_PLAINTEXT", "ann", "hers")
+                            .brokers())
+                    .hasSize(1);
         }
     }
 
