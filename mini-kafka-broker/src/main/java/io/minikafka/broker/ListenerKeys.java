@@ -88,8 +88,11 @@ final class ListenerKeys {
         ListenerSecurity security = new ListenerSecurity(s, given, warnings::add);
         List<ListenerConfig> all = security.secure(addresses.all());
         if (s.get(BrokerConfig.PROTECTED_MODE)) {
+            List<ListenerConfig> forControllers = addresses.forControllers(all);
             for (ListenerConfig listener : all) {
-                ProtectedMode.check(listener, security.of(all).hasAcls()).ifPresent(warnings::add);
+                boolean isForControllers = forControllers.contains(listener) && forControllers.size() < all.size();
+                ProtectedMode.check(listener, security.of(all).hasAcls(), isForControllers)
+                        .ifPresent(warnings::add);
             }
         }
         boolean isListed = !s.get(LISTENERS).isEmpty();

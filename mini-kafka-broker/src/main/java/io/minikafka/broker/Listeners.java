@@ -1,9 +1,11 @@
 package io.minikafka.broker;
 
 import io.minikafka.broker.connection.AdvertisedAddress;
+import io.minikafka.broker.connection.ListenerScope;
 import io.minikafka.broker.network.SecurityProtocol;
 import io.minikafka.broker.security.SecurityConfig;
 import io.minikafka.broker.tls.TlsConfig;
+import io.minikafka.common.api.NodeRole;
 import io.netty.util.NetUtil;
 import java.util.Comparator;
 import java.util.List;
@@ -37,6 +39,17 @@ public record Listeners(
 
     ListenerConfig interBroker() {
         return amongBrokers.get(0);
+    }
+
+    /** What a listener serves without a login. A broker that has only controller listeners serves its clients there. */
+    ListenerScope scope(ListenerConfig listener, NodeRole role) {
+        boolean hasNoOther = forControllers.size() == all.size();
+        if (!forControllers.contains(listener)
+                || listener.protocol().hasLogins()
+                || (hasNoOther && role.hasPartitions())) {
+            return ListenerScope.ALL;
+        }
+        return listener.equals(interBroker()) ? ListenerScope.NODES : ListenerScope.CONTROLLER;
     }
 
     /** For what all listeners share, such as the cluster's key. Its mode is {@code AUTO} if any listener's is. */

@@ -2,6 +2,7 @@ package io.minikafka.broker;
 
 import io.minikafka.broker.connection.FirstRead;
 import io.minikafka.broker.connection.ListenerPolicy;
+import io.minikafka.broker.connection.ListenerScope;
 import io.minikafka.broker.connection.MemoryBudget;
 import io.minikafka.broker.connection.OpenConnections;
 import io.minikafka.broker.connection.ProtocolService;
@@ -16,6 +17,7 @@ import io.minikafka.broker.rpc.RpcService;
 import io.minikafka.broker.security.LoginPolicy;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.tls.TlsConfig;
+import io.minikafka.common.api.NodeRole;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.net.Inet6Address;
@@ -103,7 +105,8 @@ final class PortStart {
                 : Optional.empty();
         Map<String, InetSocketAddress> addresses = new HashMap<>();
         for (ListenerConfig listener : listeners.all()) {
-            boolean takesVoters = !hasKey && isForBrokers(listener);
+            boolean takesVoters =
+                    !hasKey && isForBrokers(listener) && scope(listener).includes(ListenerScope.NODES);
             Protocols protocols =
                     context.gate.guard(new Protocols(rpc, kafka, http, takesVoters ? raft : Optional.empty()));
             Optional<Encryption> encryption =
@@ -131,7 +134,16 @@ final class PortStart {
                 listener.name(),
                 listener.advertised(),
                 own,
-                listeners.forControllers().contains(listener));
+                listeners.forControllers().contains(listener),
+                scope(listener));
+    }
+
+    private ListenerScope scope(ListenerConfig listener) {
+        return listeners.scope(
+                listener,
+                context.config.cluster().isPresent()
+                        ? context.config.cluster().get().role()
+                        : NodeRole.COMBINED);
     }
 
     private InetSocketAddress listen(ListenerConfig listener, ListenerService service) throws IOException {

@@ -14,9 +14,10 @@ final class ProtectedMode {
     /**
      * Returns a warning if other machines can use a named listener without proving who they are.
      *
+     * @param isForControllers whether it serves no records, since the broker has another listener for clients
      * @throws ConfigException with the ways out, if they could use the listener without a name
      */
-    static Optional<String> check(ListenerConfig listener, boolean hasAcls) {
+    static Optional<String> check(ListenerConfig listener, boolean hasAcls, boolean isForControllers) {
         if (listener.protocol().hasLogins() || isLoopback(listener.host())) {
             return Optional.empty();
         }
@@ -26,9 +27,10 @@ final class ProtectedMode {
         if (listener.protocol().hasTls() && listener.tls().clientAuth() == ClientAuth.REQUIRE) {
             return Optional.empty();
         }
+        String open = isForControllers ? "change the cluster and its configs" : "read and delete everything";
         return Optional.of("The listener " + new Endpoint(listener.name(), listener.host(), listener.port()) + " is "
                 + listener.protocol() + " and has no logins: whoever reaches it can "
-                + (hasAcls ? "do what ACLs allow User:ANONYMOUS" : "read and delete everything"));
+                + (hasAcls ? "do what ACLs allow User:ANONYMOUS" : open));
     }
 
     private static ConfigException refusal(String host, int port) {

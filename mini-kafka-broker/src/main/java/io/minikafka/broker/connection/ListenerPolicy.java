@@ -8,10 +8,12 @@ import io.minikafka.broker.security.LoginPolicy;
  * @param name by which the brokers of a cluster match their listeners; empty for the only one of a broker that does not name it
  * @param advertised the address that its clients get for this broker
  * @param isForControllers whether it is in {@code controller.listener.names}
+ * @param scope for peers that have not proved who they are
  */
-public record ListenerPolicy(String name, AdvertisedAddress advertised, LoginPolicy logins, boolean isForControllers) {
+public record ListenerPolicy(
+        String name, AdvertisedAddress advertised, LoginPolicy logins, boolean isForControllers, ListenerScope scope) {
     /** A listener for clients. */
     public ListenerPolicy(String name, AdvertisedAddress advertised, LoginPolicy logins) {
-        this(name, advertised, logins, false);
+        this(name, advertised, logins, false, ListenerScope.ALL);
     }
 }

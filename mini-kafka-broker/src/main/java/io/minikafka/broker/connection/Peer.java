@@ -35,6 +35,7 @@ public final class Peer {
     private final LoginPolicy logins;
     private final ClosingLog closings;
     private volatile Access initial; // written by the event loop
+    private volatile boolean isCertified; // the same
     private boolean mustLogIn; // only the event loop uses it
     private volatile Protocol protocol = Protocol.UNKNOWN;
     private volatile boolean isAhead;
@@ -73,6 +74,7 @@ public final class Peer {
 
     private void certified(Access access) {
         initial = access;
+        isCertified = true;
         mustLogIn = false;
         principal = access.principal();
     }
@@ -80,6 +82,11 @@ public final class Peer {
     /** Where it has connected. */
     public ListenerPolicy listener() {
         return listener;
+    }
+
+    /** What is served to it. A peer that has shown a certificate, or has to log in, is limited by its permissions alone. */
+    public ListenerScope scope() {
+        return isCertified ? ListenerScope.ALL : listener.scope();
     }
 
     /** What it may do without a login. */

@@ -3,6 +3,7 @@ package io.minikafka.broker.http;
 import io.minikafka.broker.connection.ClientName;
 import io.minikafka.broker.connection.ConnectionMemory;
 import io.minikafka.broker.connection.Linger;
+import io.minikafka.broker.connection.ListenerScope;
 import io.minikafka.broker.connection.LoopShare;
 import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.connection.ServedConnection;
@@ -27,6 +28,7 @@ import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -185,6 +187,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Serve
         peer.requested();
         current.header(HttpHeaderNames.USER_AGENT)
                 .ifPresent(agent -> peer.named(ClientName.of(Optional.of(agent), Optional.empty())));
+        if (peer.scope() != ListenerScope.ALL && !isForMonitoring(current)) {
+            throw new HttpRefusal(
+                    HttpResponseStatus.FORBIDDEN, ListenerScope.refusal(HttpRefusal.shortened(current.path())));
+        }
         current.routeTo(router.route(current));
         current.route().route().handler().check(current);
         long announced = HttpUtil.getContentLength(head, -1L);
@@ -196,6 +202,11 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Serve
         } else {
             askForBody(current);
         }
+    }
+
+    private static boolean isForMonitoring(HttpCall call) {
+        return List.of("/health/live", "/health/ready", "/health/in-sync", "/metrics")
+                .contains(call.path());
     }
 
     /** With a certificate, a client can send requests of others, as a proxy does: then their permissions count. */

@@ -1,6 +1,7 @@
 package io.minikafka.broker.kafka;
 
 import io.minikafka.broker.connection.ClientName;
+import io.minikafka.broker.connection.ListenerScope;
 import io.minikafka.broker.transaction.TransactionVersion;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.wire.message.ApiVersionsRequest;
@@ -43,7 +44,7 @@ final class ApiVersionsApi {
                 KafkaApi.API_VERSIONS,
                 ApiVersionsRequest::new,
                 ApiVersionsApi::apiVersions,
-                (request, call, failure) -> offer(failure.code()),
+                (request, call, failure) -> offer(failure.code(), call.client().scope()),
                 ApiVersionsResponse::write);
     }
 
@@ -55,7 +56,7 @@ final class ApiVersionsApi {
                             Optional.of(request.clientSoftwareName + id), Optional.of(request.clientSoftwareVersion)));
         }
         ApiVersionsResponse answer = new ApiVersionsResponse();
-        answer.apiKeys = versions();
+        answer.apiKeys = versions(call.client().scope());
         answer.finalizedFeaturesEpoch = FEATURES_EPOCH;
         answer.supportedFeatures = new ArrayList<>();
         answer.finalizedFeatures = new ArrayList<>();
@@ -84,16 +85,19 @@ final class ApiVersionsApi {
     }
 
     /** An answer with an error, which says all the same what the broker offers. */
-    static ApiVersionsResponse offer(ErrorCode error) {
+    static ApiVersionsResponse offer(ErrorCode error, ListenerScope scope) {
         ApiVersionsResponse answer = new ApiVersionsResponse();
         answer.errorCode = KafkaErrors.code(error);
-        answer.apiKeys = versions();
+        answer.apiKeys = versions(scope);
         return answer;
     }
 
-    private static List<ApiVersionsResponse.ApiVersion> versions() {
+    private static List<ApiVersionsResponse.ApiVersion> versions(ListenerScope scope) {
         List<ApiVersionsResponse.ApiVersion> versions = new ArrayList<>();
         for (KafkaApi api : KafkaApi.values()) {
+            if (!api.isOfferedIn(scope)) {
+                continue;
+            }
             ApiVersionsResponse.ApiVersion version = new ApiVersionsResponse.ApiVersion();
             version.apiKey = (short) api.key;
             version.minVersion = (short) api.lowestVersion;

@@ -13,11 +13,13 @@ import static io.minikafka.broker.request.WhenServed.AFTER_DISCONNECT;
 import static io.minikafka.broker.request.WhenServed.BEFORE_LOGIN;
 import static io.minikafka.broker.request.WhenServed.LOGGED_IN;
 
+import io.minikafka.broker.connection.ListenerScope;
 import io.minikafka.broker.request.RequestKind;
 import io.minikafka.broker.request.Throttling;
 import io.minikafka.broker.request.WhenServed;
 import io.minikafka.wire.ApiSpec;
 import io.minikafka.wire.message.ApiSpecs;
+import java.util.List;
 
 /**
  * The table of the APIs of Kafka's protocol that the broker serves. A row has the API's key, the lowest and highest version that
@@ -141,6 +143,24 @@ enum KafkaApi {
     /** The API with this number; null if the broker does not serve it. */
     static KafkaApi of(int key) {
         return key < 0 || key >= BY_KEY.length ? null : BY_KEY[key];
+    }
+
+    /** A controller listener offers only what Kafka's admin client sends with {@code bootstrap.controllers}. */
+    boolean isOfferedIn(ListenerScope scope) {
+        return scope == ListenerScope.ALL
+                || List.of(
+                                API_VERSIONS,
+                                DESCRIBE_CLUSTER,
+                                DESCRIBE_QUORUM,
+                                UNREGISTER_BROKER,
+                                DESCRIBE_CONFIGS,
+                                INCREMENTAL_ALTER_CONFIGS,
+                                DESCRIBE_ACLS,
+                                CREATE_ACLS,
+                                DELETE_ACLS,
+                                ALTER_PARTITION_REASSIGNMENTS,
+                                LIST_PARTITION_REASSIGNMENTS)
+                        .contains(this);
     }
 
     /** Whether the broker can read and answer this version. */

@@ -2,6 +2,7 @@ package io.minikafka.broker.kafka;
 
 import io.minikafka.broker.connection.ClientName;
 import io.minikafka.broker.connection.Cost;
+import io.minikafka.broker.connection.ListenerScope;
 import io.minikafka.broker.health.OncePerMinute;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.request.AnswerWriter;
@@ -144,7 +145,8 @@ final class KafkaConnection implements FrameService<ByteBuf> {
             turn.answer(this::refuseStranger);
             return;
         }
-        if (api != null && api.serves(head.version())) {
+        boolean isWithheld = api != null && !api.isOfferedIn(client.scope());
+        if (api != null && !isWithheld && api.serves(head.version())) {
             if (KafkaCall.isLarge(api, frame)) {
                 serveLarge(handlers.of(api), head, turn, frame);
             } else {
@@ -158,8 +160,10 @@ final class KafkaConnection implements FrameService<ByteBuf> {
         dispatcher().requests().unreadable().refused(ErrorCode.UNSUPPORTED_VERSION);
         if (api == KafkaApi.API_VERSIONS) { // version 0 of the answer is the one that every client can read
             RequestHead oldest = new RequestHead(head.apiKey(), 0, head.correlationId());
-            ApiVersionsResponse offer = ApiVersionsApi.offer(ErrorCode.UNSUPPORTED_VERSION);
+            ApiVersionsResponse offer = ApiVersionsApi.offer(ErrorCode.UNSUPPORTED_VERSION, client.scope());
             turn.answer(() -> send(oldest, ApiVersionsResponse::write, offer, List.of()));
+        } else if (isWithheld) {
+            turn.answer(() -> disconnect(head, ListenerScope.refusal("it")));
         } else {
             turn.answer(() -> disconnect(head, "the broker does not offer this API in this version"));
         }

@@ -2,6 +2,7 @@ package io.minikafka.broker.request;
 
 import io.minikafka.broker.connection.ClientName;
 import io.minikafka.broker.connection.ListenerPolicy;
+import io.minikafka.broker.connection.ListenerScope;
 import io.minikafka.broker.connection.LoopShare;
 import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.group.MemberConnection;
@@ -47,6 +48,7 @@ public final class Client implements MemberConnection {
     private final boolean keptOpen;
     private final boolean provedBroker;
     private final boolean trustsNames;
+    private final ListenerScope scope;
     private final Notifier notifier;
     private final LoopShare loopShare;
     private final Queue<Runnable> woken = new ConcurrentLinkedQueue<>();
@@ -72,6 +74,7 @@ public final class Client implements MemberConnection {
         this.inFlight = new InFlight(channel, loopShare);
         this.access = peer.initialAccess();
         this.mustLogIn = peer.mustLogIn();
+        this.scope = peer.scope();
         this.provedBroker = access.isBroker();
         this.trustsNames = peer.isTrusted();
         this.loopShare = loopShare;
@@ -149,6 +152,11 @@ public final class Client implements MemberConnection {
     public boolean mustLogIn() {
         assertOnLoop();
         return mustLogIn;
+    }
+
+    /** See {@link Peer#scope}. */
+    public ListenerScope scope() {
+        return scope;
     }
 
     /** How it logs in. */

@@ -1,6 +1,7 @@
 package io.minikafka.broker.rpc;
 
 import io.minikafka.broker.connection.Cost;
+import io.minikafka.broker.connection.ListenerScope;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Dispatcher;
@@ -119,6 +120,9 @@ public final class JsonRpc {
                             ErrorCode.METHOD_NOT_FOUND,
                             "no method \"" + shortened(request.method()) + "\"; there are: "
                                     + String.join(", ", ApiMethod.wireNames())));
+            if (client.scope() != ListenerScope.ALL) {
+                ControllerMethods.require(client.scope(), method);
+            }
             MethodPolicy policy = MethodPolicy.of(method);
             boolean isWanted = id == null
                     ? policy.effect() != MethodPolicy.Effect.READ_ONLY

@@ -56,10 +56,10 @@ final class ControllerCommandsTest extends CliTestBase {
                                     ok(at(controller, "cluster describe")).out())
                             .contains("controller only")
                             .doesNotContain("without a leader"));
-            ok(at(controller, "topics create orders"));
+            assertThat(at(controller, "topics create orders").err())
+                    .contains("is not served at a controller listener", "connect to a listener that is not in");
+            ok(at(broker, "topics create orders"));
             assertThat(ok(at(controller, "topics list")).out()).contains("orders");
-            ok(at(controller, "topics describe orders"));
-            ok(at(controller, "groups list"));
             assertThat(at(controller, "doctor").out())
                     .contains("connect to " + broker + ", where they reach it", "1 controller:")
                     .doesNotContain("internal error");
