@@ -56,7 +56,7 @@ final class SecurityStart {
                 ? new AclAuthorizer(config.superUsers(), config.allowsWithoutAcls(), context.audit())
                 : null;
         Authorizer users = acls == null ? Authorizer.OFF : acls;
-        authorizer = config.hasLogins() && context.clusterKey().isPresent() ? new UsersOnly(users) : users;
+        authorizer = context.clusterKey().isPresent() ? new UsersOnly(users) : users;
         policy = context.logins.isOpen()
                 ? new LoginPolicy(
                         authorizer, config.hasLogins(), context.config.cluster().isPresent())

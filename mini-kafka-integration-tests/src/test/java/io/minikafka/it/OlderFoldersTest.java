@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.broker.Broker;
+import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.doubles.RawClient;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,6 +46,8 @@ final class OlderFoldersTest extends BrokerTestBase {
         "offsets.retention.minutes=" + Integer.MAX_VALUE,
         "transactional.id.expiration.ms=" + Long.MAX_VALUE
     };
+
+    private static final String SOURCE_PASSWORD = "source-secret-1";
 
     /** The metadata of the cluster has them. No other test takes ports as low as these. */
     private static final List<Integer> CLUSTER_PORTS = List.of(11391, 11392, 11393);
@@ -135,6 +138,82 @@ final class OlderFoldersTest extends BrokerTestBase {
         }
         Files.move(folder.resolve("data"), folder.resolve("cluster"));
         start(); // each test of the base class ends with a broker
+    }
+
+    /** Written by commit 8d47a080, whose broker was stopped. */
+    @Test
+    void queuesSchemasAndAMirrorAreAsTheyWere() throws Exception {
+        unpack("with-queues-schemas-and-a-mirror.zip");
+        startWithoutRetention();
+        assertFormat(folder.resolve("data"), 3);
+
+        assertAllFeaturesGoOn(connect(), TestBroker.addressOf(broker()));
+
+        assertThat(folder.resolve("data/mirror-sources.json")).content().contains(SOURCE_PASSWORD);
+    }
+
+    /** The same from the only broker of a cluster without a key. It has another port now. */
+    @Test
+    @Tag("slow")
+    void aClusterWithQueuesSchemasAndAMirrorGoesOnAndKeepsItsSecrets() throws Exception {
+        unpack("cluster-with-a-mirror.zip");
+        Files.move(folder.resolve("data"), folder.resolve("broker-1"));
+
+        try (RatisCluster cluster = new RatisCluster(folder, FreePorts.choose(1), WITHOUT_RETENTION)) {
+            cluster.start(1);
+            assertFormat(cluster.dataFolder(1), 3);
+
+            try (RawClient client = cluster.connect(1)) {
+                assertAllFeaturesGoOn(client, cluster.address(1));
+
+                String id =
+                        "clusterId:" + client.call("apiVersions", "{}").result().get("clusterId");
+                assertThat(client.call("followMetadata", "{" + id + ",version:0,maxWaitMs:0,withSecrets:true}")
+                                .result()
+                                .toString())
+                        .contains("SASL_PLAINTEXT")
+                        .doesNotContain(SOURCE_PASSWORD);
+                assertThat(client.call(
+                                        "registerBroker",
+                                        "{" + id + ",brokerId:2,folderId:'new',host:'127.0.0.1',port:"
+                                                + CLUSTER_PORTS.get(0) + ",format:3}")
+                                .message())
+                        .contains("upgrade the broker");
+            }
+        }
+        start(); // each test of the base class ends with a broker
+    }
+
+    /** Of the jobs, one was accepted, one rejected and one not yet delivered. The mirror is paused. */
+    private static void assertAllFeaturesGoOn(RawClient client, String address) throws Exception {
+        assertBillsGoOn(Map.of("bootstrap.servers", address));
+
+        assertThat(QueueCalls.receive(client, "mailers", 1)).containsOnlyKeys("open");
+        assertThat(values(fetchJson(client, "dlq.jobs", 0, 0)))
+                .startsWith("bad")
+                .endsWith("a worker rejected it");
+
+        String order = fetchJson(client, "orders", 0, 0).get("records").toString();
+        assertThat(client.call("decodeRecords", "{records:" + order + "}")
+                        .result()
+                        .at("/records/0/value/json")
+                        .asText())
+                .isEqualTo("{\"item\":\"tea\"}");
+        assertThat(client.call("getSchema", "{subject:'orders-value'}")
+                        .result()
+                        .get("id")
+                        .asInt())
+                .isEqualTo(1);
+
+        assertThat(values(fetchJson(client, "events", 0, 0))).containsExactly("signed up", "logged in");
+        assertThat(client.call("describeMirrors", "{}").result().toString())
+                .contains("\"move\"")
+                .containsIgnoringCase("paused");
+        assertThat(client.call("produce", "{partitions:[{topic:'events',partition:0,records:[{value:'a'}]}]}")
+                        .result()
+                        .toString())
+                .as("the topic is still read-only")
+                .contains("mirror move");
     }
 
     private static void requireFreePorts() throws IOException {

@@ -7,6 +7,7 @@ import io.minikafka.broker.metadata.CommandJson;
 import io.minikafka.broker.metadata.MetadataCommand;
 import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.QuorumLog;
+import io.minikafka.broker.metadata.SourceSecrets;
 import io.minikafka.broker.replica.IsrProposal;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.common.TopicPartition;
@@ -91,7 +92,7 @@ public final class ClusterMode implements AutoCloseable {
         this.folder = folder;
         metadata = new QuorumMetadata(metadataThread, new Changes());
         PortProbe probe = new PortProbe(context.loop());
-        voter = new MetadataVoter(context, folder, opener, probe, metadata::received, onFailure);
+        voter = new MetadataVoter(context, folder, opener, probe, metadata::logged, onFailure);
         watch = new ControllerWatch(context, voter, metadata::newest, probe);
         peers = new Peers(context.connections(), context.loop(), this::address, watch::closed);
         link = link(peers);
@@ -331,6 +332,13 @@ public final class ClusterMode implements AutoCloseable {
         @Override
         public Set<Integer> unreachable() {
             return link.unreachable();
+        }
+
+        @Override
+        public void admit(MetadataCommand command) {
+            if (context.key().isEmpty()) {
+                SourceSecrets.requireNone(command);
+            }
         }
 
         @Override

@@ -5,9 +5,11 @@ import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.CommandJson;
 import io.minikafka.broker.metadata.MetadataCommand;
+import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataJson;
 import io.minikafka.broker.metadata.PartitionImage;
+import io.minikafka.broker.metadata.SourceSecrets;
 import io.minikafka.broker.replica.IsrProposal;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.AlterPartitions;
@@ -197,6 +199,9 @@ public final class ClusterRequests {
     public CompletableFuture<ChangeMetadata.Result> change(ChangeMetadata.Request request) {
         requireCluster(request.clusterId);
         MetadataCommand command = CommandJson.read(request.command());
+        if (context.key().isEmpty()) {
+            SourceSecrets.requireNone(command); // a broker of an earlier release sends them
+        }
         ControllerRequest change = new ControllerRequest.ChangeMetadata(command, request.repeated);
         ControllerService controller = voter.service();
         boolean concernsOthers = !(command instanceof MetadataCommand.ReserveProducerIds); // for the sender only
@@ -216,11 +221,21 @@ public final class ClusterRequests {
         end.thenRun(() -> newer.complete(MetadataImage.EMPTY));
         context.loop().schedule(() -> end.complete(null), request.maxWaitMs, TimeUnit.MILLISECONDS);
         return newer.thenApply(image -> {
-            MetadataImage shown = request.withSecrets ? image : image.withoutSecurity();
+            MetadataImage shown = request.withSecrets ? forBrokers(image) : image.withoutSecurity();
             Json.Writer content = out -> MetadataJson.write(out, shown);
             return new FollowMetadata.Result(
                     image.version() > request.version ? Optional.of(content) : Optional.empty());
         });
+    }
+
+    /**
+     * Without a key, anybody may have asked. Brokers of earlier releases give the secrets of mirrors to anybody, too, and need them
+     * until they are upgraded.
+     */
+    private MetadataImage forBrokers(MetadataImage image) {
+        boolean isUpgraded =
+                image.brokers().values().stream().allMatch(broker -> broker.format() >= MetadataFormat.STORED_FORMAT);
+        return context.key().isEmpty() && isUpgraded ? SourceSecrets.removedFrom(image) : image;
     }
 
     public CompletableFuture<PartitionOutcomes> electLeaders(ElectLeaders.Request request) {

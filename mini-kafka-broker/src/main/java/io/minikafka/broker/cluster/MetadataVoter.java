@@ -6,6 +6,7 @@ import io.minikafka.broker.metadata.MetadataEntry;
 import io.minikafka.broker.metadata.MetadataFeatures;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.QuorumLog;
+import io.minikafka.broker.metadata.SourceSecrets;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -68,6 +69,9 @@ final class MetadataVoter implements QuorumLog.Listener, AutoCloseable {
 
     /** Begins the log of a new cluster. */
     void found(InetSocketAddress address, MetadataImage first) throws IOException {
+        if (context.key().isEmpty()) {
+            SourceSecrets.requireNone(first);
+        }
         log.complete(opener.found(place(), address, first, this));
     }
 

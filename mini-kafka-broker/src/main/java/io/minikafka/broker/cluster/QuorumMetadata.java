@@ -43,6 +43,9 @@ public final class QuorumMetadata implements MetadataStore {
 
     /** What the metadata needs of the cluster. */
     interface Cluster {
+        /** Throws if the command must not even be sent to the controller. */
+        default void admit(MetadataCommand command) {}
+
         /** Has the controller decide a command. */
         CompletableFuture<ChangeMetadata.Result> change(MetadataCommand command);
 
@@ -64,6 +67,13 @@ public final class QuorumMetadata implements MetadataStore {
     void received(MetadataImage decided) {
         newest.accumulateAndGet(decided, (known, next) -> next.version() > known.version() ? next : known);
         execute(this::applyNewest);
+    }
+
+    /** The same from this broker's own log. It replaces an image of the same version that lacks the secrets of mirrors. */
+    void logged(MetadataImage decided) {
+        newest.updateAndGet(known ->
+                known.version() == decided.version() && !known.mirrors().equals(decided.mirrors()) ? decided : known);
+        received(decided);
     }
 
     /** The newest image, which this broker may not have applied yet. */
@@ -118,7 +128,8 @@ public final class QuorumMetadata implements MetadataStore {
     private void applyNewest() {
         assert owner.inEventLoop();
         MetadataImage after = newest.get();
-        if (!listeners.isEmpty() && after.version() > applied) {
+        if (!listeners.isEmpty()
+                && (after.version() > applied || !after.mirrors().equals(image.mirrors()))) {
             MetadataImage before = image;
             image = after;
             listeners.forEach(listener -> tell(listener, before, after));
@@ -183,7 +194,7 @@ public final class QuorumMetadata implements MetadataStore {
     public CompletableFuture<MetadataImage> decide(Function<MetadataImage, MetadataCommand> decision) {
         // Also here: a controller that is older than the command would not know that it should refuse it.
         return CompletableFuture.supplyAsync(
-                        () -> MetadataFormat.requireAll(image.brokers(), decision.apply(image)), owner)
+                        () -> MetadataFormat.requireAll(image.brokers(), admitted(decision)), owner)
                 .thenCompose(cluster::change)
                 .thenCompose(decided ->
                         when(decided.version).thenApply(known -> known.withNextProducerId(decided.nextProducerId)));
@@ -201,6 +212,12 @@ public final class QuorumMetadata implements MetadataStore {
 
     @Override
     public CompletableFuture<MetadataImage> check(Function<MetadataImage, MetadataCommand> decision) {
-        return CompletableFuture.supplyAsync(() -> Controller.preview(image, decision.apply(image)), owner);
+        return CompletableFuture.supplyAsync(() -> Controller.preview(image, admitted(decision)), owner);
+    }
+
+    private MetadataCommand admitted(Function<MetadataImage, MetadataCommand> decision) {
+        MetadataCommand command = decision.apply(image);
+        cluster.admit(command);
+        return command;
     }
 }

@@ -117,6 +117,7 @@ final class TransactionCoordinatorTest {
     }
 
     private static ErrorCode refusal(CompletableFuture<?> request) {
+        assertThat(request).isCompletedExceptionally();
         return request.handle((result, failure) -> SimBroker.refusal(failure).code())
                 .join();
     }
