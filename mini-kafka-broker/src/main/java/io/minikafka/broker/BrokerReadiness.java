@@ -52,8 +52,17 @@ final class BrokerReadiness implements Readiness {
             problems.add("the groups are not loaded");
         }
         add(problems, Partition::isOutOfService, "out of service");
-        add(problems, Partition::isRefusingAppends, "refusing appends");
+        add(problems, partition -> partition.isRefusingAppends() && !waitsForWorkers(partition), "refusing appends");
         return problems;
+    }
+
+    /** Workers free the disk by finishing records, so a load balancer must go on sending them here. */
+    private boolean waitsForWorkers(Partition partition) {
+        return partition.isKeepingHeadroom()
+                && metadata.get().topics().values().stream()
+                        .anyMatch(topic -> !topic.configs()
+                                .getOrDefault(TopicImage.CONSUMED_BY, "")
+                                .isBlank());
     }
 
     @Override

@@ -312,7 +312,8 @@ final class BrokerStart {
                 .withOnDemand(
                         () -> QueueHandlers.of(state.registry(), state.queues().get(), limits),
                         ApiMethod.RECEIVE,
-                        ApiMethod.ACKNOWLEDGE);
+                        ApiMethod.ACKNOWLEDGE)
+                .withOnDemand(state.queues()::peerHandlers, ApiMethod.RESERVE_WORKER, ApiMethod.WRITE_DEAD_LETTER);
     }
 
     /** Serves clients in all protocols. */

@@ -1,19 +1,23 @@
 package io.minikafka.broker;
 
 import io.minikafka.broker.cluster.ClusterAppender;
+import io.minikafka.broker.cluster.ClusterLeaders;
 import io.minikafka.broker.cluster.ClusterQueueStore;
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.group.QueueStore;
 import io.minikafka.broker.group.ShareGroups;
+import io.minikafka.broker.handler.QueuePeerHandlers;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.metrics.QueueMemoryMetrics;
 import io.minikafka.broker.overload.HeapBudgets;
 import io.minikafka.broker.queue.Appender;
 import io.minikafka.broker.queue.LocalAppender;
+import io.minikafka.broker.queue.OtherLeaders;
 import io.minikafka.broker.queue.QueueContext;
 import io.minikafka.broker.queue.Queues;
 import io.minikafka.broker.records.BatchWriter;
+import io.minikafka.broker.request.HandlerSet;
 import io.minikafka.broker.topic.GroupSettings;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.netty.util.concurrent.EventExecutor;
@@ -81,6 +85,11 @@ public final class QueueStart implements Supplier<Queues> {
         };
     }
 
+    /** The methods that the other brokers of a cluster call for their queues. */
+    HandlerSet peerHandlers() {
+        return new Parts().peerHandlers();
+    }
+
     void stop() {
         if (queues != null) {
             queues.stop();
@@ -90,7 +99,7 @@ public final class QueueStart implements Supplier<Queues> {
     /** A class of its own, because the virtual machine loads the interfaces that a class converts to when it verifies it. */
     private final class Parts {
         Queues queues() {
-            Appender own = new LocalAppender(registry, writer, owner);
+            Appender own = ownAppender();
             long configured = context.config.queues().memoryBytes();
             Queues built = new Queues(new QueueContext(
                     registry,
@@ -98,13 +107,27 @@ public final class QueueStart implements Supplier<Queues> {
                     leaders,
                     new GroupSettings(metadata, context.config.settings()),
                     store(),
-                    cluster == null ? own : new ClusterAppender(leaders, cluster.queuePeers(), own),
+                    cluster == null
+                            ? own
+                            : new ClusterAppender(
+                                    leaders, metadata, cluster.queuePeers(), own, writer.maxRequestBytes()),
+                    cluster == null
+                            ? OtherLeaders.NONE
+                            : new ClusterLeaders(leaders.brokerId(), metadata, cluster.queuePeers()),
                     context.clock,
                     context.threads.watch("thread of the queues", owner),
                     context.worker,
                     configured > 0 ? configured : HeapBudgets.QUEUES.bytes()));
             context.metrics.with(new QueueMemoryMetrics(built::usedBytes, built.maxBytes()));
             return built;
+        }
+
+        Appender ownAppender() {
+            return new LocalAppender(registry, writer, owner);
+        }
+
+        HandlerSet peerHandlers() {
+            return new QueuePeerHandlers(QueueStart.this, ownAppender(), writer.order());
         }
 
         QueueStore store() {

@@ -278,6 +278,8 @@ final class PermissionRows {
                     "{" + PARTITION + ",topicId:'ID',producerId:1,producerEpoch:0,sinceMs:0}"),
             json("loadQueue", "", "CLUSTER_ACTION cluster", "{}"),
             json("writeQueue", "", "CLUSTER_ACTION cluster", "{}"),
+            json("reserveWorker", "", "CLUSTER_ACTION cluster", "{}"),
+            json("writeDeadLetter", "", "CLUSTER_ACTION cluster", "{}"),
             kafka("Produce", "", "WRITE topic"),
             new Row(KAFKA, "Produce", "in a transaction", "WRITE topic, WRITE transactional id", "transactional"),
             kafka("Fetch", "", "READ topic"),

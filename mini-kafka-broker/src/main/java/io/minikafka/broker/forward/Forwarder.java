@@ -156,6 +156,8 @@ public final class Forwarder implements Forwarding {
                     ALTER_QUOTAS,
                     LOAD_QUEUE,
                     WRITE_QUEUE,
+                    RESERVE_WORKER,
+                    WRITE_DEAD_LETTER,
                     DECODE_RECORDS,
                     ENCODE_RECORDS,
                     CREATE_MIRROR,

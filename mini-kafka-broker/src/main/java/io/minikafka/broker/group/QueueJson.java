@@ -129,7 +129,9 @@ public final class QueueJson {
     private static QueueStore.Report report(JsonObject in) {
         Map<QueueCount, Long> counts = new EnumMap<>(QueueCount.class);
         for (QueueCount count : QueueCount.values()) {
-            counts.put(count, in.int64(count.wireName(), Long.MIN_VALUE, Long.MAX_VALUE, 0));
+            if (in.has(count.wireName())) {
+                counts.put(count, in.int64(count.wireName()));
+            }
         }
         List<QueueLimit> limits = in.listOrEmpty(
                 "limits",

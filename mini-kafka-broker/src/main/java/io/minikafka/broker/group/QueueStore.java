@@ -39,7 +39,8 @@ public interface QueueStore {
     /** A write for one partition. Its report is empty if the last one still holds. */
     record Write(TopicIdPartition partition, QueueWrite write, Optional<Report> report) {}
 
-    /** What only the leader knows of a partition, for {@code describeQueues}. The coordinator computes the ready records itself. */
+    /** What only the leader knows of a partition, for {@code describeQueues}. The coordinator computes the ready records itself,
+     * and all counts if there are none. */
     record Report(Map<QueueCount, Long> counts, List<QueueLimit> limits, Optional<String> deadLetterError) {}
 
     /**

@@ -46,9 +46,9 @@ record QueueView(
             boolean isKnown = behind.logEndOffset > 0; // the leader may not have answered
             long end = isKnown ? behind.logEndOffset : Math.max(0, next);
             long lag = next < 0 ? behind.lag : stored.lag(isKnown ? end - behind.lag : 0, end);
-            QueueStore.Report known = report.orElseGet(() -> fromPages(nowMs));
+            QueueStore.Report known = report.orElse(new QueueStore.Report(Map.of(), List.of(), Optional.empty()));
             Map<QueueCount, Long> counts = new EnumMap<>(QueueCount.class);
-            counts.putAll(known.counts());
+            counts.putAll(known.counts().isEmpty() ? fromPages(nowMs) : known.counts());
             long notReady = NOT_READY.stream()
                     .mapToLong(count -> counts.getOrDefault(count, 0L))
                     .sum();
@@ -64,8 +64,8 @@ record QueueView(
                     known.deadLetterError());
         }
 
-        /** No leader has reported since the partition was loaded, or since this coordinator began. */
-        private QueueStore.Report fromPages(long nowMs) {
+        /** No leader has reported counts since the partition was loaded, or since this coordinator began. */
+        private Map<QueueCount, Long> fromPages(long nowMs) {
             Map<QueueCount, Long> counts = new EnumMap<>(QueueCount.class);
             for (Page page : stored.pages()) {
                 page.dead().forEach(run -> counts.merge(QueueCount.DEAD, run.last() - run.first() + 1, Long::sum));
@@ -76,7 +76,7 @@ record QueueView(
                     }
                 }
             }
-            return new QueueStore.Report(counts, List.of(), Optional.empty());
+            return counts;
         }
     }
 

@@ -149,7 +149,8 @@ final class ShareSessions {
         if (previous != null) { // the client has lost that connection, and the broker has not seen it yet
             previous.end();
         }
-        Session session = new Session(member, client, queues.get().worker(client.access(), member.groupId));
+        Session session =
+                new Session(member, client, queues.get().worker(client.access(), member.groupId, member.memberId));
         add(session);
         session.channel.closeFuture().addListener(session);
         return session;

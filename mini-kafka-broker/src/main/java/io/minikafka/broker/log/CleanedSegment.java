@@ -75,7 +75,7 @@ final class CleanedSegment {
     private void writeBuffer() throws IOException {
         buffer.flip();
         int bytes = buffer.remaining();
-        files.requireRoom();
+        files.requireRoom(config.diskUse().compaction(), bytes);
         FileSystem.writeFully(segment.channel(), buffer, written);
         written += bytes;
         buffer.clear();

@@ -28,6 +28,9 @@ import org.slf4j.LoggerFactory;
 public final class LogCleaner {
     private static final Logger LOG = LoggerFactory.getLogger(LogCleaner.class);
 
+    /** The longest pause while the disk is nearly full. */
+    private static final long SCARCE_BACKOFF_MS = 250;
+
     /** A log that has to be compacted, and how. */
     private record Due(PartitionLog log, CompactionConfig how, DirtyRange range) {}
 
@@ -42,6 +45,7 @@ public final class LogCleaner {
     private volatile OffsetMap map; // null while there is nothing to compact; used only by the cleaner's thread
     private Compaction pass; // null between passes
     private boolean stopped;
+    private boolean isRoomScarce;
     private volatile List<CompactionStatus> statuses = List.of(); // written by the cleaner's thread
     private volatile TopicPartition running; // written by the cleaner's thread; null between passes
 
@@ -88,7 +92,8 @@ public final class LogCleaner {
     }
 
     private long backoffNanos() {
-        return Duration.ofMillis(config.backoffMs()).toNanos();
+        long backoffMs = isRoomScarce ? Math.min(config.backoffMs(), SCARCE_BACKOFF_MS) : config.backoffMs();
+        return Duration.ofMillis(backoffMs).toNanos();
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // no exception gets there
@@ -113,6 +118,10 @@ public final class LogCleaner {
             return;
         }
         try {
+            isRoomScarce = logs.isRoomScarce();
+            if (isRoomScarce) {
+                logs.openLogs().forEach(ScarceRoom::reclaim);
+            }
             Optional<Due> due = dirtiest();
             if (due.isPresent()) {
                 begin(due.get());

@@ -1,5 +1,6 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.storage.DiskUse;
 import io.minikafka.common.record.TimestampType;
 import java.util.Optional;
 
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param retention which old records are deleted
  * @param compaction how the log is compacted; empty if it is not
  * @param flush when appended records are fsynced
+ * @param diskUse what the leader appends, which decides how much of a nearly full disk the log may take
  */
 public record LogConfig(
         int segmentBytes,
@@ -23,7 +25,8 @@ public record LogConfig(
         TimestampType timestampType,
         RetentionConfig retention,
         Optional<CompactionConfig> compaction,
-        FlushConfig flush) {
+        FlushConfig flush,
+        DiskUse diskUse) {
 
     /** One entry of the time index. */
     public static final int MIN_INDEX_BYTES = TimeIndex.ENTRY_BYTES;
@@ -55,7 +58,8 @@ public record LogConfig(
                 timestampType,
                 RetentionConfig.FOREVER,
                 Optional.empty(),
-                FlushConfig.OS);
+                FlushConfig.OS,
+                DiskUse.RECORDS);
     }
 
     public LogConfig with(RetentionConfig newRetention) {
@@ -67,7 +71,8 @@ public record LogConfig(
                 timestampType,
                 newRetention,
                 compaction,
-                flush);
+                flush,
+                diskUse);
     }
 
     public LogConfig with(CompactionConfig newCompaction) {
@@ -79,7 +84,8 @@ public record LogConfig(
                 timestampType,
                 retention,
                 Optional.of(newCompaction),
-                flush);
+                flush,
+                diskUse);
     }
 
     public LogConfig with(FlushConfig newFlush) {
@@ -91,7 +97,8 @@ public record LogConfig(
                 timestampType,
                 retention,
                 compaction,
-                newFlush);
+                newFlush,
+                diskUse);
     }
 
     /** The maximum age of a segment; shorter than {@code segmentMs} if compaction has to begin earlier. */

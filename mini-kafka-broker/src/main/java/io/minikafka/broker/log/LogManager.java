@@ -482,4 +482,9 @@ public final class LogManager {
             lock.unlock();
         }
     }
+
+    /** See {@link io.minikafka.broker.storage.FileSystem#isRoomScarce}. */
+    boolean isRoomScarce() {
+        return folder.files().isRoomScarce();
+    }
 }

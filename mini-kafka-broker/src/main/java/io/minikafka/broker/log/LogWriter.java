@@ -1,5 +1,6 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.storage.DiskUse;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -175,7 +176,7 @@ final class LogWriter {
     private void appendAssigned(ByteBuffer batches, long nextOffset, long maxTimestamp, long nowMs) {
         assert appendLock.isHeldByCurrentThread();
         try {
-            context.files().requireRoom();
+            context.files().requireRoom(useOf(batches), batches.remaining());
             appender.truncateTail();
             appender.requireUnchanged(nowMs);
             if (appender.mustRollBefore(batches.remaining(), nextOffset - 1, maxTimestamp, nowMs)) {
@@ -190,6 +191,15 @@ final class LogWriter {
                     e);
         }
         publish(batches, nextOffset, nowMs);
+    }
+
+    private DiskUse useOf(ByteBuffer batches) {
+        for (RecordBatch batch : RecordBatches.in(batches)) {
+            if (!batch.isControl()) {
+                return follows ? config.diskUse().replicated() : mirrored == null ? config.diskUse() : DiskUse.RECORDS;
+            }
+        }
+        return DiskUse.STATE;
     }
 
     /** Takes the log out of service if something else changed a segment. Does not wait for that, nor for an fsync. */

@@ -44,10 +44,10 @@ final class Acquiring {
     /** {@code owner} takes over the part, if there are records. */
     Acquired run(QueueTime now, Consumer<Delivery.Part> owner) {
         long end = log.readableOffset();
-        long from = state.firstAvailable(end).orElse(NONE);
+        long from = state.firstAvailable(end, claim.others()).orElse(NONE);
         for (int reads = 0; reads < MAX_READS && from != NONE; reads++) {
             Acquired acquired = acquire(from, end, now, owner);
-            long next = state.firstAvailable(end).orElse(NONE);
+            long next = state.firstAvailable(end, claim.others()).orElse(NONE);
             hasChanged |= acquired.records() > 0 || next != from;
             if (acquired.records() > 0 || next == from) {
                 return acquired;

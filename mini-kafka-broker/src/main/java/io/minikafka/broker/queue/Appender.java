@@ -4,7 +4,7 @@ import io.minikafka.common.api.TopicIdPartition;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 
-/** Writes batches that the broker has made itself, as a producer with {@code acks=all} does. Threads: any that may compress. */
+/** Writes dead letters of any size, as safely as a producer with {@code acks=all} does. Threads: any that may compress. */
 @FunctionalInterface
 public interface Appender {
     /** How long the replicas may take. */

@@ -9,6 +9,7 @@ import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.TopicIdPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.record.Compression;
 import io.minikafka.common.record.Header;
 import io.minikafka.common.record.KeyHash;
 import io.minikafka.common.record.RecordBatch;
@@ -33,6 +34,9 @@ import java.util.stream.Stream;
  * <p>Threads: one at a time; {@link #step} on the worker's.
  */
 final class DeadLetterCopy {
+    /** The header of a batch, and those of a dead letter with the longest names and reason. */
+    private static final int MAX_ADDED_BYTES = 5 << 10;
+
     private static final int STEP_BYTES = 1 << 20;
     private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
@@ -98,17 +102,11 @@ final class DeadLetterCopy {
 
     private TopicImage topic() {
         String name = settings.deadLetterTopic().orElseThrow();
-        TopicImage topic = context.metadata()
+        return context.metadata()
                 .image()
                 .topic(name)
                 .orElseThrow(() -> BrokerException.ofElement(
                         ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "the dead-letter topic " + name + " does not exist"));
-        if (!topic.takesDeadLetters()) {
-            throw BrokerException.ofElement(
-                    ErrorCode.INVALID_CONFIG,
-                    "the dead-letter topic " + name + " needs errors.deadletterqueue.group.enable=true");
-        }
-        return topic;
     }
 
     /** If it throws, then for the record that is next. */
@@ -167,7 +165,11 @@ final class DeadLetterCopy {
         headers.add(header(QueueHeaders.DEAD_DELIVERY_COUNT, dead.run.deliveryCount()));
         headers.add(header(QueueHeaders.DEAD_MESSAGE, dead.run.reason()));
         byte[] key = record.key();
-        RecordBatchBuilder builder = new RecordBatchBuilder(new byte[512], source.compression());
+        int mostBytes = (isWhole ? record.sizeInBytes() : 0) + MAX_ADDED_BYTES;
+        // Consumers refuse to decompress more than that.
+        Compression codec =
+                mostBytes > RecordBatch.DEFAULT_MAX_INFLATED_BYTES ? Compression.NONE : source.compression();
+        RecordBatchBuilder builder = new RecordBatchBuilder(new byte[mostBytes], codec);
         builder.append(
                 context.clock().clients().millis(), isWhole ? key : null, isWhole ? record.value() : null, headers);
         bytes += builder.sizeInBytes();

@@ -4,6 +4,7 @@ import io.minikafka.broker.coordinator.DeadlineTimer;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.ShareSettings;
+import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.TopicIdPartition;
 import io.minikafka.common.error.BrokerException;
@@ -22,12 +23,14 @@ final class LedGroup {
     final QueueContext context;
     final QueueThread thread;
     final QueueWriter writer;
+    final Reservations reservations;
     int fetches; // that wait
     int turn; // the partition at which the next fetch begins
     long bytes;
 
     private final Map<Partition, LedQueue> queues = new HashMap<>();
     private final Queue<Confirmation> confirmations = new ArrayDeque<>();
+    private final RefusedLoads refused = new RefusedLoads(this);
     private final DeadlineTimer timeout;
     private ShareSettings settings;
 
@@ -37,6 +40,7 @@ final class LedGroup {
         this.context = all.context;
         this.thread = all.thread;
         this.writer = new QueueWriter(this, thread.steadyMs());
+        this.reservations = new Reservations(this);
         this.timeout = new DeadlineTimer(thread.clientTimers);
         this.settings = context.settings().share(id);
     }
@@ -79,18 +83,30 @@ final class LedGroup {
             queue.unload();
             queue = null;
         }
-        if (queue == null && all.admitsLoad(this)) {
-            queue = new LedQueue(this, partition);
-            partition
-                    .role()
-                    .requireWritable(false); // after the epoch is read: a follower must not load with its leader's
-            queues.put(partition, queue);
-            queue.load(access.host());
+        if (queue == null) {
+            queue = load(partition, access.host());
         }
         if (queue != null) {
             queue.askedMs = nowMs;
         }
         return Optional.ofNullable(queue);
+    }
+
+    /** Returns null if there is no memory. */
+    private LedQueue load(Partition partition, String host) {
+        LedLog log = new LedLog(
+                partition,
+                partition.leaderEpoch(),
+                settings.readCommitted() ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED);
+        partition.role().requireWritable(false); // after the epoch is read: a follower must not load with its leader's
+        Optional<FirstOffset> first = refused.admit(log, host);
+        if (first.isEmpty()) {
+            return null;
+        }
+        LedQueue queue = new LedQueue(this, log);
+        queues.put(partition, queue);
+        queue.load(first.get(), host);
+        return queue;
     }
 
     void requireLed(Access access, Partition partition) {
@@ -190,6 +206,8 @@ final class LedGroup {
         writer.tick(nowMs);
         timeOut();
         queues().forEach(queue -> queue.tick(nowMs));
-        return !queues.isEmpty() || !confirmations.isEmpty() || fetches > 0;
+        boolean hasReservations = reservations.tick(nowMs);
+        boolean hasRefused = refused.tick();
+        return hasReservations || hasRefused || !queues.isEmpty() || !confirmations.isEmpty() || fetches > 0;
     }
 }

@@ -41,6 +41,8 @@ final class LedGroups {
 
     final KeyHashes keys = new KeyHashes();
 
+    int refusedPartitions; // that the RefusedLoads of all groups remember
+
     private final Map<String, LedGroup> groups = new HashMap<>();
     private final OncePerMinute failureLog = new OncePerMinute();
     private final OncePerMinute memoryLog = new OncePerMinute();

@@ -10,7 +10,6 @@ import io.minikafka.broker.queue.core.QueueTime;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.ShareSettings;
-import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.api.TopicIdPartition;
 import io.minikafka.common.error.BrokerException;
 import java.util.ArrayList;
@@ -65,22 +64,19 @@ final class LedQueue {
      */
     private record Awaited(Confirmation request, int index, List<Acknowledgement> unapplied, long ticket, long stamp) {}
 
-    LedQueue(LedGroup group, Partition partition) {
+    LedQueue(LedGroup group, LedLog log) {
         this.group = group;
-        this.partition = partition;
+        this.partition = log.partition();
         this.id = new TopicIdPartition(partition.id(), partition.topicId());
-        this.log = new LedLog(
-                partition,
-                partition.leaderEpoch(),
-                group.settings().readCommitted() ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED);
+        this.log = log;
         this.readAhead = new ReadAhead(group, this);
         this.deadLetters = new DeadLetters(group, this);
         this.timers = new QueueTimers(group.thread, this::react);
     }
 
-    void load(String host) {
+    void load(FirstOffset first, String host) {
         count(OWN_BYTES);
-        new QueueLoader(group, this, host).load();
+        new QueueLoader(group, this, first, host).load();
     }
 
     void loaded(QueueStore.Loaded stored, long startIfNew, long stamp) {
@@ -133,6 +129,22 @@ final class LedQueue {
 
     void leave(Worker worker) {
         update(state -> state.holdersGone(holder -> holder == worker.holder(), group.thread.now()));
+    }
+
+    void holdsOthers(Worker worker) {
+        update(state -> state.holdsOthers(worker.holder()));
+    }
+
+    boolean hasHolder(Worker worker) {
+        return state != null && state.hasHolder(worker.holder());
+    }
+
+    long suspects() {
+        return state == null ? 0 : state.suspects();
+    }
+
+    boolean offersLastDelivery() {
+        return state != null && state.offersLastDelivery();
     }
 
     /** Adds a part to {@code delivery} if it has got records. */
@@ -286,6 +298,9 @@ final class LedQueue {
         }
         group.writer.report(this, now.steadyMs());
         timers.set(state, now);
+        if (suspects() > 0) {
+            wakeAll(); // one of their workers has to be reserved
+        }
         serveWaiting();
         if (!fetches.isEmpty() && isPrepared()) {
             fetches.forEach(QueueFetch::lookSoonIfLate);
@@ -314,8 +329,9 @@ final class LedQueue {
         while (!fetches.isEmpty()
                 && state != null
                 && state.firstAvailable(log.readableOffset()).isPresent()) {
-            Optional<QueueFetch> first =
-                    fetches.stream().filter(fetch -> fetch.mayTakeFrom(this)).findFirst();
+            Optional<QueueFetch> first = fetches.stream()
+                    .filter(fetch -> fetch.mayTakeFrom(this) && !fetch.isReserved())
+                    .findFirst();
             first.ifPresent(QueueFetch::lookAgain);
             if (first.isEmpty() || fetches.contains(first.get())) {
                 return;

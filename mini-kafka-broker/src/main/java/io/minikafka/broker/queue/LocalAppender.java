@@ -28,9 +28,7 @@ public record LocalAppender(TopicRegistry registry, BatchWriter writer, Schedule
                 registry.partition(Access.BROKER, AclOperation.WRITE, id.partition, Optional.of(id.topicId));
         PartitionRole role = partition.role();
         role.requireWritable(true);
-        long last = writer.write(Runnable::run, partition, batch, writer.newBudget())
-                .appended()
-                .lastOffset();
+        long last = writer.writeDeadLetter(partition, batch).lastOffset();
         CompletableFuture<Void> committed = CompletableFuture.allOf(
                 role.whenCommitted(last + 1), partition.log().syncNow());
         Future<?> timer = timers.schedule(

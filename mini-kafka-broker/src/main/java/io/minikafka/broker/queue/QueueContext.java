@@ -23,6 +23,7 @@ public record QueueContext(
         GroupSettings settings,
         QueueStore store,
         Appender appender,
+        OtherLeaders otherLeaders,
         BrokerClock clock,
         EventExecutor owner,
         Executor worker,

@@ -2,6 +2,7 @@ package io.minikafka.broker.queue;
 
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.metadata.PartitionLeaders;
+import io.minikafka.broker.queue.Reservations.Reservation;
 import io.minikafka.broker.queue.core.Acquired;
 import io.minikafka.broker.queue.core.Claim;
 import io.minikafka.broker.queue.core.QueueTime;
@@ -15,6 +16,7 @@ import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.error.BrokerException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
@@ -36,6 +38,7 @@ final class QueueFetch {
     private final List<LedQueue> queues = new ArrayList<>();
     private LedGroup group; // null before it begins
     private long stamp; // it takes records only from queues whose owner was checked since then
+    private long beganStamp;
     private Future<?> timer; // null unless it waits
     private boolean isLate;
     private boolean looksSoon;
@@ -48,6 +51,7 @@ final class QueueFetch {
 
     void begin(LedGroup of) {
         group = of;
+        beganStamp = group.writer.nextStamp();
         isLate = wanted.maxWaitMs() <= 0;
         Delivery delivery = newDelivery();
         find(delivery);
@@ -103,6 +107,11 @@ final class QueueFetch {
 
     boolean mayTakeFrom(LedQueue queue) {
         return queue.isCheckedSince(stamp);
+    }
+
+    /** Whether its worker gets no ordinary records now. */
+    boolean isReserved() {
+        return group.reservations.isReserved(worker);
     }
 
     /** Something has happened in one of its partitions. */
@@ -166,38 +175,68 @@ final class QueueFetch {
                 || wanted.maxRecords() <= 0
                 || !delivery.parts().isEmpty()
                 || !delivery.failures().isEmpty()
-                || (isLate && queues.stream().allMatch(queue -> mayTakeFrom(queue) && queue.isPrepared()));
+                || (isLate && hasNothingToWaitFor());
         if (isOver) {
             complete(delivery);
         }
         return isOver;
     }
 
+    private boolean hasNothingToWaitFor() {
+        boolean isReserved = isReserved();
+        return queues.stream().allMatch(queue -> mayTakeFrom(queue) && (isReserved || queue.isPrepared()));
+    }
+
     private void acquire(Delivery delivery) {
+        int maxBytes = Math.min(wanted.maxBytes(), PartitionReader.MAX_BYTES);
+        Optional<Reservation> reservation = group.reservations.of(worker, queues);
+        if (reservation.isPresent() && reservation.get().isReadyFor(beganStamp)) {
+            Claim claim = new Claim(worker.holder(), 1, false, Claim.Others.EXCLUDED);
+            if (take(reservation.get().queue, claim, maxBytes, delivery, group.thread.now())
+                    .alone()) {
+                reservation.get().delivered();
+            }
+        } else if (!isReserved()) {
+            acquireInTurn(delivery, maxBytes);
+        }
+    }
+
+    private void acquireInTurn(Delivery delivery, int maxBytes) {
         QueueTime now = group.thread.now();
         int records = Math.min(wanted.maxRecords(), Queues.MAX_RECORDS);
-        int bytes = Math.min(wanted.maxBytes(), PartitionReader.MAX_BYTES);
+        int bytes = maxBytes;
         List<Delivery.Part> parts = delivery.parts();
         for (int i = 0, start = group.turn; i < queues.size() && records > 0; i++) {
             int index = Math.floorMod(start + i, queues.size());
             LedQueue queue = queues.get(index);
-            try {
-                Claim claim = new Claim(worker.holder(), records, wanted.wholeBatches(), parts.isEmpty());
-                Acquired acquired = mayTakeFrom(queue) ? queue.acquire(claim, bytes, delivery, now) : Acquiring.NOTHING;
-                if (acquired.records() > 0) {
-                    group.turn = parts.size() == 1 ? index + 1 : group.turn;
-                    worker.partitions.add(queue.partition);
-                    LogRegion region = parts.get(parts.size() - 1).region();
-                    bytes -= region.sizeInBytes();
-                    boolean isFull = acquired.alone()
-                            || bytes <= 0
-                            || region.areFilesScarce()
-                            || parts.size() == PartitionReader.MAX_PARTITIONS;
-                    records = isFull ? 0 : records - acquired.records();
-                }
-            } catch (BrokerException e) {
-                delivery.failures().put(queue.partition, e);
+            Claim.Others others =
+                    parts.isEmpty() ? group.reservations.othersOf(worker, queue) : Claim.Others.IN_RESPONSE;
+            Claim claim = new Claim(worker.holder(), records, wanted.wholeBatches(), others);
+            Acquired acquired = take(queue, claim, bytes, delivery, now);
+            if (acquired.records() > 0) {
+                group.turn = parts.size() == 1 ? index + 1 : group.turn;
+                LogRegion region = parts.get(parts.size() - 1).region();
+                bytes -= region.sizeInBytes();
+                boolean isFull = acquired.alone()
+                        || bytes <= 0
+                        || region.areFilesScarce()
+                        || parts.size() == PartitionReader.MAX_PARTITIONS;
+                records = isFull ? 0 : records - acquired.records();
             }
+        }
+    }
+
+    private Acquired take(LedQueue queue, Claim claim, int maxBytes, Delivery delivery, QueueTime now) {
+        try {
+            Acquired acquired = mayTakeFrom(queue) ? queue.acquire(claim, maxBytes, delivery, now) : Acquiring.NOTHING;
+            if (acquired.records() > 0) {
+                worker.partitions.add(queue.partition);
+                group.reservations.acquired(worker, queue, claim);
+            }
+            return acquired;
+        } catch (BrokerException e) {
+            delivery.failures().put(queue.partition, e);
+            return Acquiring.NOTHING;
         }
     }
 

@@ -1,23 +1,24 @@
 package io.minikafka.broker.queue;
 
 import io.minikafka.broker.group.QueueStore;
-import io.minikafka.broker.topic.QueueTopics;
-import io.minikafka.broker.topic.ShareSettings;
+import io.minikafka.broker.queue.core.Position;
 import io.minikafka.common.error.BrokerException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** Gets the stored state of one queue, and finds its start if it is new. It tries again while the coordinator is missing. */
 final class QueueLoader {
     private final LedGroup group;
     private final LedQueue queue;
     private final String host;
-    private long latest = -1; // the end of the partition when the first worker asked
+    private final FirstOffset first;
 
     private record Found(QueueStore.Loaded stored, long startIfNew) {}
 
-    QueueLoader(LedGroup group, LedQueue queue, String host) {
+    QueueLoader(LedGroup group, LedQueue queue, FirstOffset first, String host) {
         this.group = group;
         this.queue = queue;
+        this.first = first;
         this.host = host;
     }
 
@@ -39,32 +40,12 @@ final class QueueLoader {
     }
 
     private CompletableFuture<Found> find() {
-        latest = latest < 0 ? queue.partition.latestOffset(queue.log.isolation()) : latest;
-        long timestamp = startTimestamp();
+        Function<Position, CompletableFuture<Long>> finder = first.finder();
         return group.context
                 .store()
                 .load(group.id, queue.id, queue.log.leaderEpoch(), host)
-                .thenCompose(stored -> withStart(stored, timestamp));
-    }
-
-    /** A group for which the topic keeps its records begins at the first one. */
-    private long startTimestamp() {
-        boolean isNamed = group.context
-                .metadata()
-                .image()
-                .topic(queue.id.partition.topic())
-                .filter(topic -> QueueTopics.consumedBy(topic).contains(group.id))
-                .isPresent();
-        return isNamed
-                ? ShareSettings.EARLIEST
-                : group.settings().startTimestamp(group.context.clock().millis());
-    }
-
-    private CompletableFuture<Found> withStart(QueueStore.Loaded stored, long timestamp) {
-        boolean hasBegun = stored.head().position().hasBegun();
-        return CompletableFuture.supplyAsync(
-                () -> new Found(stored, hasBegun ? -1 : queue.log.offsetAt(timestamp, latest)),
-                hasBegun || timestamp < 0 ? Runnable::run : group.context.worker());
+                .thenCompose(
+                        stored -> finder.apply(stored.head().position()).thenApply(start -> new Found(stored, start)));
     }
 
     private void failed(BrokerException failure) {

@@ -11,6 +11,8 @@ import java.util.OptionalLong;
 
 /** Keeps the counts of one queue for the coordinator, which shows them in {@code describeQueues}. On the thread of the queues. */
 final class QueueReports {
+    static final String MEMORY_SETTING = "queue.memory.max.bytes";
+
     long deadLettered;
     long unreadableDelays;
     Optional<String> deadLetterError = Optional.empty();
@@ -55,7 +57,7 @@ final class QueueReports {
         return switch (limit) {
             case LOCKS -> Optional.of("share.partition.max.record.locks");
             case WAITING -> Optional.of("share.partition.max.waiting.records");
-            case MEMORY -> Optional.of(isCoordinatorFull ? "group.memory.max.bytes" : "queue.memory.max.bytes");
+            case MEMORY -> Optional.of(isCoordinatorFull ? "group.memory.max.bytes" : MEMORY_SETTING);
             case UNSETTLED -> Optional.empty(); // over when the coordinator has got this report
         };
     }

@@ -20,7 +20,7 @@ final class QueueWriter {
     /** The counts for {@code describeQueues} are at most so old, while they change. */
     private static final int REPORT_MS = 50;
 
-    private static final int MAX_PARTITIONS = 1_000;
+    static final int MAX_PARTITIONS = 1_000;
 
     private final LedGroup group;
     private final Set<LedQueue> unwritten = new LinkedHashSet<>();

@@ -44,12 +44,17 @@ public final class Queues {
      * @throws BrokerException GROUP_AUTHORIZATION_FAILED, INVALID_GROUP_ID
      */
     public Worker worker(Access access, String group) {
+        return worker(access, group, "");
+    }
+
+    /** The same for a member of Kafka's protocol, which may hold records of other brokers too. */
+    public Worker worker(Access access, String group, String member) {
         access.require(AclOperation.READ, ResourceType.GROUP, group);
         if (group.isEmpty()) {
             throw BrokerException.ofElement(ErrorCode.INVALID_GROUP_ID, "the group id is empty; allowed: a name");
         }
         GroupConfigs.checkId(group);
-        return new Worker(group, ClientKey.of(access.host()), holders.nextLong(), this::leave);
+        return new Worker(group, member, ClientKey.of(access.host()), holders.nextLong(), this::leave);
     }
 
     /** If the thread takes no more requests, the locks end by their time. */
@@ -134,6 +139,19 @@ public final class Queues {
                     ErrorCode.REQUEST_TIMED_OUT, "too many requests wait for the queues already, or the broker stops"));
         }
         return result;
+    }
+
+    /** Serves {@link OtherLeaders#reserve} for another broker. */
+    public CompletableFuture<Boolean> reserve(Access access, int broker, String group, String member) {
+        access.requireCluster(AclOperation.CLUSTER_ACTION);
+        return CompletableFuture.supplyAsync(
+                () -> groups.group(group).reservations.reserveFor(broker, member), thread);
+    }
+
+    /** Serves {@link OtherLeaders#release} for another broker. */
+    public void release(Access access, int broker, String group, String member) {
+        access.requireCluster(AclOperation.CLUSTER_ACTION);
+        thread.execute(() -> groups.find(group).ifPresent(led -> led.reservations.releaseFor(broker, member)));
     }
 
     /** How long the locks of a group last. */

@@ -11,24 +11,31 @@ import java.util.function.Consumer;
 /**
  * Who holds records of one share group: a share session, a connection, or the receipts of one response.
  *
- * <p>Threads: the methods are for any; the thread of the queues owns the collections and {@code isNew}.
+ * <p>Threads: the methods are for any; the thread of the queues owns the collections, {@code isNew} and {@code aloneIn}.
  */
 public final class Worker {
     final String group;
+    final String member; // empty unless it speaks Kafka's protocol, and so has this id at all brokers
     final ClientKey address;
     final Set<Partition> partitions = new HashSet<>(); // of which it has got records
     final Set<QueueFetch> fetches = new HashSet<>(); // that wait
     final List<Delivery> deliveries = new ArrayList<>(); // that may not be sent yet
     boolean isNew = true;
+    LedQueue aloneIn; // of its latest records, if it held no others then; else null
     volatile boolean hasLeft; // written by leave
     private final long holder;
     private final Consumer<Worker> leaving;
 
-    Worker(String group, ClientKey address, long holder, Consumer<Worker> leaving) {
+    Worker(String group, String member, ClientKey address, long holder, Consumer<Worker> leaving) {
         this.group = group;
+        this.member = member;
         this.address = address;
         this.holder = holder;
         this.leaving = leaving;
+    }
+
+    boolean isMember() {
+        return !member.isEmpty();
     }
 
     /** The random number for its acknowledgements and receipts. */

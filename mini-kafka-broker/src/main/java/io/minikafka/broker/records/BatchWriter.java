@@ -6,6 +6,7 @@ import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.SlowWriteException;
 import io.minikafka.broker.schema.SchemaLookup;
 import io.minikafka.broker.security.Access;
+import io.minikafka.broker.storage.DiskUse;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicConfig;
 import io.minikafka.common.error.BrokerException;
@@ -110,13 +111,39 @@ public final class BatchWriter {
         }
     }
 
-    /** The same for records that no client has sent, whatever their schemas. {@code waking} runs the task that answers waiting fetches. */
-    public Written write(Executor waking, Partition partition, ByteBuffer batches, InflateBudget budget) {
-        int count = validate(partition, batches, budget, TransactionalWrites.NONE, partition.rulesAt(clock));
-        return store(waking, partition, batches, count, TransactionalWrites.NONE);
+    /**
+     * Appends the dead letter in one batch. {@code max.message.bytes} does not apply: its queue has taken the record, and could
+     * never finish it otherwise.
+     */
+    public AppendResult writeDeadLetter(Partition partition, ByteBuffer letter) {
+        if (partition.log().config().diskUse() != DiskUse.DEAD_LETTERS) {
+            throw BrokerException.ofElement(
+                    ErrorCode.INVALID_CONFIG,
+                    "the dead-letter topic " + partition.id().topic()
+                            + " needs errors.deadletterqueue.group.enable=true");
+        }
+        RecordBatch batch = RecordBatch.at(letter, 0);
+        BatchValidator.validate(
+                batch, InflateBudget.ofEachBatch(RecordBatch.DEFAULT_MAX_INFLATED_BYTES), partition.rulesAt(clock));
+        TransactionalWrites.NONE.check(partition, batch);
+        ByteBuffer stored = recompressedIfItFits(partition, batch.slice());
+        AppendResult appended = partition.append(stored);
+        partition.traffic().in(batch.recordCount(), stored.remaining());
+        return appended;
     }
 
-    /** The same with all the checks of a client's records. It may wait for the schema registry, so no thread of the broker calls it. */
+    private ByteBuffer recompressedIfItFits(Partition partition, ByteBuffer batch) {
+        try {
+            return recompression.apply(partition, batch);
+        } catch (BrokerException e) {
+            if (e.code() != ErrorCode.MESSAGE_TOO_LARGE) {
+                throw e;
+            }
+            return batch;
+        }
+    }
+
+    /** Appends batches with all the checks of a client's records. It may wait for the schema registry, so no thread of the broker calls it. */
     public Written writeBlocking(Access access, Partition partition, ByteBuffer batches) {
         SchemaCheck schemas = schemaCheck(access, partition);
         while (true) {

@@ -55,7 +55,7 @@ public final class WorkBudget {
         return budget != ofRequest && budget.isSpent();
     }
 
-    boolean isOnLoop() {
+    public boolean isOnLoop() {
         return onLoop;
     }
 

@@ -264,7 +264,17 @@ final class ReplicaFetcher implements AutoCloseable {
     }
 
     private void append(Copy copy, Fetch.Records element, ByteBuf records) {
-        long highWatermark = element.offsets.highWatermark;
+        try {
+            copyRecords(copy, element.offsets.highWatermark, records);
+        } catch (BrokerException e) {
+            copy.role.append(ByteBuffer.allocate(0), element.offsets.highWatermark);
+            throw e;
+        } finally { // a full disk gets space only if the follower deletes what the leader has deleted
+            followStart(copy, element.offsets.logStartOffset);
+        }
+    }
+
+    private void copyRecords(Copy copy, long highWatermark, ByteBuf records) {
         copy.role.received(records.readableBytes());
         int pauseMs = copy.role.isMoving() ? pauseMs(records.readableBytes()) : 0;
         if (!copy.role.append(records.nioBuffer(), highWatermark)) {
@@ -278,7 +288,10 @@ final class ReplicaFetcher implements AutoCloseable {
                 retryLater(copy, pauseMs);
             }
         }
-        long start = Math.min(element.offsets.logStartOffset, copy.role.highWatermark());
+    }
+
+    private void followStart(Copy copy, long leadersStart) {
+        long start = Math.min(leadersStart, copy.role.highWatermark());
         if (start > copy.start) {
             copy.start = start;
             cleaner.execute(() -> copy.role.deleteBefore(start));

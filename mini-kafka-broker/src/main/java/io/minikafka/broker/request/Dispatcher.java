@@ -145,7 +145,7 @@ public final class Dispatcher {
         client.requested(client.requestBytes() - attachment.readableBytes()); // records take no heap
         serve(client, requests.of(method), attachment, responder, exchange -> {
             requireLogin(client, method);
-            if (method != ApiMethod.PRODUCE) {
+            if (method != ApiMethod.PRODUCE && method != ApiMethod.WRITE_DEAD_LETTER) {
                 checkEmpty(attachment, method);
                 exchange.releaseAttachment(); // even an empty one keeps the buffer into which it was read
             }

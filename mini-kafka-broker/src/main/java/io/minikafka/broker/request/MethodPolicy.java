@@ -148,6 +148,8 @@ public record MethodPolicy(
             case DELETE_SHARE_GROUP_OFFSETS -> row(NONE, OTHER, AUDITED, LOGGED_IN, BY_TIME);
             case LOAD_QUEUE -> row(CLUSTER_ACTION, WAITING, UNAUDITED, LOGGED_IN, BY_TIME);
             case WRITE_QUEUE -> row(CLUSTER_ACTION, WAITING, UNAUDITED, LOGGED_IN, BY_TIME);
+            case RESERVE_WORKER -> row(CLUSTER_ACTION, WAITING, UNAUDITED, LOGGED_IN, BY_TIME);
+            case WRITE_DEAD_LETTER -> row(CLUSTER_ACTION, WAITING, UNAUDITED, LOGGED_IN, BY_TIME);
             // These wait for the parser. Reads that another broker forwards behind them must not.
             case REGISTER_SCHEMA ->
                 row(NONE, WAITING, AUDITED, LOGGED_IN, BY_TIME).forwardedAs(OTHER);

@@ -1,6 +1,7 @@
 package io.minikafka.broker.storage;
 
 import java.io.EOFException;
+import java.io.File;
 import java.io.IOException;
 import java.io.SyncFailedException;
 import java.nio.ByteBuffer;
@@ -70,7 +71,12 @@ public interface FileSystem {
 
     /** The space of the disk that has this file or folder. */
     default DiskSpace diskSpace(Path path) throws IOException {
-        FileStore store = Files.getFileStore(path);
+        File file = path.toFile();
+        long totalBytes = file.getTotalSpace();
+        if (totalBytes > 0) {
+            return new DiskSpace(totalBytes, file.getUsableSpace());
+        }
+        FileStore store = Files.getFileStore(path); // far slower, but it says what is wrong
         return new DiskSpace(store.getTotalSpace(), store.getUsableSpace());
     }
 
@@ -95,8 +101,16 @@ public interface FileSystem {
         void run() throws IOException;
     }
 
-    /** Fails if only the room is left that {@link #freeRoom} needs. To be called before records are written. */
-    default void requireRoom() throws IOException {}
+    /**
+     * Fails if the space that is left is kept for more important uses, or for {@link #freeRoom}. To be called before records are
+     * written. It makes no system call as long as the space is known to suffice.
+     */
+    default void requireRoom(DiskUse use, int bytes) throws IOException {}
+
+    /** Whether so little space is left that logs should give back what they can, even at some cost. It asks the file system. */
+    default boolean isRoomScarce() {
+        return false;
+    }
 
     /**
      * Runs a change that takes little room and then frees more. On a full disk it gets reserved room, and may run a second

@@ -6,20 +6,28 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A file system on which changes that free room also work when the disk is full; see {@link DiskReserve}. */
+/** A file system on which changes that free room also work when the disk is full; see {@link DiskReserve} and {@link FreeSpace}. */
 final class ReservingFileSystem implements FileSystem {
     private final FileSystem below;
     private final DiskReserve reserve;
+    private final FreeSpace space;
 
     /** @param folder gets the file that holds the reserved room */
     ReservingFileSystem(FileSystem below, Path folder) {
         this.below = below;
         this.reserve = new DiskReserve(below, folder);
+        this.space = new FreeSpace(below, folder, System::nanoTime);
     }
 
     @Override
-    public void requireRoom() throws IOException {
+    public void requireRoom(DiskUse use, int bytes) throws IOException {
         reserve.requireFull();
+        space.require(use, bytes);
+    }
+
+    @Override
+    public boolean isRoomScarce() {
+        return space.isScarce();
     }
 
     @Override

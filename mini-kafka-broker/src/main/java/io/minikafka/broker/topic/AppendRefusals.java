@@ -1,5 +1,6 @@
 package io.minikafka.broker.topic;
 
+import io.minikafka.broker.storage.HeadroomException;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
@@ -12,8 +13,13 @@ final class AppendRefusals {
     /** How long a refusal counts. After that the disk may have room again, even if nobody has appended since. */
     static final Duration RECENT = Duration.ofSeconds(60);
 
+    /** The pause between two hand-overs doubles up to about 17 hours. */
+    private static final int MAX_DOUBLINGS = 10;
+
     private final LongSupplier nanoTime;
     private volatile boolean refusing;
+    private volatile boolean isForHeadroom;
+    private volatile int doublings = -1; // of the pause; -1 if there was no hand-over since the last successful append
     private volatile long latestNanos;
     private volatile long handedOverNanos;
 
@@ -23,7 +29,8 @@ final class AppendRefusals {
     }
 
     /** Records a refused append. Returns whether it is the first after a successful one. */
-    boolean refused() {
+    boolean refused(Throwable cause) {
+        isForHeadroom = cause instanceof HeadroomException;
         latestNanos = nanoTime.getAsLong();
         boolean first = !refusing;
         refusing = true;
@@ -35,6 +42,7 @@ final class AppendRefusals {
         boolean over = refusing;
         if (over) { // a write on each append would slow down the threads that read the field
             refusing = false;
+            doublings = -1;
         }
         return over;
     }
@@ -44,14 +52,24 @@ final class AppendRefusals {
         return refusing && nanoTime.getAsLong() - latestNanos < RECENT.toNanos();
     }
 
-    /** Whether another broker should lead. Not again soon, because the disks of all may be full. */
+    /** Whether the last refusal only kept the free space for more important writes. */
+    boolean isForHeadroom() {
+        return isForHeadroom;
+    }
+
+    /**
+     * Whether another broker should lead. The pause after a hand-over doubles each time, because the disks of all may be full, and
+     * each new leader takes the locks from the workers that are to free them.
+     */
     boolean shouldHandOver() {
-        return isRecent() && nanoTime.getAsLong() - handedOverNanos >= RECENT.toNanos();
+        return isRecent() && nanoTime.getAsLong() - handedOverNanos >= (RECENT.toNanos() << Math.max(0, doublings));
     }
 
     /** Another broker leads now. */
     void handedOver() {
         if (refusing) {
+            int before = doublings;
+            doublings = Math.min(before + 1, MAX_DOUBLINGS);
             handedOverNanos = nanoTime.getAsLong();
         }
     }

@@ -4,6 +4,7 @@ import io.minikafka.broker.metadata.GroupConfigs;
 import io.minikafka.broker.metadata.MetadataCommand.AlterGroupConfigs;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataStore;
+import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.TopicChanges.Mode;
 import io.minikafka.common.acl.AclOperation;
@@ -34,7 +35,7 @@ public final class GroupChanges {
     /**
      * Sets and unsets configs, all or none. They apply on this broker when the future completes. Throws, or fails with, a {@link
      * BrokerException}: INVALID_CONFIG for a wrong name or value, POLICY_VIOLATION at a bound, TOPIC_AUTHORIZATION_FAILED if the client
-     * may not write to the dead-letter topic that it names.
+     * may not write to the dead-letter topic that it names, or may read that topic but not one of the queue.
      */
     public CompletableFuture<?> alterConfigs(
             Access access, String group, Map<String, String> set, Set<String> unset, Mode mode) {
@@ -44,7 +45,30 @@ public final class GroupChanges {
         AlterGroupConfigs command = new AlterGroupConfigs(group, set, unset);
         check(command, metadata.image());
         command.deadLetterTopic().ifPresent(topic -> access.require(AclOperation.WRITE, ResourceType.TOPIC, topic));
+        if (command.deadLetterTopic().isPresent() || changes(command, GroupConfigKeys.COPY_RECORD)) {
+            requireNoExposure(access, command, metadata.image());
+        }
         return mode == Mode.VALIDATE ? metadata.check(image -> command) : metadata.submit(command);
+    }
+
+    private static boolean changes(AlterGroupConfigs command, Key<?> key) {
+        return command.set().containsKey(key.name()) || command.unset().contains(key.name());
+    }
+
+    /** Who may read the dead letters must not get records through them that they may not read in the queue's own topics. */
+    private void requireNoExposure(Access access, AlterGroupConfigs command, MetadataImage image) {
+        Settings after = settings.parse(command.applyTo(image.groupConfigs().of(command.group())));
+        String deadLetters = after.get(GroupConfigKeys.DEAD_LETTER_TOPIC);
+        if (deadLetters.isEmpty()
+                || !after.get(GroupConfigKeys.COPY_RECORD)
+                || !access.allows(AclOperation.READ, ResourceType.TOPIC, deadLetters)) {
+            return;
+        }
+        for (TopicImage topic : image.topics().values()) {
+            if (QueueTopics.consumedBy(topic).contains(command.group())) {
+                access.require(AclOperation.READ, ResourceType.TOPIC, topic.name());
+            }
+        }
     }
 
     private static void requireShort(String group, String name, String value) {

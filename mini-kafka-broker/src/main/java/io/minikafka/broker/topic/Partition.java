@@ -10,6 +10,7 @@ import io.minikafka.broker.log.TransactionMarker;
 import io.minikafka.broker.metadata.TopicIds;
 import io.minikafka.broker.metadata.TopicMirror;
 import io.minikafka.broker.stats.TopicTraffic;
+import io.minikafka.broker.storage.DiskUse;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.Fetch;
@@ -323,6 +324,11 @@ public final class Partition {
         return refusals.isRecent() && !isOutOfService();
     }
 
+    /** Whether it refuses only the appends of producers, and the disk has space for the acknowledgements of workers. */
+    public boolean isKeepingHeadroom() {
+        return refusals.isForHeadroom() && config.log().diskUse() != DiskUse.STATE;
+    }
+
     /** Whether another broker of the cluster should lead the partition, because this one has no room for records. */
     public boolean shouldHandOver() {
         return refusals.shouldHandOver() && !isOutOfService();
@@ -342,7 +348,7 @@ public final class Partition {
             }
             return result;
         } catch (BrokerException e) {
-            if (e.code() == ErrorCode.KAFKA_STORAGE_ERROR && !isOutOfService() && refusals.refused()) {
+            if (e.code() == ErrorCode.KAFKA_STORAGE_ERROR && !isOutOfService() && refusals.refused(e.getCause())) {
                 LOG.error("{} refuses appends, and is still read: {}", id, e.getMessage());
             }
             throw e;

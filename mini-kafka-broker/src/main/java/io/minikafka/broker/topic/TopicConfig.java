@@ -32,6 +32,7 @@ import io.minikafka.broker.log.FlushConfig;
 import io.minikafka.broker.log.FlushPolicy;
 import io.minikafka.broker.log.LogConfig;
 import io.minikafka.broker.log.RetentionConfig;
+import io.minikafka.broker.storage.DiskUse;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Settings;
@@ -107,7 +108,8 @@ public record TopicConfig(
             requireLagsInOrder(settings);
             requireFewGroups(settings.get(TopicOnlyConfigs.CONSUMED_BY));
             requireValidationFits(settings);
-            return of(settings);
+            requireDeadLettersKept(settings);
+            return of(settings, false);
         } catch (ConfigException e) {
             String problems = e.getMessage().replace(System.lineSeparator(), "; ");
             throw new BrokerException(ErrorCode.INVALID_CONFIG, "topic " + topic + ": " + problems, e);
@@ -115,8 +117,8 @@ public record TopicConfig(
     }
 
     /** The same for configs that are in the metadata. They were checked, but the defaults may have changed since. */
-    static TopicConfig ofStored(Map<String, String> configs, Map<String, String> defaults) {
-        return of(parse(configs, defaults));
+    static TopicConfig ofStored(Map<String, String> configs, Map<String, String> defaults, boolean isInternal) {
+        return of(parse(configs, defaults), isInternal);
     }
 
     private static Settings parse(Map<String, String> configs, Map<String, String> defaults) {
@@ -164,6 +166,15 @@ public record TopicConfig(
         }
     }
 
+    private static void requireDeadLettersKept(Settings settings) {
+        if (settings.get(TopicOnlyConfigs.DEAD_LETTERS)
+                && settings.get(CLEANUP_POLICY.topicKey()).contains(COMPACT)) {
+            throw new ConfigException(TopicOnlyConfigs.DEAD_LETTERS.name()
+                    + " is true, and cleanup.policy has compact; allowed: one of them, because compaction would keep"
+                    + " only the last dead letter of each key");
+        }
+    }
+
     private static void requireLagsInOrder(Settings settings) {
         long minLagMs = settings.get(MIN_COMPACTION_LAG_MS.topicKey());
         long maxLagMs = settings.get(MAX_COMPACTION_LAG_MS.topicKey());
@@ -180,7 +191,7 @@ public record TopicConfig(
         return policy.contains(COMPACT) && !policy.contains(DELETE);
     }
 
-    private static TopicConfig of(Settings settings) {
+    private static TopicConfig of(Settings settings, boolean isInternal) {
         LogConfig log = new LogConfig(
                 settings.get(SEGMENT_BYTES.topicKey()),
                 settings.get(SEGMENT_MS.topicKey()),
@@ -191,7 +202,10 @@ public record TopicConfig(
                         : TimestampType.CREATE_TIME,
                 retention(settings),
                 compaction(settings),
-                flush(settings));
+                flush(settings),
+                isInternal
+                        ? DiskUse.STATE
+                        : settings.get(TopicOnlyConfigs.DEAD_LETTERS) ? DiskUse.DEAD_LETTERS : DiskUse.RECORDS);
         TimestampBounds timestamps = new TimestampBounds(
                 settings.get(TIMESTAMP_BEFORE_MAX_MS.topicKey()), settings.get(TIMESTAMP_AFTER_MAX_MS.topicKey()));
         return new TopicConfig(

@@ -212,8 +212,11 @@ final class TopicReplicas {
             configs = new HashMap<>(configs);
             configs.putAll(Map.of("retention.ms", "-1", "retention.bytes", "-1"));
         }
+        if (topic.isInternal()) {
+            return TopicConfig.ofStored(configs, currentDefaults, true);
+        }
         if (lastConfig == null || !configs.equals(lastConfigs)) {
-            lastConfig = TopicConfig.ofStored(configs, currentDefaults);
+            lastConfig = TopicConfig.ofStored(configs, currentDefaults, false);
             lastConfigs = configs;
         }
         return lastConfig;

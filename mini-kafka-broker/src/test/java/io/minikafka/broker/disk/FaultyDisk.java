@@ -1,5 +1,6 @@
 package io.minikafka.broker.disk;
 
+import io.minikafka.broker.storage.DiskUse;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.storage.OpenFiles;
 import java.io.IOException;
@@ -47,6 +48,9 @@ public final class FaultyDisk implements FileSystem {
     private final Map<Operation, Predicate<Path>> failing = new ConcurrentHashMap<>();
     private final AtomicLong room = new AtomicLong(Long.MAX_VALUE);
     private volatile boolean reusesRoom;
+    private volatile long totalBytes;
+    private volatile DiskUse lastUse;
+    private final AtomicLong spaceQueries = new AtomicLong();
     private final AtomicLong bytesRead = new AtomicLong();
     private final AtomicLong filesOpened = new AtomicLong();
     private final Queue<Path> forced = new ConcurrentLinkedQueue<>();
@@ -81,6 +85,32 @@ public final class FaultyDisk implements FileSystem {
     public void shrinkTo(long bytes) {
         room.set(bytes);
         reusesRoom = true;
+    }
+
+    /** From now on the disk says that it has this size, and that the room of {@link #shrinkTo} is free. */
+    public void resize(long bytes) {
+        totalBytes = bytes;
+    }
+
+    /** How often it was asked for its space. */
+    public long spaceQueries() {
+        return spaceQueries.get();
+    }
+
+    /** For what the last append has asked for room. */
+    public DiskUse lastUse() {
+        return lastUse;
+    }
+
+    @Override
+    public void requireRoom(DiskUse use, int bytes) {
+        lastUse = use;
+    }
+
+    @Override
+    public DiskSpace diskSpace(Path path) throws IOException {
+        spaceQueries.incrementAndGet();
+        return totalBytes > 0 ? new DiskSpace(totalBytes, Math.min(totalBytes, room.get())) : below.diskSpace(path);
     }
 
     public void makeRoom() {

@@ -24,10 +24,14 @@ final class DiskReserveTest {
     @BeforeEach
     void fillTheDisk() throws IOException {
         files = new ReservingFileSystem(disk, folder);
-        files.requireRoom();
+        requireRoom();
         small = folder.resolve("small");
         files.replace(small, new byte[100]);
         disk.shrinkTo(0);
+    }
+
+    private void requireRoom() throws IOException {
+        files.requireRoom(DiskUse.RECORDS, 1);
     }
 
     private long reservedBytes() throws IOException {
@@ -59,14 +63,14 @@ final class DiskReserveTest {
     void recordsGetNoRoomUntilTheReserveIsFullAgain() throws IOException {
         files.freeRoom(() -> {
             files.replace(folder.resolve("new"), new byte[5000]);
-            assertThatThrownBy(files::requireRoom).hasMessage("No space left on device, except for deleting");
+            assertThatThrownBy(this::requireRoom).hasMessage("No space left on device, except for deleting");
         });
-        assertThatThrownBy(files::requireRoom).hasMessage("No space left on device");
+        assertThatThrownBy(this::requireRoom).hasMessage("No space left on device");
         disk.shrinkTo(4999);
-        assertThatThrownBy(files::requireRoom).hasMessage("No space left on device");
+        assertThatThrownBy(this::requireRoom).hasMessage("No space left on device");
 
         disk.shrinkTo(1);
-        files.requireRoom();
+        requireRoom();
 
         assertThat(reservedBytes()).isEqualTo(DiskReserve.BYTES);
     }
@@ -76,7 +80,7 @@ final class DiskReserveTest {
         files = new ReservingFileSystem(disk, folder);
 
         files.replace(small, new byte[1]);
-        files.requireRoom();
+        requireRoom();
 
         assertThat(reservedBytes()).isEqualTo(DiskReserve.BYTES);
     }

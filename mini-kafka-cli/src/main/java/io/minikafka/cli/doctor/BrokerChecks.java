@@ -14,6 +14,7 @@ import io.minikafka.cli.schemas.ParsedSchemas;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.ApiVersions;
+import io.minikafka.common.api.DescribeQueues;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -26,7 +27,6 @@ final class BrokerChecks {
     private static final int PROTOCOL = 1;
     private static final int ROUND_TRIPS = 5;
     private static final long SLOW_NANOS = 500_000_000;
-    private static final long MIB = 1024 * 1024;
 
     private final Session session;
     private final CommonOptions common;
@@ -51,16 +51,21 @@ final class BrokerChecks {
             findings.addAll(new ClusterChecks(session).findings(described));
         }
         LogDirDescription logs = session.get(session.admin().describeLogDirs());
-        findings.add(disk(logs.path(), logs.usableBytes(), logs.totalBytes()));
+        List<DescribeQueues.Group> queues = List.of();
+        try {
+            if (broker.methods.contains(ApiMethod.DESCRIBE_QUEUES.wireName())) { // not in older brokers
+                queues = QueueChecks.queues(session);
+            }
+        } finally { // a full disk may be the reason why the groups do not answer
+            findings.add(DiskCheck.of(logs.path(), logs.usableBytes(), logs.totalBytes(), queues));
+        }
         findings.add(partitions(described, logs));
         findings.addAll(losses(logs));
         findings.addAll(replicas(topics));
         if (broker.methods.contains(ApiMethod.LIST_TRANSACTIONS.wireName())) { // not in older brokers
             findings.addAll(new TransactionChecks(session).findings(logs));
         }
-        if (broker.methods.contains(ApiMethod.DESCRIBE_QUEUES.wireName())) { // not in older brokers
-            findings.addAll(QueueChecks.findings(session));
-        }
+        findings.addAll(QueueChecks.findings(session, queues));
         if (topics.stream().anyMatch(topic -> topic.name().equals(ParsedSchemas.TOPIC))) {
             findings.addAll(SchemaChecks.findings(session));
         }
@@ -122,21 +127,6 @@ final class BrokerChecks {
                         "version",
                         found + ", but this command has version " + own,
                         "newer features may not work: use the same version");
-    }
-
-    static Finding disk(String folder, long usableBytes, long totalBytes) {
-        String found = Amount.bytes(usableBytes) + " of " + Amount.bytes(totalBytes) + " left for " + folder;
-        String todo = "delete all records of a topic: mini-kafka topics trim --before latest TOPIC;"
-                + " or a whole topic: mini-kafka topics delete TOPIC";
-        if (usableBytes < MIB) { // some file systems never get down to 0
-            return Finding.fail("disk", found + "; writes are refused until there is room", todo);
-        }
-        if (usableBytes < 100 * MIB || usableBytes < totalBytes / 100) {
-            return Finding.fail("disk", found + "; writes will be refused soon", todo);
-        }
-        return usableBytes < 1024 * MIB || usableBytes < totalBytes / 10
-                ? Finding.warn("disk", found, todo)
-                : Finding.ok("disk", found);
     }
 
     /** Only a warning: applications that are made for clusters ask for several replicas. */

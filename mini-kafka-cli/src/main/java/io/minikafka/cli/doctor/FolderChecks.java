@@ -72,7 +72,7 @@ final class FolderChecks {
     static Finding disk(Path folder) {
         try {
             FileStore store = Files.getFileStore(folder);
-            return BrokerChecks.disk(folder.toString(), store.getUsableSpace(), store.getTotalSpace());
+            return DiskCheck.of(folder.toString(), store.getUsableSpace(), store.getTotalSpace(), List.of());
         } catch (IOException e) {
             return unknownDisk(folder, e);
         }

@@ -2,6 +2,7 @@ package io.minikafka.cli.doctor;
 
 import io.minikafka.admin.ConfigEntry;
 import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.queues.QueueQuery;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.common.IsolationLevel;
@@ -42,20 +43,25 @@ final class QueueChecks {
         this.retentionMs = retentionMs;
     }
 
-    static List<Finding> findings(Session session) {
+    /** Describes the share groups. */
+    static List<DescribeQueues.Group> queues(Session session) {
         List<String> ids = session.call(new ListGroups.Request()).groups.stream()
                 .filter(group -> group.type.equals("share"))
                 .map(group -> group.groupId)
                 .limit(MOST_DESCRIBED)
                 .toList();
-        if (ids.isEmpty()) {
+        return ids.isEmpty() ? List.of() : session.call(new DescribeQueues.Request(ids)).groups;
+    }
+
+    static List<Finding> findings(Session session, List<DescribeQueues.Group> queues) {
+        if (queues.isEmpty()) {
             return List.of();
         }
         Map<String, Long> retentions = new HashMap<>();
         return new QueueChecks(
                         (partition, offset) -> key(session, partition, offset),
                         topic -> retentions.computeIfAbsent(topic, name -> retentionMs(session, name)))
-                .of(session.call(new DescribeQueues.Request(ids)).groups);
+                .of(queues);
     }
 
     List<Finding> of(List<DescribeQueues.Group> queues) {
@@ -64,6 +70,7 @@ final class QueueChecks {
             queue.error.ifPresent(error -> findings.add(
                     Finding.warn(CHECK, queue.groupId + " cannot be described: " + error.message, "run doctor again")));
             findings.addAll(ofDeadLetters(queue));
+            findings.addAll(ofRefusedLoads(queue));
             findings.addAll(ofLimits(queue));
             findings.addAll(ofRetention(queue));
             findings.addAll(ofCounts(queue));
@@ -86,9 +93,26 @@ final class QueueChecks {
                 .toList();
     }
 
+    private static List<Finding> ofRefusedLoads(DescribeQueues.Group queue) {
+        List<String> refused = queue.partitions.stream()
+                .filter(partition -> partition.limits.stream().anyMatch(QueueQuery::isRefusedLoad))
+                .map(partition -> partition.partition.toString())
+                .toList();
+        int more = refused.size() - MOST_PARTITIONS;
+        return refused.isEmpty()
+                ? List.of()
+                : List.of(Finding.fail(
+                        CHECK,
+                        queue.groupId + " gets no records of "
+                                + String.join(", ", refused.subList(0, Math.min(refused.size(), MOST_PARTITIONS)))
+                                + (more > 0 ? " and " + more + " more" : "") + ": " + QueueQuery.NO_MEMORY,
+                        "let the workers finish the records that wait in other partitions, move long delays to another"
+                                + " queue, or raise queue.memory.max.bytes or the heap of the broker"));
+    }
+
     private List<Finding> ofLimits(DescribeQueues.Group queue) {
         return queue.partitions.stream()
-                .flatMap(partition -> partition.limits.stream().map(QueueLimit::setting))
+                .flatMap(partition -> limits(partition).stream().map(QueueLimit::setting))
                 .distinct()
                 .map(setting -> Finding.warn(
                         CHECK,
@@ -97,11 +121,17 @@ final class QueueChecks {
                 .toList();
     }
 
+    private static List<QueueLimit> limits(DescribeQueues.Partition partition) {
+        return partition.limits.stream()
+                .filter(limit -> !QueueQuery.isRefusedLoad(limit))
+                .toList();
+    }
+
     private String places(DescribeQueues.Group queue, String setting) {
         List<String> places = new ArrayList<>();
         int more = 0;
         for (DescribeQueues.Partition partition : queue.partitions) {
-            for (QueueLimit limit : partition.limits) {
+            for (QueueLimit limit : limits(partition)) {
                 if (limit.setting().equals(setting) && places.size() < MOST_PARTITIONS) {
                     places.add(partition.partition + cause(partition.partition, limit));
                 } else if (limit.setting().equals(setting)) {

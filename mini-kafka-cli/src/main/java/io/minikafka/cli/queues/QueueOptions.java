@@ -19,10 +19,15 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code queues create} and {@code queues set}. Each stands for a config of the group. */
 final class QueueOptions {
+    /** The configs of a topic that deletes no record by itself, whatever the defaults of the broker are. */
+    static final Map<String, String> KEEPS_RECORDS =
+            Map.of("retention.ms", "-1", "retention.bytes", "-1", "cleanup.policy", "delete");
+
     private static final String NONE = "none";
     private static final String TAKES_DEAD_LETTERS = "errors.deadletterqueue.group.enable";
-    private static final String MAX_BYTES = "max.message.bytes";
-    private static final int HEADER_BYTES = 64 << 10; // a dead letter is larger than its record
+
+    /** A dead letter is larger than its record. Only older brokers hold it to the limit of its topic. */
+    private static final int HEADER_BYTES = 64 << 10;
 
     @Option(
             names = "--backoff",
@@ -103,12 +108,14 @@ final class QueueOptions {
 
     /** Makes the topic take the dead records of {@code sources}. Returns whether it is new; then it keeps them for ever. */
     static boolean provideDeadLetterTopic(Session session, NewTopic topic, Set<String> sources) {
-        Map<String, String> configs = new HashMap<>(Map.of(TAKES_DEAD_LETTERS, "true", "retention.ms", "-1"));
+        Map<String, String> configs = new HashMap<>(KEEPS_RECORDS);
+        configs.put(TAKES_DEAD_LETTERS, "true");
         sources.stream()
                 .map(source -> session.getOfTopic(source, session.admin().describeConfigs(source)))
-                .mapToLong(entries -> Long.parseLong(QueueQuery.value(entries, MAX_BYTES)))
+                .mapToLong(entries -> Long.parseLong(QueueQuery.value(entries, QueueQuery.MAX_BYTES)))
                 .max()
-                .ifPresent(max -> configs.put(MAX_BYTES, "" + Math.min(Integer.MAX_VALUE, max + HEADER_BYTES)));
+                .ifPresent(
+                        max -> configs.put(QueueQuery.MAX_BYTES, "" + Math.min(Integer.MAX_VALUE, max + HEADER_BYTES)));
         if (create(session, topic.withConfigs(configs))) {
             return true;
         }

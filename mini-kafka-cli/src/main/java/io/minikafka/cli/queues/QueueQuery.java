@@ -7,6 +7,7 @@ import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.common.QueueCount;
+import io.minikafka.common.QueueLimit;
 import io.minikafka.common.api.ApiRequest;
 import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.config.Nearest;
@@ -22,8 +23,18 @@ import java.util.TreeSet;
 public final class QueueQuery {
     static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
     static final String CONSUMED_BY = "retention.consumed.by";
+    static final String MAX_BYTES = "max.message.bytes";
+
+    /** Why a partition delivers nothing, if {@link #isRefusedLoad}. */
+    public static final String NO_MEMORY = "its leader has no memory left for this queue (queue.memory.max.bytes)";
 
     private QueueQuery() {}
+
+    /** Whether the leader has not even loaded the partition, so that no record of it causes the limit. */
+    public static boolean isRefusedLoad(QueueLimit limit) {
+        return limit.setting().equals("queue.memory.max.bytes")
+                && limit.offset().isEmpty();
+    }
 
     /** The ids of all share groups. */
     static List<String> ids(Session session) {

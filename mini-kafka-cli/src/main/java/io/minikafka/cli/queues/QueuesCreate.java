@@ -129,8 +129,8 @@ public final class QueuesCreate implements Callable<Integer> {
 
     /** Returns whether the topic deletes finished records. One that keeps them may have other readers, and stays as it is. */
     private boolean provideTopic(Session session) {
-        Map<String, String> configs =
-                Map.of(QueueQuery.CONSUMED_BY, groupId, "retention.ms", "-1", "segment.bytes", SEGMENT_BYTES);
+        Map<String, String> configs = new HashMap<>(QueueOptions.KEEPS_RECORDS);
+        configs.putAll(Map.of(QueueQuery.CONSUMED_BY, groupId, "segment.bytes", SEGMENT_BYTES));
         if (QueueOptions.create(session, new NewTopic(topic, partitions, replicationFactor).withConfigs(configs))) {
             return true;
         }

@@ -82,7 +82,10 @@ public final class QueuesDescribe implements Callable<Integer> {
         note(out, group, QueueCount.EXPIRED, "expired: deleted before they were finished");
         note(out, group, QueueCount.UNREADABLE_DELAYS, "came at once, because the delay header could not be read");
         for (DescribeQueues.Partition one : group.partitions) {
-            one.limits.forEach(limit -> out.line(SafeText.of(one.partition + " has reached " + limit)));
+            one.limits.forEach(limit -> out.line(SafeText.of(one.partition
+                    + (QueueQuery.isRefusedLoad(limit)
+                            ? " delivers nothing: " + QueueQuery.NO_MEMORY
+                            : " has reached " + limit))));
             one.deadLetterError.ifPresent(
                     error -> out.line(SafeText.of(one.partition + " cannot write dead letters: " + error)));
         }

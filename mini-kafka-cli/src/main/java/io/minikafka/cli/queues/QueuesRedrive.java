@@ -13,6 +13,7 @@ import io.minikafka.common.Redrive;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.record.RecordBatchBuilder;
 import io.minikafka.common.serialization.ByteArrayDeserializer;
 import io.minikafka.common.serialization.ByteArraySerializer;
 import io.minikafka.consumer.ConsumerRecord;
@@ -44,8 +45,12 @@ import picocli.CommandLine.Parameters;
         },
         footer = {"Example:", "  mini-kafka consume dlq.jobs --json", "  mini-kafka queues redrive mailers"})
 public final class QueuesRedrive implements Callable<Integer> {
+    /** Of a producer's request, and about that of a topic's batch. */
+    private static final long DEFAULT_LIMIT_BYTES = 1 << 20;
+
     private final Streams streams;
     private final Set<String> targets = new TreeSet<>();
+    private final Map<String, Integer> largestBytes = new HashMap<>(); // of one record, by topic
     private long records;
     private long skipped;
 
@@ -96,7 +101,7 @@ public final class QueuesRedrive implements Callable<Integer> {
                 requireNoOtherReaders(session);
             }
             if (records > 0 && !dryRun) {
-                copy(letters, read);
+                copy(session, letters, read);
             }
             report(topic);
         }
@@ -135,7 +140,16 @@ public final class QueuesRedrive implements Callable<Integer> {
         List<ProducerRecord<byte[], byte[]>> originals = letters.stream()
                 .flatMap(letter -> DeadLetters.original(letter, read).stream())
                 .toList();
-        originals.forEach(original -> targets.add(original.topic()));
+        for (ProducerRecord<byte[], byte[]> original : originals) {
+            targets.add(original.topic());
+            largestBytes.merge(
+                    original.topic(),
+                    RecordBatchBuilder.sizeUpperBound(
+                            original.key(),
+                            original.value(),
+                            original.headers().stream().toList()),
+                    Math::max);
+        }
         records += originals.size();
         skipped += letters.size() - originals.size();
         return originals;
@@ -184,9 +198,10 @@ public final class QueuesRedrive implements Callable<Integer> {
         return BrokerException.of(failure).code() != ErrorCode.GROUP_ID_NOT_FOUND;
     }
 
-    private void copy(DeadLetters letters, Set<TopicPartition> read) {
+    private void copy(Session session, DeadLetters letters, Set<TopicPartition> read) {
         Map<String, String> own = new HashMap<>(common.producerTimeouts());
         own.put("transactional.id", idOf(groupId));
+        own.putAll(settingsForLargeRecords(session));
         ByteArraySerializer bytes = new ByteArraySerializer();
         try (MiniKafkaProducer<byte[], byte[]> producer =
                 new MiniKafkaProducer<>(settings.over(common, own, ProducerConfig.KEYS), bytes, bytes)) {
@@ -200,6 +215,25 @@ public final class QueuesRedrive implements Callable<Integer> {
                 producer.commitTransaction();
             });
         }
+    }
+
+    /** A record that is larger than the limit of its topic got in there because its producer had compressed it. */
+    private Map<String, String> settingsForLargeRecords(Session session) {
+        Map<String, String> own = new HashMap<>();
+        int largest = Collections.max(largestBytes.values());
+        if (largest > DEFAULT_LIMIT_BYTES) {
+            own.put("max.request.size", Integer.toString(largest));
+            own.put("buffer.memory", Long.toString(largest + (32L << 20)));
+        }
+        largestBytes.forEach((topic, bytes) -> {
+            long limit = session.getIfAllowed(session.admin().describeConfigs(topic))
+                    .map(configs -> Long.parseLong(QueueQuery.value(configs, QueueQuery.MAX_BYTES)))
+                    .orElse(DEFAULT_LIMIT_BYTES);
+            if (bytes > limit) {
+                own.put("compression.type", "gzip"); // the only codec that all clients have
+            }
+        });
+        return own;
     }
 
     private void report(String topic) {

@@ -31,12 +31,12 @@ final class FindingsTest {
 
     @Test
     void aDiskIsJudgedByWhatIsLeft() {
-        assertThat(BrokerChecks.disk("d", 50 * GIB, 100 * GIB).level()).isEqualTo(Level.OK);
-        assertThat(BrokerChecks.disk("d", 5 * GIB, 100 * GIB).level()).isEqualTo(Level.WARN);
-        assertThat(BrokerChecks.disk("d", GIB / 2, 100 * GIB).level()).isEqualTo(Level.FAIL);
-        assertThat(BrokerChecks.disk("d", GIB / 2, 100 * GIB).found()).contains("will be refused soon");
-        assertThat(BrokerChecks.disk("d", 4096, 100 * GIB).found()).contains("writes are refused");
-        assertThat(BrokerChecks.disk("d", 4096, 100 * GIB).todo()).contains("topics trim", "topics delete");
+        assertThat(DiskCheck.of("d", 50 * GIB, 100 * GIB, List.of()).level()).isEqualTo(Level.OK);
+        assertThat(DiskCheck.of("d", 5 * GIB, 100 * GIB, List.of()).level()).isEqualTo(Level.WARN);
+        assertThat(DiskCheck.of("d", GIB / 2, 100 * GIB, List.of()).level()).isEqualTo(Level.FAIL);
+        assertThat(DiskCheck.of("d", GIB / 2, 100 * GIB, List.of()).found()).contains("will be refused soon");
+        assertThat(DiskCheck.of("d", 4096, 100 * GIB, List.of()).found()).contains("writes are refused");
+        assertThat(DiskCheck.of("d", 4096, 100 * GIB, List.of()).todo()).contains("topics trim", "topics delete");
     }
 
     @Test

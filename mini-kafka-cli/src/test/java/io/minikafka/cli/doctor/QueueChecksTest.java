@@ -70,20 +70,20 @@ final class QueueChecksTest {
                         limited(0, "share.partition.max.waiting.records", OptionalLong.of(7)),
                         limited(1, "share.partition.max.waiting.records", OptionalLong.of(9)),
                         limited(2, "share.partition.max.record.locks", OptionalLong.of(8)),
-                        limited(3, "queue.memory.max.bytes", OptionalLong.empty())))
+                        limited(3, "group.memory.max.bytes", OptionalLong.empty())))
                 .extracting(Finding::found)
                 .containsExactly(
                         "mailers has reached share.partition.max.waiting.records in jobs-0 (because of offset 7 with"
                                 + " the key \"ann\"), jobs-1 (because of offset 9)",
                         "mailers has reached share.partition.max.record.locks in jobs-2 (because of offset 8 with the"
                                 + " key \"" + "k".repeat(100) + "...\")",
-                        "mailers has reached queue.memory.max.bytes in jobs-3");
+                        "mailers has reached group.memory.max.bytes in jobs-3");
     }
 
     @Test
     void manyPartitionsAtOneLimitAreOneShortFinding() {
         assertThat(findings(IntStream.range(0, 50)
-                        .mapToObj(i -> limited(i, "queue.memory.max.bytes", OptionalLong.empty()))
+                        .mapToObj(i -> limited(i, "group.memory.max.bytes", OptionalLong.empty()))
                         .toArray(DescribeQueues.Partition[]::new)))
                 .singleElement()
                 .extracting(Finding::found)
@@ -116,5 +116,33 @@ final class QueueChecksTest {
                         "mailers has lost 2 unfinished records to retention or topics trim",
                         "mailers has dropped 2 dead records",
                         "mailers could not read the delay of 2 records, and did not wait");
+    }
+
+    @Test
+    void partitionsThatAreNotLoadedForLackOfMemoryAreAFailure() {
+        assertThat(findings(IntStream.range(0, 7)
+                        .mapToObj(i -> limited(i, "queue.memory.max.bytes", OptionalLong.empty()))
+                        .toArray(DescribeQueues.Partition[]::new)))
+                .singleElement()
+                .returns(Level.FAIL, Finding::level)
+                .returns(
+                        "mailers gets no records of jobs-0, jobs-1, jobs-2, jobs-3, jobs-4 and 2 more: its leader has no"
+                                + " memory left for this queue (queue.memory.max.bytes)",
+                        Finding::found);
+    }
+
+    @Test
+    void onAFullDiskTheWorkersOfABacklogHaveToRun() {
+        List<DescribeQueues.Group> queues = List.of(
+                new DescribeQueues.Group("mailers", "empty", List.of(), List.of(aged("jobs", 1)), Optional.empty()));
+        long total = 24 << 20;
+
+        Finding full = DiskCheck.of("d", total / 8, total, queues);
+
+        assertThat(full.found()).endsWith("workers and consumers can go on");
+        assertThat(full.todo())
+                .startsWith("run the workers of mailers (topic jobs)")
+                .contains("would delete its unfinished jobs");
+        assertThat(DiskCheck.of("d", 0, total, queues).todo()).startsWith("enlarge the disk or free other space");
     }
 }

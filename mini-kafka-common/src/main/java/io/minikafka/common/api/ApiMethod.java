@@ -86,7 +86,9 @@ public enum ApiMethod {
     ENCODE_RECORDS("encodeRecords"),
     CREATE_MIRROR("createMirror"),
     DESCRIBE_MIRRORS("describeMirrors"),
-    ALTER_MIRROR("alterMirror");
+    ALTER_MIRROR("alterMirror"),
+    RESERVE_WORKER("reserveWorker"),
+    WRITE_DEAD_LETTER("writeDeadLetter");
 
     private static final Map<String, ApiMethod> BY_NAME = new HashMap<>(); // complete when the class is loaded
 

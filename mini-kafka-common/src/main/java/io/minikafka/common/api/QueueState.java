@@ -6,12 +6,13 @@ import java.io.IOException;
 
 /**
  * {@code loadQueue} and {@code writeQueue}: the leader of a partition reads and changes what the coordinator has stored for a
- * share group. Between brokers only. The broker reads and writes the fields, since it stores them in the same form.
+ * share group. {@code reserveWorker} and {@code writeDeadLetter}: it asks the leaders of other partitions. Between brokers only. The
+ * broker reads and writes the fields, since it stores some of them in the same form.
  */
 public final class QueueState {
     private QueueState() {}
 
-    /** The params of either method. */
+    /** The params of any of these methods. */
     public static final class Request implements ApiRequest<Fields> {
         private final ApiMethod method;
         public final Fields fields;

@@ -137,6 +137,8 @@ final class RequestReader {
                 return DeleteShareGroupOffsets.Request.read(params);
             case LOAD_QUEUE:
             case WRITE_QUEUE:
+            case RESERVE_WORKER:
+            case WRITE_DEAD_LETTER:
                 return new QueueState.Request(method, new QueueState.Fields(params));
             case REGISTER_SCHEMA:
                 return RegisterSchema.Request.read(params);

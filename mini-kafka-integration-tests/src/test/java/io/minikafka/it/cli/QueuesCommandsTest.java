@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the jobs are scripts for sh")
@@ -209,6 +211,40 @@ final class QueuesCommandsTest extends CliTestBase {
                 .containsExactly(1, 2);
         assertThat(ok(run("consume", "bills")).out()).isEqualTo("payers\n");
         assertThat(run("consume", "secrets").out()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5000000, none", "100000, lz4"})
+    void aJobThatIsTooLargeForTheDeadLetterTopicDiesAndIsRedriven(String limit, String codec) {
+        String queue = "large-" + codec;
+        ok(run("queues", "create", queue, queue));
+        ok(run("configs", "set", queue, "max.message.bytes=" + limit));
+        ok(run("configs", "set", "dlq." + queue, "max.message.bytes=1000", "compression.type=uncompressed"));
+        String job = "x".repeat(2_000_000) + "\n";
+        produce(queue, job, "--set", "max.request.size=5000000", "--set", "compression.type=" + codec);
+
+        work(queue, queue, 1, "cat > /dev/null; exit 65");
+        await().atMost(LONG).until(() -> count(queue, "lag") == 0);
+
+        assertThat(ok(run("consume", "dlq." + queue)).out().equals(job)).isTrue();
+        assertThat(ok(run("queues", "redrive", queue)).out()).startsWith("1 dead letter copied");
+        assertThat(work(queue, queue, 1, "wc -c").err()).contains("2000000");
+    }
+
+    @Test
+    void theTopicsOfAQueueTakeNoRetentionFromTheBrokerAndDeadLettersAreNeverCompacted() {
+        ok(run("queues", "create", "keepers", "kept"));
+        ok(run("topics", "create", "latest-only", "--config", "cleanup.policy=compact"));
+
+        for (String topic : List.of("kept", "dlq.kept")) {
+            assertThat(ok(run("configs", "show", topic, "--changed")).out())
+                    .containsPattern("retention.bytes +-1")
+                    .containsPattern("cleanup.policy +delete");
+        }
+        assertThat(run("queues", "set", "keepers", "--dead-letters", "latest-only")
+                        .err())
+                .contains("compaction would keep only the last dead letter of each key");
+        assertThat(ok(run("queues", "describe", "keepers")).out()).contains("dead letters dlq.kept");
     }
 
     @Test

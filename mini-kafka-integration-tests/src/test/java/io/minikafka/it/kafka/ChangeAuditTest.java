@@ -105,6 +105,8 @@ final class ChangeAuditTest extends KafkaTestBase {
             ApiMethod.CHANGE_METADATA,
             ApiMethod.LOAD_QUEUE,
             ApiMethod.WRITE_QUEUE,
+            ApiMethod.RESERVE_WORKER,
+            ApiMethod.WRITE_DEAD_LETTER,
             ApiMethod.WRITE_TXN_MARKERS);
 
     private static final List<ApiMethod> AUDITED = Arrays.stream(ApiMethod.values())

@@ -164,6 +164,32 @@ final class GroupConfigsTest extends KafkaTestBase {
         }
     }
 
+    @Test
+    void whoMayReadTheDeadLettersMustBeAllowedToReadTheQueue() throws Exception {
+        admin.createTopics(List.of(
+                        new NewTopic("dead", 1, (short) 1)
+                                .configs(Map.of("errors.deadletterqueue.group.enable", "true")),
+                        new NewTopic("secrets", 1, (short) 1).configs(Map.of("retention.consumed.by", "mailers"))))
+                .all()
+                .get();
+        admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
+                        "ann", new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096), PASSWORD)))
+                .all()
+                .get();
+        allowAnn(AclOperation.ALTER_CONFIGS, ResourceType.GROUP, "mailers");
+        allowAnn(AclOperation.ALL, ResourceType.TOPIC, "dead");
+        String copies = "errors.deadletterqueue.copy.record.enable";
+
+        try (Admin ann = logIn("ann")) {
+            assertFails(set(ann, MAILERS, DEAD_LETTERS, "dead"), TopicAuthorizationException.class, "secrets");
+            set(ann, MAILERS, copies, "false").get();
+            set(ann, MAILERS, DEAD_LETTERS, "dead").get();
+            assertFails(set(ann, MAILERS, copies, "true"), TopicAuthorizationException.class, "secrets");
+            allowAnn(AclOperation.READ, ResourceType.TOPIC, "secrets");
+            set(ann, MAILERS, copies, "true").get();
+        }
+    }
+
     private Admin logIn(String user) {
         return Admin.create(Map.of(
                 "bootstrap.servers",

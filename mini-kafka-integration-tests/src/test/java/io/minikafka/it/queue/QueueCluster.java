@@ -5,6 +5,7 @@ import io.minikafka.doubles.RawClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 
 /** Three brokers: one coordinates all groups, another leads the queues. */
@@ -15,8 +16,13 @@ final class QueueCluster implements AutoCloseable {
     int third;
 
     QueueCluster(Path folder) {
-        brokers = new TestCluster(
-                folder, 3, Map.of("offsets.topic.num.partitions", "1", "transaction.state.log.num.partitions", "1"));
+        this(folder, Map.of());
+    }
+
+    QueueCluster(Path folder, Map<String, String> settings) {
+        Map<String, String> all = new HashMap<>(settings);
+        all.putAll(Map.of("offsets.topic.num.partitions", "1", "transaction.state.log.num.partitions", "1"));
+        brokers = new TestCluster(folder, 3, all);
     }
 
     void start() throws IOException {

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -229,6 +230,37 @@ final class QueueFailuresTest {
             other.create("partitions:1", "", "").produce("a");
             assertThat(other.receive(1)).hasToString("[a#1]");
         }
+    }
+
+    @Test
+    void aPartitionThatIsNotLoadedForLackOfMemoryIsNamedAndSkipsNothing() throws IOException {
+        start(BrokerClock.system(), "queue.memory.max.bytes=200000");
+        queue.create("partitions:1", "", "'share.delay.enable':'true'");
+        queue.produce("held");
+        List<Job> held = queue.receive(1); // so the partition is not unloaded
+        queue.produceRecords(IntStream.range(0, 1000)
+                .mapToObj(i -> "{value:'later',headers:[{key:'x-delay',value:'" + (3_600_000 + i) + "'}]}")
+                .collect(Collectors.joining(",")));
+        queue.awaitDescribed("setting:queue.memory.max.bytes");
+        queue.configure("'share.auto.offset.reset':'latest'");
+        queue.call("createTopics", "{topics:[{name:'more',partitions:1}]}");
+        String both = "{group:'jobs',topics:['jobs','more'],maxWaitMs:0}";
+        Callable<String> limits = () -> queue.call("describeQueues", "{groups:['jobs']}")
+                .at("/groups/0/partitions/1/limits")
+                .toString();
+
+        eventually(() -> {
+            queue.call("receive", both);
+            assertThat(limits.call()).contains("queue.memory.max.bytes");
+        });
+        queue.call("produce", "{partitions:[{topic:'more',partition:0,records:[{value:'due'}]}]}");
+        assertThat(jobs(queue.call("receive", both))).isEmpty();
+
+        queue.acknowledge("accept", held);
+        eventually(() ->
+                assertThat(limits.call()).as("when the other partition is idle").isEqualTo("[]"));
+        eventually(() -> assertThat(jobs(queue.call("receive", "{group:'jobs',topics:['more']}")))
+                .hasToString("[due#1]"));
     }
 
     @Test

@@ -168,6 +168,29 @@ abstract class QueueScenarios {
     }
 
     @Test
+    void aLastDeliveryIsRepeatedIfItsWorkerLeavesWithOtherRecords() throws IOException {
+        create("'share.delivery.count.limit':'2'");
+        queue.produce("good", "crash", "later");
+        queue.acknowledge("release", queue.receive(1));
+        String asking = queue.asking("maxWaitMs:25000,untilDisconnect:true");
+        try (RawClient worker = queue.connect()) {
+            assertThat(jobs(worker.call("receive", asking).result())).hasToString("[good#2]");
+            assertThat(jobs(worker.call("receive", asking).result())).hasToString("[crash#1]");
+            queue.awaitDescribed("held:2");
+        }
+        queue.awaitDescribed("held:0");
+
+        try (RawClient worker = queue.connect()) {
+            assertThat(jobs(worker.call("receive", asking).result())).hasToString("[good#3]");
+            assertThat(jobs(worker.call("receive", queue.asking("maxWaitMs:0,untilDisconnect:true"))
+                            .result()))
+                    .isEmpty();
+            assertThat(queue.receive(1)).hasToString("[crash#2]");
+        }
+        queue.awaitDescribed("dropped:1");
+    }
+
+    @Test
     void recordsThatDoNotFitIntoTheResponseGoBackWithoutAFailure() throws IOException {
         create("");
         queue.produce("a".repeat(200_000), "b".repeat(200_000));
@@ -302,7 +325,7 @@ abstract class QueueScenarios {
     }
 
     @Test
-    void aDeadRecordStaysUntilItsTopicTakesItAndHoldsUpNoOther() throws IOException {
+    void aDeadRecordStaysUntilItsTopicTakesDeadLettersAndThenHasNoSizeLimit() throws IOException {
         create("");
         createDeadLetterTopic(TAKES_DEAD_LETTERS);
         queue.configure(DEAD_LETTERS);
@@ -312,9 +335,9 @@ abstract class QueueScenarios {
         queue.acknowledge("reject", queue.receive(9));
 
         queue.awaitDescribed("dead:2", "lag:2", "does not exist");
-        createDeadLetterTopic(TAKES_DEAD_LETTERS + ",'max.message.bytes':'1000'");
-        queue.awaitDescribed("dead:1", "deadLettered:1", "max.message.bytes");
-        queue.call("alterConfigs", "{topics:[{name:'dlq.$',unset:['max.message.bytes']}]}");
+        createDeadLetterTopic("'max.message.bytes':'1000'");
+        queue.awaitDescribed("dead:2", "needs errors.deadletterqueue.group.enable=true");
+        queue.call("alterConfigs", "{topics:[{name:'dlq.$',set:{" + TAKES_DEAD_LETTERS + "}}]}");
         queue.awaitDescribed("deadLettered:2", "lag:0", "deadLetterError:null");
         assertThat(deadLetters()).hasSize(2);
     }

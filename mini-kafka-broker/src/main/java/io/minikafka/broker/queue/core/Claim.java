@@ -5,6 +5,27 @@ package io.minikafka.broker.queue.core;
  *
  * @param holder a random number for whoever may acknowledge them: a share session, or the receipts of one response
  * @param wholeBatches whether it goes on from {@code maxRecords} to the end of that batch ({@code batch_optimized})
- * @param emptyHanded whether the response has no records of other partitions yet; only then it may get a last delivery
  */
-public record Claim(long holder, int maxRecords, boolean wholeBatches, boolean emptyHanded) {}
+public record Claim(long holder, int maxRecords, boolean wholeBatches, Others others) {
+    /** What the leader knows of other records that the worker holds. Any of them could be the one that crashes it. */
+    public enum Others {
+        /** The response has records of other partitions already. The claim gets no last delivery. */
+        IN_RESPONSE,
+        /** The worker may hold others. If it leaves or hangs during a last delivery, that record becomes a suspect, and is not dead. */
+        POSSIBLE,
+        /** The worker holds no others. */
+        NONE,
+        /** The worker holds no others, and gets none as long as it holds this one. The claim gets one suspect, or nothing. */
+        EXCLUDED
+    }
+
+    /** Whether the response has no records yet. */
+    public boolean emptyHanded() {
+        return others != Others.IN_RESPONSE;
+    }
+
+    /** Whether a crash of the worker can only be due to the record of this claim. */
+    public boolean isAlone() {
+        return others == Others.NONE || others == Others.EXCLUDED;
+    }
+}

@@ -9,6 +9,8 @@ final class LiveRun {
         /** Loaded by an ordered group, which has yet to read the keys again. */
         UNREAD,
         READY,
+        /** Ready, but only for a worker that holds nothing else: all allowed deliveries have failed, perhaps due to other records. */
+        SUSPECT,
         DELAYED,
         BACKING_OFF,
         BEHIND_KEY,

@@ -67,12 +67,12 @@ final class Outcomes {
 
     void timeOut(LiveRun run, QueueSettings settings, QueueTime now) {
         timedOut += run.records;
-        fail(run, Acknowledgement.BACKOFF, "the lock of the last allowed delivery expired", settings, now);
+        failWithoutVerdict(run, "the lock of the last allowed delivery expired", settings, now);
     }
 
     void abandon(LiveRun run, QueueSettings settings, QueueTime now) {
         released += run.records;
-        fail(run, Acknowledgement.BACKOFF, "the worker of the last allowed delivery left", settings, now);
+        failWithoutVerdict(run, "the worker of the last allowed delivery left", settings, now);
     }
 
     void drop(LiveRun run) {
@@ -112,15 +112,29 @@ final class Outcomes {
                         + ": its lock has ended, or it never had one");
     }
 
+    /** The worker has said nothing about the record, so another one that it held may be the cause. */
+    private void failWithoutVerdict(LiveRun run, String reason, QueueSettings settings, QueueTime now) {
+        if (run.claim.isAlone() || run.failures + 1 < settings.deliveryLimit()) {
+            fail(run, Acknowledgement.BACKOFF, reason, settings, now);
+        } else {
+            run.failures = (short) Math.max(run.failures, settings.deliveryLimit());
+            retry(run, Acknowledgement.BACKOFF, settings, now);
+        }
+    }
+
     private void fail(LiveRun run, long delayMs, String reason, QueueSettings settings, QueueTime now) {
         run.failures++;
         if (run.failures >= settings.deliveryLimit()) {
             die(run, reason, settings);
         } else {
-            long waitMs =
-                    Math.min(delayMs < 0 ? settings.backoffMsAfter(run.failures) : delayMs, QueueSettings.MAX_WAIT_MS);
-            settlement.change(run, State.FAILING, waitMs == 0 ? 0 : now.wallMs() + waitMs);
+            retry(run, delayMs, settings, now);
         }
+    }
+
+    private void retry(LiveRun run, long delayMs, QueueSettings settings, QueueTime now) {
+        long waitMs =
+                Math.min(delayMs < 0 ? settings.backoffMsAfter(run.failures) : delayMs, QueueSettings.MAX_WAIT_MS);
+        settlement.change(run, State.FAILING, waitMs == 0 ? 0 : now.wallMs() + waitMs);
     }
 
     private void die(LiveRun run, String reason, QueueSettings settings) {

@@ -28,7 +28,7 @@ public final class QueuePartition {
     private static final int EMPTY_BYTES = 1_500;
 
     private final QueueLog log;
-    private final Unfinished runs = new Unfinished();
+    private final Unfinished runs;
     private final Settlement settlement;
     private final Outcomes outcomes;
 
@@ -41,6 +41,7 @@ public final class QueuePartition {
     private QueuePartition(Head head, QueueSettings settings, QueueLog log) {
         this.log = log;
         this.settings = settings;
+        this.runs = new Unfinished(settings.deliveryLimit());
         this.settlement = new Settlement(runs, log, head);
         this.outcomes = new Outcomes(runs, settlement);
     }
@@ -70,6 +71,7 @@ public final class QueuePartition {
             throw new IllegalStateException("delays and order change only with a load");
         }
         settings = changed;
+        runs.limitDeliveries(changed.deliveryLimit());
         advance(now);
     }
 
@@ -108,8 +110,40 @@ public final class QueuePartition {
      * @param endOffset the high watermark, or the last stable offset
      */
     public OptionalLong firstAvailable(long endOffset) {
-        long offset = available();
+        return firstAvailable(endOffset, Claim.Others.POSSIBLE);
+    }
+
+    /** The same for a claim, which may be one for a suspect. */
+    public OptionalLong firstAvailable(long endOffset, Claim.Others others) {
+        long offset = available(others);
         return offset < endOffset ? OptionalLong.of(offset) : OptionalLong.empty();
+    }
+
+    /**
+     * The records whose last allowed delivery has failed while their worker may have held others. Each waits for a claim with
+     * {@link Claim.Others#EXCLUDED}, and later records pass it.
+     */
+    public long suspects() {
+        return runs.count(State.SUSPECT);
+    }
+
+    /** Whether the next claim would get a last delivery. For no other does {@link Claim.Others#NONE} make a difference. */
+    public boolean offersLastDelivery() {
+        return !runs.ready.isEmpty() && runs.ready.first().failures + 1 >= settings.deliveryLimit();
+    }
+
+    /** Whether a worker holds a record here. It looks at all locks. */
+    public boolean hasHolder(long holder) {
+        return runs.held.copy().stream().anyMatch(run -> run.isHeldBy(holder));
+    }
+
+    /** A worker may have got other records since its claims here. */
+    public void holdsOthers(long holder) {
+        for (LiveRun run : runs.held.copy()) {
+            if (run.isHeldBy(holder)) {
+                run.claim = new Claim(holder, run.records, false, Claim.Others.POSSIBLE);
+            }
+        }
     }
 
     /**
@@ -122,18 +156,27 @@ public final class QueuePartition {
      */
     public Acquired acquire(Claim claim, long from, Iterator<Batch> batches, QueueTime now) {
         advance(now);
-        Acquisition taken = new Acquisition(claim, now.steadyMs() + settings.lockMs());
+        Acquisition taken = new Acquisition(runs, settings, claim, now);
         long offset = from;
-        while (taken.wantsMore() && available() - MAX_PASSED_OVER <= offset && batches.hasNext()) {
+        while (taken.wantsMore() && available(claim.others()) - MAX_PASSED_OVER <= offset && batches.hasNext()) {
             Batch batch = batches.next();
             skip(offset, batch.deliverable() ? batch.first() : batch.last() + 1);
             if (batch.deliverable()) {
-                taken.take(Math.max(offset, batch.first()), batch.last());
+                take(taken, Math.max(offset, batch.first()), batch.last());
             }
             offset = Math.max(offset, batch.last() + 1);
         }
-        outcomes.delivered += taken.records;
-        return new Acquired(taken.ranges, taken.records, taken.isAlone);
+        Acquired acquired = taken.result();
+        outcomes.delivered += acquired.records();
+        return acquired;
+    }
+
+    /** Takes records of one batch: first those that are available again, then new ones. */
+    private void take(Acquisition taken, long first, long last) {
+        taken.takeUnfinished(first, last);
+        while (!settings.readsAhead() && first <= next && next <= last && taken.wantsNew() && takesNew()) {
+            next = taken.takeNew(next, last);
+        }
     }
 
     /**
@@ -180,8 +223,7 @@ public final class QueuePartition {
     /** Unlocks records that never reached their worker, without a failure. */
     public void giveBack(long holder, List<Range> ranges) {
         for (Range range : ranges) {
-            runs.forEach(
-                    range.first(), range.last(), run -> run.isHeldBy(holder), run -> runs.move(run, State.READY, 0));
+            runs.forEach(range.first(), range.last(), run -> run.isHeldBy(holder), runs::offer);
         }
     }
 
@@ -289,7 +331,7 @@ public final class QueuePartition {
         long oldest = runs.oldestOr(next);
         return new QueueCounts(
                 oldest,
-                runs.count(State.READY) + runs.count(State.UNREAD) + Math.max(0, highWatermark - next),
+                runs.deliverable() + Math.max(0, highWatermark - next),
                 runs.locked(),
                 runs.count(State.DELAYED),
                 runs.count(State.BACKING_OFF),
@@ -317,9 +359,11 @@ public final class QueuePartition {
     }
 
     /** Returns {@link Long#MAX_VALUE} for none. */
-    private long available() {
+    private long available(Claim.Others others) {
         if (isStalled() || runs.locked() >= settings.maxLocks()) {
             return Long.MAX_VALUE;
+        } else if (others == Claim.Others.EXCLUDED) {
+            return runs.suspects.isEmpty() ? Long.MAX_VALUE : runs.suspects.first().first;
         } else if (!runs.ready.isEmpty()) {
             return runs.ready.first().first;
         }
@@ -386,7 +430,10 @@ public final class QueuePartition {
     private void skip(long first, long end) {
         if (first < end) {
             runs.forEach(
-                    first, end - 1, run -> run.state == State.READY || run.state == State.UNREAD, outcomes::finish);
+                    first,
+                    end - 1,
+                    run -> run.state == State.READY || run.state == State.SUSPECT || run.state == State.UNREAD,
+                    outcomes::finish);
             if (first <= next && next < end && hasBegun()) {
                 next = end;
                 settlement.change();
@@ -411,65 +458,6 @@ public final class QueuePartition {
             outcomes.expired += logStart - next;
             next = logStart;
             settlement.change();
-        }
-    }
-
-    /** What one claim has locked so far. */
-    private final class Acquisition {
-        private final Claim claim;
-        private final long lockEndMs;
-        private final List<Range> ranges = new ArrayList<>();
-        private int records;
-        private boolean isAlone;
-        private boolean metLastDelivery;
-
-        Acquisition(Claim claim, long lockEndMs) {
-            this.claim = claim;
-            this.lockEndMs = lockEndMs;
-        }
-
-        boolean wantsMore() {
-            return !metLastDelivery && records < claim.maxRecords();
-        }
-
-        /** Takes records of one batch: first those that are ready again, then new ones. */
-        void take(long first, long last) {
-            LiveRun run = runs.pages.from(first);
-            for (; run != null && run.first <= last && room() > 0; run = runs.pages.from(run.last() + 1)) {
-                if (run.state == State.READY) {
-                    metLastDelivery = run.failures + 1 >= settings.deliveryLimit();
-                    isAlone = metLastDelivery && records == 0 && claim.emptyHanded();
-                    if (isAlone || !metLastDelivery) {
-                        long start = Math.max(first, run.first);
-                        run = runs.part(run, start, isAlone ? start : Math.min(last, start + room() - 1));
-                        lock(run);
-                    }
-                }
-            }
-            while (!settings.readsAhead() && first <= next && next <= last && room() > 0 && takesNew()) {
-                long endOfPage = next - next % Page.OFFSETS + Page.OFFSETS - 1;
-                LiveRun added = runs.add(next, Math.min(Math.min(last, endOfPage), next + room() - 1), 0, 0);
-                runs.pages.change(next, Page.RUN_BYTES);
-                lock(added);
-                next = added.last() + 1;
-            }
-        }
-
-        private long room() {
-            long locks = metLastDelivery ? 0 : settings.maxLocks() - runs.locked();
-            return claim.wholeBatches() ? locks : Math.min(locks, claim.maxRecords() - records);
-        }
-
-        private void lock(LiveRun run) {
-            runs.move(run, State.HELD, lockEndMs);
-            run.claim = claim;
-            records += run.records;
-            Range before = ranges.isEmpty() ? null : ranges.get(ranges.size() - 1);
-            if (before != null && before.last() + 1 == run.first && before.deliveryCount() == run.failures + 1) {
-                ranges.set(ranges.size() - 1, new Range(before.first(), run.last(), run.failures + 1));
-            } else {
-                ranges.add(new Range(run.first, run.last(), run.failures + 1));
-            }
         }
     }
 }

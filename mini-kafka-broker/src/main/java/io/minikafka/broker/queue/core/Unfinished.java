@@ -17,6 +17,7 @@ final class Unfinished {
 
     final LivePages pages = new LivePages();
     final RunHeap ready = new RunHeap();
+    final RunHeap suspects = new RunHeap();
     final RunHeap waiting = new RunHeap();
     final RunHeap held = new RunHeap();
     final RunHeap dead = new RunHeap();
@@ -25,6 +26,19 @@ final class Unfinished {
     private final long[] counts = new long[State.values().length];
     private long records;
     private long runBytes;
+    private int deliveryLimit;
+
+    Unfinished(int deliveryLimit) {
+        this.deliveryLimit = deliveryLimit;
+    }
+
+    void limitDeliveries(int limit) {
+        if (limit != deliveryLimit) {
+            deliveryLimit = limit;
+            ready.copy().forEach(this::offer);
+            suspects.copy().forEach(this::offer);
+        }
+    }
 
     /** Adds a run in no state; {@link #move} or {@link #admit} must follow. */
     LiveRun add(long first, long last, int failures, long untilMs) {
@@ -47,11 +61,18 @@ final class Unfinished {
 
     /** For a run that waits for nothing but its time. */
     void schedule(LiveRun run, long wallMs) {
-        if (run.untilMs <= wallMs) {
-            move(run, run.isDead() ? State.DEAD : State.READY, 0);
-        } else {
+        if (run.untilMs > wallMs) {
             move(run, run.failures == 0 ? State.DELAYED : State.BACKING_OFF, run.untilMs);
+        } else if (run.isDead()) {
+            move(run, State.DEAD, 0);
+        } else {
+            offer(run);
         }
+    }
+
+    /** Lets workers acquire a run. */
+    void offer(LiveRun run) {
+        move(run, run.failures < deliveryLimit ? State.READY : State.SUSPECT, 0);
     }
 
     void move(LiveRun run, State state, long untilMs) {
@@ -134,6 +155,11 @@ final class Unfinished {
         return count(State.HELD) + count(State.FAILING) + count(State.FINISHING);
     }
 
+    /** The records that wait for nothing but a worker, or for being read. */
+    long deliverable() {
+        return count(State.READY) + count(State.SUSPECT) + count(State.UNREAD);
+    }
+
     long deadRecords() {
         return count(State.DEAD) + count(State.COPYING) + count(State.COPY_FAILED);
     }
@@ -159,7 +185,7 @@ final class Unfinished {
                         new Bound(limit, Cause.UNSETTLED, oldest, locked() - count(State.HELD)),
                         new Bound(limit, Cause.HELD, held.isEmpty() ? oldest : held.first().first, count(State.HELD)))
                 : Stream.of(
-                        new Bound(limit, Cause.READY, oldest, count(State.READY) + count(State.UNREAD)),
+                        new Bound(limit, Cause.READY, oldest, deliverable()),
                         new Bound(limit, Cause.DELAY, firstDue, count(State.DELAYED)),
                         new Bound(limit, Cause.BACKOFF, firstDue, count(State.BACKING_OFF)),
                         new Bound(limit, Cause.KEY, oldest, count(State.BEHIND_KEY)),
@@ -189,6 +215,7 @@ final class Unfinished {
     private RunHeap heapOf(State state) {
         return switch (state) {
             case READY -> ready;
+            case SUSPECT -> suspects;
             case DELAYED, BACKING_OFF, COPY_FAILED -> waiting;
             case HELD -> held;
             case DEAD -> dead;

@@ -60,6 +60,12 @@ final class QueueInvariants {
                 acquired.ranges().stream().anyMatch(range -> range.deliveryCount() >= settings.deliveryLimit());
         require(hasLast == acquired.alone(), "LastDeliveryComesAlone", acquired);
         require(!hasLast || (acquired.records() == 1 && claim.emptyHanded()), "LastDeliveryComesAlone", acquired);
+        require(
+                acquired.ranges().stream()
+                        .allMatch(range -> (range.deliveryCount() > settings.deliveryLimit())
+                                == (claim.others() == Claim.Others.EXCLUDED)),
+                "SuspectsGoToReservedWorkers",
+                acquired);
         require(claim.wholeBatches() || acquired.records() <= claim.maxRecords(), "WithinBounds", acquired);
         require(model.held(log::has) <= settings.maxLocks(), "WithinBounds", acquired);
     }

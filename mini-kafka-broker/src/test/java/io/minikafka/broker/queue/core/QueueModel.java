@@ -23,7 +23,8 @@ final class QueueModel {
         static final Entry FINISHED = new Entry(Status.FINISHED, 0, 0);
     }
 
-    record Lock(long holder, long endMs) {}
+    /** @param isAlone whether its worker is known to hold nothing else */
+    record Lock(long holder, long endMs, boolean isAlone) {}
 
     QueueModel(QueueSettings settings) {
         this(settings, Map.of());
@@ -60,8 +61,12 @@ final class QueueModel {
         return locks.keySet().stream().filter(counts).count();
     }
 
-    void lock(Job job, long holder, QueueTime now) {
-        locks.put(job, new Lock(holder, now.steadyMs() + settings.lockMs()));
+    void lock(Job job, long holder, boolean isAlone, QueueTime now) {
+        locks.put(job, new Lock(holder, now.steadyMs() + settings.lockMs(), isAlone));
+    }
+
+    void holdsOthers(long holder) {
+        locks.replaceAll((job, lock) -> lock.holder() == holder ? new Lock(holder, lock.endMs(), false) : lock);
     }
 
     void unlock(Job job) {
@@ -76,8 +81,8 @@ final class QueueModel {
     void acknowledge(Job job, Acknowledgement said, QueueTime now) {
         switch (said.type()) {
             case GAP, ACCEPT -> finish(job);
-            case RENEW -> lock(job, said.holder(), now);
-            case RELEASE -> fail(job, said.delayMs(), now);
+            case RENEW -> lock(job, said.holder(), locks.get(job).isAlone(), now);
+            case RELEASE -> fail(job, said.delayMs(), true, now);
             case REJECT -> die(job);
         }
     }
@@ -85,14 +90,14 @@ final class QueueModel {
     void failAll(Predicate<Lock> ends, QueueTime now) {
         for (Job job : locks.keySet().toArray(Job[]::new)) {
             if (ends.test(locks.get(job))) {
-                fail(job, Acknowledgement.BACKOFF, now);
+                fail(job, Acknowledgement.BACKOFF, locks.get(job).isAlone(), now);
             }
         }
     }
 
-    private void fail(Job job, long delayMs, QueueTime now) {
-        int failures = of(job).failures() + 1;
-        if (failures == settings.deliveryLimit()) {
+    private void fail(Job job, long delayMs, boolean isItsFault, QueueTime now) {
+        int failures = Math.min(of(job).failures() + 1, settings.deliveryLimit());
+        if (failures == settings.deliveryLimit() && isItsFault) {
             die(job);
             return;
         }

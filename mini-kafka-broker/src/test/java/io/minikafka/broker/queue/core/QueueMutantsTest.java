@@ -85,6 +85,25 @@ final class QueueMutantsTest {
                         "queue.next != position.next() || position.epoch() < 0",
                         "position.hasBegun() && queue.next != position.next()",
                         0),
+                mutant("a record dies of another one's crash", "Outcomes", "run.claim.isAlone() || ", "true || ", 0),
+                mutant(
+                        "a record that crashes its worker alone never dies",
+                        "Outcomes",
+                        "run.claim.isAlone() || ",
+                        "",
+                        0),
+                mutant(
+                        "later records of a worker are not noticed",
+                        "QueuePartition",
+                        "run.claim = new Claim(holder, run.records, false, Claim.Others.POSSIBLE);",
+                        "",
+                        0),
+                mutant(
+                        "a suspect goes to any worker",
+                        "Unfinished",
+                        "run.failures < deliveryLimit ? State.READY : State.SUSPECT",
+                        "State.READY",
+                        0),
                 mutant(
                         "no wake-up for a due record",
                         "QueuePartition",

@@ -9,6 +9,7 @@ import static io.minikafka.broker.queue.core.TestQueue.LOCK_MS;
 import static io.minikafka.broker.queue.core.TestQueue.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.minikafka.broker.queue.core.Acquired.Range;
 import io.minikafka.broker.queue.core.QueueCounts.Bound;
@@ -32,9 +33,12 @@ final class QueuePartitionTest {
     @Test
     void aClaimEndsAtItsLimitOrItsBatchAndAlwaysAtTheLimitOfLocks() {
         assertThat(queue.acquire(30).ranges()).containsExactly(new Range(0, 29, 1));
-        assertThat(queue.acquire(new Claim(HOLDER, 250, true, true)).ranges()).containsExactly(new Range(30, 299, 1));
+        assertThat(queue.acquire(new Claim(HOLDER, 250, true, Claim.Others.NONE))
+                        .ranges())
+                .containsExactly(new Range(30, 299, 1));
         queue.acquire(50);
-        assertThat(queue.acquire(new Claim(HOLDER, 5_000, true, true)).ranges())
+        assertThat(queue.acquire(new Claim(HOLDER, 5_000, true, Claim.Others.NONE))
+                        .ranges())
                 .containsExactly(new Range(350, 1_999, 1));
 
         assertThat(queue.acquire(1).records()).isZero();
@@ -69,7 +73,7 @@ final class QueuePartitionTest {
     @Test
     void acknowledgementsApplyAllOrNotAtAll() {
         queue.acquire(5);
-        queue.acquire(new Claim(HOLDER + 1, 5, false, true));
+        queue.acquire(new Claim(HOLDER + 1, 5, false, Claim.Others.NONE));
         var both = List.of(Acknowledgement.of(0, 1, ACCEPT, HOLDER), Acknowledgement.of(3, 6, ACCEPT, HOLDER));
 
         assertRefused(both, ErrorCode.INVALID_RECORD_STATE, "offset 5");
@@ -116,7 +120,7 @@ final class QueuePartitionTest {
         queue.end = far + 1;
         var batches = List.of(new Batch(far, far, true)).iterator();
 
-        Acquired got = queue.partition.acquire(new Claim(HOLDER, 1, false, true), 0, batches, queue.now());
+        Acquired got = queue.partition.acquire(new Claim(HOLDER, 1, false, Claim.Others.NONE), 0, batches, queue.now());
         queue.say(0, far, ACCEPT);
         queue.settle();
 
@@ -134,7 +138,9 @@ final class QueuePartitionTest {
         queue.partition.expireLocks(queue.now());
         queue.settle();
 
-        assertThat(queue.acquire(new Claim(HOLDER, 9, true, false)).records()).isZero();
+        assertThat(queue.acquire(new Claim(HOLDER, 9, true, Claim.Others.IN_RESPONSE))
+                        .records())
+                .isZero();
         assertThat(queue.acquire(9)).isEqualTo(new Acquired(List.of(new Range(0, 0, 3)), 1, true));
         queue.say(0, 0, RELEASE);
 
@@ -309,5 +315,29 @@ final class QueuePartitionTest {
                         BrokerException.class,
                         refused -> assertThat(refused.code()).isEqualTo(code))
                 .hasMessageContaining(text);
+    }
+
+    @Test
+    void aLastDeliveryThatMayNotHaveBeenAloneIsRepeatedForAReservedWorkerWhileLaterRecordsPass() {
+        TestQueue crashing = new TestQueue(TestQueue.settings(false, 10, 10), 2);
+        for (int delivery = 1; delivery <= 3; delivery++) {
+            crashing.acquire(new Claim(HOLDER, 1, false, Claim.Others.POSSIBLE));
+            crashing.partition.holdersGone(holder -> true, crashing.now());
+            crashing.settle();
+        }
+        crashing.load(TestQueue.settings(false, 10, 10));
+
+        assertThat(crashing.partition.suspects()).isOne();
+        assertThat(crashing.acquire(new Claim(HOLDER + 1, 9, false, Claim.Others.NONE))
+                        .ranges())
+                .containsExactly(new Range(1, 1, 1));
+        assertThat(crashing.acquire(new Claim(HOLDER, 9, false, Claim.Others.EXCLUDED))
+                        .ranges())
+                .containsExactly(new Range(0, 0, 4));
+        crashing.partition.holdersGone(holder -> holder == HOLDER, crashing.now());
+        crashing.settle();
+        assertThat(crashing.partition.takeDead(9))
+                .extracting(DeadRun::first, DeadRun::deliveryCount)
+                .containsExactly(tuple(0L, 4));
     }
 }

@@ -129,12 +129,24 @@ final class QueueSimulation implements LongConsumer {
         leader.copyDead();
         long holder = random.nextBoolean() ? firstSession + random.nextInt(SESSIONS) : random.nextLong();
         Delivery delivery =
-                leader.acquire(new Claim(holder, 1 + random.nextInt(5), random.nextBoolean(), !world.fault(4)));
+                leader.acquire(new Claim(holder, 1 + random.nextInt(5), random.nextBoolean(), someOthers(leader)));
+        if (world.fault(3)) {
+            leader.holdsOthers(holder);
+        }
         if (delivery != null && world.fault(12)) {
             leader.giveBack(delivery);
         } else if (delivery != null && !delivery.ranges().isEmpty()) {
             deliveries.add(delivery);
         }
+    }
+
+    private Claim.Others someOthers(SimulatedLeader leader) {
+        if (world.fault(4)) {
+            return Claim.Others.IN_RESPONSE;
+        } else if (world.fault(10) || (leader.queue().suspects() > 0 && random.nextBoolean())) {
+            return Claim.Others.EXCLUDED;
+        }
+        return random.nextBoolean() ? Claim.Others.POSSIBLE : Claim.Others.NONE;
     }
 
     /** A worker answers for some of its records, perhaps late and perhaps not for the first time. */
@@ -285,7 +297,10 @@ final class QueueSimulation implements LongConsumer {
     private boolean work(SimulatedLeader leader) {
         leader.queue().outOfMemory(false);
         boolean hasWork = !deliveries.isEmpty()
-                || leader.queue().firstAvailable(log.endOffset()).isPresent();
+                || leader.queue().firstAvailable(log.endOffset()).isPresent()
+                || leader.queue()
+                        .firstAvailable(log.endOffset(), Claim.Others.EXCLUDED)
+                        .isPresent();
         lead(leader);
         answer(leader);
         if (leader.wantsToWrite()) {

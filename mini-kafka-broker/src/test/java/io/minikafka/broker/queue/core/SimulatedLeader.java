@@ -114,7 +114,7 @@ final class SimulatedLeader {
 
     /** Returns null if nothing is available. */
     Delivery acquire(Claim claim) {
-        OptionalLong from = queue.firstAvailable(log.endOffset());
+        OptionalLong from = queue.firstAvailable(log.endOffset(), claim.others());
         if (from.isEmpty()) {
             return null;
         }
@@ -129,7 +129,8 @@ final class SimulatedLeader {
                         model,
                         stateIsIntact,
                         world.now().wallMs());
-                model.lock(job, claim.holder(), world.now());
+                boolean isAlone = claim.others() == Claim.Others.NONE || claim.others() == Claim.Others.EXCLUDED;
+                model.lock(job, claim.holder(), isAlone, world.now());
                 jobs.put(job.offset(), job);
             }
         }
@@ -140,6 +141,11 @@ final class SimulatedLeader {
     void giveBack(Delivery delivery) {
         queue.giveBack(delivery.holder(), delivery.ranges());
         delivery.jobs().values().forEach(model::unlock);
+    }
+
+    void holdsOthers(long holder) {
+        queue.holdsOthers(holder);
+        model.holdsOthers(holder);
     }
 
     void holdersGone(LongPredicate isGone) {

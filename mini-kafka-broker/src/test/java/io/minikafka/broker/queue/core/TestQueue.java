@@ -40,12 +40,12 @@ final class TestQueue implements QueueLog {
     }
 
     Acquired acquire(int maxRecords) {
-        return acquire(new Claim(HOLDER, maxRecords, false, true));
+        return acquire(new Claim(HOLDER, maxRecords, false, Claim.Others.NONE));
     }
 
     Acquired acquire(Claim claim) {
         partition.advance(now());
-        long from = partition.firstAvailable(end).orElse(end);
+        long from = partition.firstAvailable(end, claim.others()).orElse(end);
         var batches = LongStream.iterate(from - from % BATCH, first -> first < end, first -> first + BATCH)
                 .mapToObj(first -> new Batch(first, Math.min(first + BATCH, end) - 1, true));
         return partition.acquire(claim, from, batches.iterator(), now());
