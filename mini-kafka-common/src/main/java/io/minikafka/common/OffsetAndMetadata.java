@@ -1,6 +1,7 @@
 package io.minikafka.common;
 
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * A committed offset, which is the offset of the next record to read, with optional metadata. Immutable; equal by
@@ -8,6 +9,7 @@ import java.util.Objects;
  */
 public class OffsetAndMetadata {
     private final long offset;
+    private final int leaderEpoch; // -1 if it is not known
     private final String metadata;
 
     public OffsetAndMetadata(long offset) {
@@ -15,15 +17,29 @@ public class OffsetAndMetadata {
     }
 
     public OffsetAndMetadata(long offset, String metadata) {
+        this(offset, Optional.empty(), metadata);
+    }
+
+    /** Creates an offset with its {@link #leaderEpoch}. */
+    public OffsetAndMetadata(long offset, Optional<Integer> leaderEpoch, String metadata) {
         if (offset < 0) {
             throw new IllegalArgumentException("offset is " + offset + "; allowed: 0 and more");
         }
         this.offset = offset;
+        this.leaderEpoch = leaderEpoch.orElse(-1);
         this.metadata = Objects.requireNonNull(metadata, "metadata");
     }
 
     public final long offset() {
         return offset;
+    }
+
+    /**
+     * The leader epoch of the record before the offset. With it, the next consumer notices if the cluster has lost that record
+     * and written others in its place. It has no part in {@link #equals}.
+     */
+    public Optional<Integer> leaderEpoch() {
+        return leaderEpoch < 0 ? Optional.empty() : Optional.of(leaderEpoch);
     }
 
     public final String metadata() {

@@ -11,7 +11,9 @@ import io.minikafka.common.record.RecordCursor;
 import io.minikafka.common.record.TimestampType;
 import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -29,6 +31,7 @@ final class CompletedFetch implements AutoCloseable {
     private final long startOffset;
     private final long endOffset;
     private final int lastEpoch;
+    private final Map<Long, Integer> epochs = new HashMap<>(2);
 
     private long nextOffset;
     private int at;
@@ -52,7 +55,7 @@ final class CompletedFetch implements AutoCloseable {
         this.checkCrcs = checkCrcs;
         this.startOffset = startOffset;
         this.nextOffset = startOffset;
-        Optional<RecordBatch> last = lastOf(bytes);
+        Optional<RecordBatch> last = lastOf(bytes, epochs);
         this.endOffset = last.map(RecordBatch::nextOffset).orElse(UNKNOWN);
         this.lastEpoch = last.map(RecordBatch::partitionLeaderEpoch).orElse(-1);
     }
@@ -74,6 +77,11 @@ final class CompletedFetch implements AutoCloseable {
     /** The leader epoch of the last batch; -1 if it is not known. */
     int lastEpoch() {
         return lastEpoch;
+    }
+
+    /** The leader epochs of the batches, by the offset at which each begins. */
+    Map<Long, Integer> epochs() {
+        return epochs;
     }
 
     /** The approximate number of bytes that are not read yet. */
@@ -178,11 +186,14 @@ final class CompletedFetch implements AutoCloseable {
         return new CorruptRecordException(partition, nextOffset, cause.getMessage() + hint, cause);
     }
 
-    /** Empty if the bytes are not valid batches. */
-    private static Optional<RecordBatch> lastOf(ByteBuffer bytes) {
+    /** Empty if the bytes are not valid batches. Notes in {@code epochs} where each leader epoch begins. */
+    private static Optional<RecordBatch> lastOf(ByteBuffer bytes, Map<Long, Integer> epochs) {
         try {
             RecordBatch last = null;
             for (RecordBatch batch : RecordBatches.in(bytes)) {
+                if (last == null || last.partitionLeaderEpoch() != batch.partitionLeaderEpoch()) {
+                    epochs.put(batch.baseOffset(), batch.partitionLeaderEpoch());
+                }
                 last = batch;
             }
             return Optional.ofNullable(last);

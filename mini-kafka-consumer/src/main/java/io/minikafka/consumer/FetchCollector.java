@@ -128,8 +128,7 @@ final class FetchCollector<K, V> {
     private Map<TopicPartition, OffsetAndMetadata> positionsOf(Set<TopicPartition> collected) {
         Map<TopicPartition, OffsetAndMetadata> positions = new HashMap<>();
         for (TopicPartition partition : collected) {
-            positions.put(
-                    partition, new OffsetAndMetadata(partitions.get(partition).position()));
+            positions.put(partition, partitions.get(partition).positionWithEpoch());
         }
         return positions;
     }

@@ -154,8 +154,12 @@ final class OffsetClient {
         String memberId = commit.asMember() ? membership.orElseThrow().memberId() : "";
         int epoch = commit.asMember() ? membership.orElseThrow().epochToCommit(commit.incarnation) : -1;
         List<OffsetCommit.Partition> partitions = new ArrayList<>();
-        commit.offsets.forEach((partition, offset) -> partitions.add(
-                new OffsetCommit.Partition(partition, commit.topicId(partition), offset.offset(), offset.metadata())));
+        commit.offsets.forEach((partition, offset) -> partitions.add(new OffsetCommit.Partition(
+                partition,
+                commit.topicId(partition),
+                offset.offset(),
+                offset.leaderEpoch().orElse(-1),
+                offset.metadata())));
         OffsetCommit.Request request = new OffsetCommit.Request(owner.groupId(), memberId, epoch, partitions);
         return owner.call(request, requestTimeout).thenApply(result -> {
             for (OffsetCommit.Committed committed : result.partitions) {

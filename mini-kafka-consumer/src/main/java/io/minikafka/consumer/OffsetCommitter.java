@@ -166,13 +166,23 @@ final class OffsetCommitter {
         }
     }
 
-    /** Adds the ids of the topics that the offsets were read from. */
+    /** Adds the ids of the topics that the offsets were read from, and their leader epochs. */
     private OffsetClient.Commit commit(Map<TopicPartition, OffsetAndMetadata> offsets) {
         Map<TopicPartition, String> topicIds = new HashMap<>();
         for (TopicPartition partition : offsets.keySet()) {
             partitions.find(partition).flatMap(PartitionState::topicId).ifPresent(id -> topicIds.put(partition, id));
         }
-        return new OffsetClient.Commit(incarnation.getAsInt(), offsets, topicIds);
+        Map<TopicPartition, OffsetAndMetadata> withEpochs = new HashMap<>();
+        offsets.forEach((partition, offset) -> withEpochs.put(
+                partition,
+                new OffsetAndMetadata(
+                        offset.offset(),
+                        offset.leaderEpoch()
+                                .or(() -> partitions
+                                        .find(partition)
+                                        .flatMap(state -> state.epochBefore(offset.offset()))),
+                        offset.metadata())));
+        return new OffsetClient.Commit(incarnation.getAsInt(), withEpochs, topicIds);
     }
 
     private CompletableFuture<Void> send(OffsetClient.Commit commit, long deadlineNanos) {

@@ -4,7 +4,10 @@ import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.TopicPartition;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The state of one assigned partition: its position, buffered records and requests in flight.
@@ -20,9 +23,12 @@ final class PartitionState {
     }
 
     private static final long UNKNOWN = -1;
+    private static final int MAX_EPOCHS = 100;
 
     private final TopicPartition partition;
     private final Deque<CompletedFetch> buffered = new ArrayDeque<>();
+    private final NavigableMap<Long, Integer> epochs = new TreeMap<>(); // of what was fetched, by their first offset
+    private boolean isAtCommit; // nothing was fetched since the position was set to the committed offset
     private long position = UNKNOWN;
     private int lastEpoch = -1; // of the last batch that was fetched; -1 if the position is not after it
     private Need need = Need.COMMITTED_OFFSET;
@@ -107,6 +113,34 @@ final class PartitionState {
         need = Need.NOTHING;
     }
 
+    /** Moves to the committed offset. The next fetch asks whether the log still has the record before it. */
+    void seekToCommitted(OffsetAndMetadata offset) {
+        seek(offset.offset());
+        committed = offset;
+        isAtCommit = true;
+        offset.leaderEpoch().ifPresent(epoch -> {
+            lastEpoch = epoch;
+            epochs.put(offset.offset() - 1, epoch);
+        });
+    }
+
+    /** Whether {@link #lastEpoch} comes from a commit, and not from a batch. */
+    boolean isAtCommit() {
+        return isAtCommit;
+    }
+
+    /** The position, as it is committed. */
+    OffsetAndMetadata positionWithEpoch() {
+        return new OffsetAndMetadata(position, epochBefore(position), "");
+    }
+
+    /** The leader epoch of the record before an offset, if the consumer has read that record. */
+    Optional<Integer> epochBefore(long offset) {
+        return Optional.ofNullable(offset <= position ? epochs.lowerEntry(offset) : null)
+                .map(Map.Entry::getValue)
+                .filter(epoch -> epoch >= 0);
+    }
+
     /** Moves to the offset for a timestamp in the same topic, which is still to be requested. */
     void reset(long timestamp) {
         startOver();
@@ -136,6 +170,16 @@ final class PartitionState {
     void add(CompletedFetch records) {
         buffered.add(records);
         lastEpoch = records.lastEpoch();
+        isAtCommit = false;
+        records.epochs().forEach((offset, epoch) -> {
+            Map.Entry<Long, Integer> before = epochs.floorEntry(offset);
+            if (before == null || !before.getValue().equals(epoch)) {
+                epochs.put(offset, epoch);
+            }
+        });
+        while (epochs.size() > MAX_EPOCHS) {
+            epochs.pollFirstEntry();
+        }
     }
 
     /** Null if nothing is buffered. */
@@ -184,12 +228,15 @@ final class PartitionState {
     void dropRecords() {
         buffered.forEach(CompletedFetch::close);
         buffered.clear();
+        epochs.tailMap(position, true).clear();
         lastEpoch = -1;
         awaited = null;
     }
 
     private void startOver() {
         dropRecords();
+        epochs.clear();
+        isAtCommit = false;
         lookup = null;
         failure = null;
     }

@@ -135,7 +135,9 @@ final class PositionResolver {
     /** Records before the position are lost: the log was written anew from {@code endOffset} on. */
     void diverged(PartitionState state, long endOffset) {
         long to = Math.min(endOffset, state.position());
-        if (resetTo.isPresent()) {
+        if (state.isAtCommit() && to == state.position()) {
+            state.seek(to); // whoever has committed it may have named a later epoch, in which nothing was written
+        } else if (resetTo.isPresent()) {
             LOG.warn(
                     "{} has lost records that were read: reading goes on at offset {} instead of {}",
                     state.partition(),
@@ -166,8 +168,8 @@ final class PositionResolver {
                 (state, answer) -> {
                     state.setTopicId(answer.topicId);
                     if (answer.offset >= 0) {
-                        state.committed = new OffsetAndMetadata(answer.offset, answer.metadata);
-                        state.seek(answer.offset);
+                        state.seekToCommitted(
+                                new OffsetAndMetadata(answer.offset, Optional.of(answer.leaderEpoch), answer.metadata));
                     } else {
                         resetByPolicy(state, new ArrayList<>());
                     }

@@ -42,8 +42,10 @@ final class Queries {
                 .values()
                 .stream()
                 .filter(committed -> committed.offset >= 0)
-                .forEach(committed ->
-                        offsets.put(committed.partition, new OffsetAndMetadata(committed.offset, committed.metadata)));
+                .forEach(committed -> offsets.put(
+                        committed.partition,
+                        new OffsetAndMetadata(
+                                committed.offset, Optional.of(committed.leaderEpoch), committed.metadata)));
         return offsets;
     }
 

@@ -305,7 +305,8 @@ final class ScriptedBroker implements AutoCloseable {
         Optional<String> id = topics.id(partition.topic());
         return commit == null
                 ? new OffsetFetch.Committed(partition, id, -1, "", Optional.empty())
-                : new OffsetFetch.Committed(partition, id, commit.offset, commit.metadata, Optional.empty());
+                : new OffsetFetch.Committed(
+                        partition, id, commit.offset, commit.leaderEpoch, commit.metadata, Optional.empty());
     }
 
     private record WaitingFetch(ScriptedCall call, Fetch.Request request) {}

@@ -58,8 +58,12 @@ final class TransactionRequests {
             ConsumerGroupMetadata group,
             long deadlineNanos) {
         List<OffsetCommit.Partition> partitions = new ArrayList<>();
-        offsets.forEach((partition, offset) -> partitions.add(
-                new OffsetCommit.Partition(partition, Optional.empty(), offset.offset(), offset.metadata())));
+        offsets.forEach((partition, offset) -> partitions.add(new OffsetCommit.Partition(
+                partition,
+                Optional.empty(),
+                offset.offset(),
+                offset.leaderEpoch().orElse(-1),
+                offset.metadata())));
         TxnOffsetCommit.Request request = new TxnOffsetCommit.Request(
                 producer(current),
                 new OffsetCommit.Request(group.groupId(), group.memberId(), group.generationId(), partitions));
