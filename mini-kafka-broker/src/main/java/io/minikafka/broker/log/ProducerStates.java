@@ -22,7 +22,7 @@ import java.util.function.Predicate;
  * The last batches of each idempotent producer that writes to a log, so that a retry is not written twice, and its open
  * transaction. An unknown producer may begin with any sequence, as in Kafka since KIP-360. A producer is removed if it has not
  * written for {@code producer.id.expiration.ms}, or if there are too many, in this log or in all, and it is the one that has not
- * written for the longest time. One with an open transaction is never removed.
+ * written for the longest time. One with an open transaction is never removed. Rather than remove one that may still retry, a leader refuses a new one.
  *
  * <p>While a start still reads older batches from the log, new ones are added, and idempotent producers are refused;
  * see {@link #isComplete}.
@@ -35,6 +35,9 @@ final class ProducerStates {
     /** A log may remember so many even if those of all logs fill the heap. */
     private static final int FEW_PRODUCERS = 10;
 
+    /** The default of {@code delivery.timeout.ms}: for this long, a producer may send its last batch again. */
+    static final long RETRY_MS = 120_000;
+
     /** What a producer with its last batches takes in the heap. */
     private static final int BYTES_PER_PRODUCER = 500;
 
@@ -46,6 +49,7 @@ final class ProducerStates {
     private OpenTransactions open = OpenTransactions.NONE;
     private long markers; // counts them, which gives each producer a new guard
     private long forgottenGuard; // the highest guard of removed producers, which all unknown ones have
+    private RefusedProducers refused; // null until there was no room for one
     private boolean complete = true;
     private int counted; // in the budget
     private boolean closed;
@@ -76,7 +80,7 @@ final class ProducerStates {
      * they were written before. Batches of one producer must have consecutive sequences. Otherwise the whole append is
      * refused with INVALID_PRODUCER_EPOCH or OUT_OF_ORDER_SEQUENCE_NUMBER; with CONCURRENT_TRANSACTIONS or
      * INVALID_TXN_STATE because of its transaction; and with LEADER_NOT_AVAILABLE while the producers are still being
-     * read from the log.
+     * read from the log, or if there is no room for a new one.
      */
     Optional<AppendResult> check(ByteBuffer batches, List<TransactionGuard> guards, long nowMs) {
         AppendResult earlier = null;
@@ -93,10 +97,35 @@ final class ProducerStates {
                         batch, "a new batch comes in one append with batches that have been written before");
             } else if (batch.hasProducerId()) {
                 rules.requireNext(batch, previous, state, guardOf(state), guards);
+                if (state.isEmpty() && (previous == null || previous.producerId() != batch.producerId())) {
+                    requireRoom(batch, nowMs);
+                }
             }
             previous = batch;
         }
         return Optional.ofNullable(earlier);
+    }
+
+    /** A producer that was forgotten for this one would have its retry written twice. */
+    private void requireRoom(RecordBatch first, long nowMs) {
+        if (refused != null) {
+            refused.requireInOrder(first, nowMs);
+        }
+        if (isFull(states.size() + 1)
+                && eldestRemovable()
+                        .filter(state -> state.isIdleFor(RETRY_MS, nowMs))
+                        .isEmpty()) {
+            refused = refused == null ? new RefusedProducers(partition) : refused;
+            throw refused.refuse(first, states.size(), nowMs);
+        }
+    }
+
+    private boolean isFull(int producers) {
+        return producers > MAX_PRODUCERS || (producers > FEW_PRODUCERS && budget.isFull());
+    }
+
+    private Optional<ProducerState> eldestRemovable() {
+        return states.values().stream().filter(state -> !state.isOpen()).findFirst();
     }
 
     private Optional<ProducerState> known(long producerId, long nowMs) {
@@ -252,7 +281,7 @@ final class ProducerStates {
         }
         states.put(producerId, state);
         if (isNew) {
-            if (states.size() > MAX_PRODUCERS || (states.size() > FEW_PRODUCERS && budget.isFull())) {
+            if (isFull(states.size())) {
                 removeEldest();
             }
             count(states.size());
@@ -284,12 +313,15 @@ final class ProducerStates {
         }
     }
 
-    /** Removes expired producers from the front of the table. Others are removed when they write again. */
+    /** Removes expired producers from the front of the table. Others are removed when they write again. While the budget is full, it also removes those that cannot retry any more, so that other logs get room. */
     void forgetExpired(long nowMs) {
+        boolean isShort = budget.isFull();
         Iterator<ProducerState> eldest = states.values().iterator();
         while (eldest.hasNext()) {
             ProducerState state = eldest.next();
-            if (state.isIdleFor(expirationMs, nowMs)) {
+            if (state.isIdleFor(
+                    isShort && states.size() > FEW_PRODUCERS ? Math.min(RETRY_MS, expirationMs) : expirationMs,
+                    nowMs)) {
                 eldest.remove();
                 forgotten(state);
             } else if (!state.isOpen()) {

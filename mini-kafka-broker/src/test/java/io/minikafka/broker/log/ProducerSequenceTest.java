@@ -183,9 +183,49 @@ final class ProducerSequenceTest {
         }
 
         assertThat(states.size()).isEqualTo(10_000);
-        assertThat(states.check(batch(0, EPOCH, 0, 1, "a"), List.of(), 0)).isEmpty();
+        assertThat(states.check(batch(0, EPOCH, 0, 1, "a"), List.of(), ProducerStates.RETRY_MS))
+                .isEmpty();
         assertThat(states.check(batch(19_999, EPOCH, 0, 1, "a"), List.of(), 0)).isPresent();
         assertThat(states.epochOf(30_000)).isZero();
+    }
+
+    private static ProducerStates with(int producers, Budget room) {
+        ProducerStates states = new ProducerStates(TestLog.PARTITION, Long.MAX_VALUE, room);
+        for (int id = 0; id < producers; id++) {
+            states.appended(RecordBatch.at(batch(id, EPOCH, 0, 1, "a"), 0), 0);
+        }
+        return states;
+    }
+
+    @Test
+    void aNewProducerWaitsWhileAllKnownOnesMayStillRetryAndKeepsItsOrder() {
+        ProducerStates states = with(20, new Budget(20));
+        long later = ProducerStates.RETRY_MS;
+
+        assertThatThrownBy(() -> states.check(batch(99, EPOCH, 0, 1, "a"), List.of(), later - 1))
+                .isInstanceOfSatisfying(
+                        BrokerException.class, e -> assertThat(e.retriable()).isTrue())
+                .hasMessageContaining("more heap");
+        assertThat(states.check(batch(0, EPOCH, 0, 1, "a"), List.of(), later - 1))
+                .as("a retry")
+                .isPresent();
+
+        assertThatThrownBy(() -> states.check(batch(99, EPOCH, 1, 1, "b"), List.of(), later))
+                .hasMessageContaining("has to come first");
+        assertThat(states.check(batch(99, EPOCH, 0, 1, "a"), List.of(), later)).isEmpty();
+    }
+
+    @Test
+    void producersThatCannotRetryAnyMoreMakeRoomForThoseOfOtherLogs() {
+        Budget room = new Budget(100);
+        ProducerStates idle = with(100, room);
+
+        idle.forgetExpired(ProducerStates.RETRY_MS - 1);
+        assertThat(room.isFull()).isTrue();
+        idle.forgetExpired(ProducerStates.RETRY_MS);
+
+        assertThat(idle.size()).isEqualTo(10);
+        assertThat(room.isFull()).isFalse();
     }
 
     /** Whoever writes to many partitions under many producer ids would fill the heap otherwise. */
