@@ -228,6 +228,7 @@ public final class ClusterMode implements AutoCloseable {
      */
     public void join(InetSocketAddress address, List<Endpoint> endpoints) throws IOException, InterruptedException {
         String clusterId = search.find(address);
+        BrokerEpochFile lastStart = new BrokerEpochFile(folder);
         RegisterBroker.Request registration = new RegisterBroker.Request(
                 clusterId,
                 context.brokerId(),
@@ -238,8 +239,10 @@ public final class ClusterMode implements AutoCloseable {
                 MetadataFormat.NEWEST,
                 folder.lostLastWrites(),
                 endpoints,
-                context.config().role());
+                context.config().role(),
+                lastStart.read());
         epoch = new Registration(context, link, peers, metadata::newest, waiting).register(registration).brokerEpoch;
+        lastStart.write(epoch);
         folder.lostWritesAreKnown();
         search.joined(clusterId);
         context.loop().execute(follower::follow);

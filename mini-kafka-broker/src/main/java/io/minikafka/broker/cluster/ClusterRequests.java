@@ -159,7 +159,8 @@ public final class ClusterRequests {
                         request.format,
                         request.tailLost,
                         request.endpoints,
-                        request.role))
+                        request.role,
+                        request.previousEpoch))
                 .thenApply(decided -> new RegisterBroker.Result(decided.version()));
     }
 

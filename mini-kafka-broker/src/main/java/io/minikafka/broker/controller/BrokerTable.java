@@ -21,6 +21,8 @@ final class BrokerTable {
     private final long sessionTimeoutMs;
     private final Map<Integer, Long> heardMs = new TreeMap<>();
     private final Map<Integer, Set<TopicPartition>> offline = new TreeMap<>(); // as in the last heartbeats
+    private final Map<Integer, Long> starting =
+            new TreeMap<>(); // the previous epochs of brokers without a heartbeat yet
 
     BrokerTable(long sessionTimeoutMs) {
         this.sessionTimeoutMs = sessionTimeoutMs;
@@ -59,10 +61,23 @@ final class BrokerTable {
                 request.role()));
         heardMs.put(request.id(), draft.nowMs);
         offline.remove(request.id());
-        if (request.tailLost() || newFolder) {
+        if (request.tailLost() || newFolder || isOldCopy(request, before)) {
             loseTails(request.id(), id -> true, draft);
         }
+        starting.put(request.id(), request.previousEpoch());
         removeFromIsrs(request.id(), draft);
+    }
+
+    /**
+     * Whether the broker has run with a later state of its data directory. That is not so if it only repeats its registration, and
+     * not known if one of the two starts was that of a release which does not store its epoch.
+     */
+    private boolean isOldCopy(RegisterBroker request, BrokerImage before) {
+        return before.epoch() > 0 // otherwise it has just founded the cluster
+                && before.format() >= MetadataFormat.STORED_FORMAT
+                && request.format() >= MetadataFormat.STORED_FORMAT
+                && request.previousEpoch() != before.epoch()
+                && !Long.valueOf(request.previousEpoch()).equals(starting.get(request.id()));
     }
 
     /** An older broker would skip what it does not know, such as a retention for all brokers, and act on the rest. */
@@ -80,6 +95,7 @@ final class BrokerTable {
         // A controller of an earlier release may have admitted it. All releases end their process at this error.
         requireFormat(broker.id(), broker.format(), ErrorCode.STALE_BROKER_EPOCH, draft);
         heardMs.put(request.id(), draft.nowMs);
+        starting.remove(request.id());
         offline.put(request.id(), request.offline());
         if (!request.offline().isEmpty()) {
             loseTails(request.id(), request.offline()::contains, draft);

@@ -24,6 +24,7 @@ public sealed interface ControllerRequest {
      * A broker has started.
      *
      * @param tailLost whether the ends of its logs may be missing, because the machine has stopped or the disk is new
+     * @param previousEpoch of the last start with this data directory; 0 if it is not known
      */
     record RegisterBroker(
             int id,
@@ -34,12 +35,13 @@ public sealed interface ControllerRequest {
             int format,
             boolean tailLost,
             List<Endpoint> endpoints,
-            NodeRole role)
+            NodeRole role,
+            long previousEpoch)
             implements ControllerRequest {
         /** Of a broker with one address for brokers and clients. */
         public RegisterBroker(
                 int id, String folderId, String host, int port, String rack, int format, boolean tailLost) {
-            this(id, folderId, host, port, rack, format, tailLost, List.of(), NodeRole.COMBINED);
+            this(id, folderId, host, port, rack, format, tailLost, List.of(), NodeRole.COMBINED, 0);
         }
 
         @Override

@@ -72,8 +72,53 @@ final class BrokerTableTest {
     @Test
     void aBrokerWithPartitionsDoesNotBecomeOnlyAController() {
         assertThat(refusalWithRoles(new ControllerRequest.RegisterBroker(
-                        2, "folder", "host", 9092, "", MetadataFormat.NEWEST, false, List.of(), NodeRole.CONTROLLER)))
+                        2,
+                        "folder",
+                        "host",
+                        9092,
+                        "",
+                        MetadataFormat.NEWEST,
+                        false,
+                        List.of(),
+                        NodeRole.CONTROLLER,
+                        0)))
                 .contains("process.roles is controller, and broker 2 has partitions");
+    }
+
+    /** Broker 1 had the epoch 5, and is the only replica. Returns whether it may still lead as if it had all records. */
+    private static boolean isCompleteAfter(long... previousEpochs) {
+        TopicImage orders = new TopicImage("orders", "id", List.of(PartitionImage.create(List.of(1))), 1, Map.of(), 0);
+        MetadataImage image = new MetadataImage(9, Map.of("orders", orders), Map.of(1, BROKER), 0, SecurityImage.EMPTY);
+        Controller controller = new Controller(1000, ElectionConfig.DEFAULT);
+        for (long previous : previousEpochs) {
+            ControllerRequest request = new ControllerRequest.RegisterBroker(
+                    1,
+                    "folder",
+                    "host",
+                    9092,
+                    "",
+                    MetadataFormat.NEWEST,
+                    false,
+                    List.of(),
+                    NodeRole.COMBINED,
+                    previous);
+            image = controller
+                    .decide(image, List.of(request), 0)
+                    .entries(image.version())
+                    .get(0)
+                    .applyTo(image);
+        }
+        return image.existing("orders").replicas().get(0).elr().contains(1);
+    }
+
+    @Test
+    void aDirectoryFromBeforeTheLastStartMayLackRecords() {
+        assertThat(isCompleteAfter(5)).isTrue();
+        assertThat(isCompleteAfter(5, 5))
+                .as("the response to the first request was lost")
+                .isTrue();
+        assertThat(isCompleteAfter(3)).isFalse();
+        assertThat(isCompleteAfter(0)).as("the copy is older than the upgrade").isFalse();
     }
 
     /** Such a broker ends its process. */

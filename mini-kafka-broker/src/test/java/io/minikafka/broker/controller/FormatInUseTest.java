@@ -144,7 +144,7 @@ final class FormatInUseTest {
     void aNodeWithOneRoleDoesNotLockOutTheBrokersThatStillWaitForTheirUpgrade() {
         image = cluster(NEWEST, OF_26A612FE);
         assertThat(decide(new ControllerRequest.RegisterBroker(
-                        3, "folder", "host", 9092, "", NEWEST, false, List.of(), NodeRole.BROKER)))
+                        3, "folder", "host", 9092, "", NEWEST, false, List.of(), NodeRole.BROKER, 0)))
                 .isEmpty();
         assertThat(register(2, OF_26A612FE)).isEmpty();
 

@@ -9,6 +9,7 @@ import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.NodeRole;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.nio.file.Path;
@@ -40,6 +41,7 @@ final class SimBroker {
     private boolean stopping;
     private boolean tailLost;
     private int folder;
+    private long storedEpoch; // outlives the process
 
     /** @param disks an empty folder for real logs */
     SimBroker(ClusterSimulation world, int id, Optional<Path> disks) {
@@ -118,12 +120,22 @@ final class SimBroker {
     }
 
     private void register() {
-        RegisterBroker request =
-                new RegisterBroker(id, "folder " + folder, "host", 9092, "", MetadataFormat.NEWEST, tailLost);
+        RegisterBroker request = new RegisterBroker(
+                id,
+                "folder " + folder,
+                "host",
+                9092,
+                "",
+                MetadataFormat.NEWEST,
+                tailLost,
+                List.of(),
+                NodeRole.COMBINED,
+                storedEpoch);
         askController(request, (refusal, version) -> {
             if (refusal.isEmpty() && version > epoch) {
                 world.trace(() -> "broker " + id + " is registered with epoch " + version);
                 epoch = version;
+                storedEpoch = version;
                 tailLost = false;
                 applyRoles();
             }

@@ -30,6 +30,9 @@ public final class RegisterBroker {
 
         public final NodeRole role;
 
+        /** The epoch of the last start with this data directory; 0 if it is not known. */
+        public final long previousEpoch;
+
         public Request(
                 String clusterId,
                 int brokerId,
@@ -39,7 +42,7 @@ public final class RegisterBroker {
                 String rack,
                 int format,
                 boolean tailLost) {
-            this(clusterId, brokerId, folderId, host, port, rack, format, tailLost, List.of(), NodeRole.COMBINED);
+            this(clusterId, brokerId, folderId, host, port, rack, format, tailLost, List.of(), NodeRole.COMBINED, 0);
         }
 
         public Request(
@@ -52,7 +55,8 @@ public final class RegisterBroker {
                 int format,
                 boolean tailLost,
                 List<Endpoint> endpoints,
-                NodeRole role) {
+                NodeRole role,
+                long previousEpoch) {
             this.clusterId = clusterId;
             this.brokerId = brokerId;
             this.folderId = folderId;
@@ -63,6 +67,7 @@ public final class RegisterBroker {
             this.tailLost = tailLost;
             this.endpoints = List.copyOf(endpoints);
             this.role = role;
+            this.previousEpoch = previousEpoch;
         }
 
         static Request read(JsonObject in) {
@@ -76,7 +81,8 @@ public final class RegisterBroker {
                     in.int32("format", 1, Integer.MAX_VALUE, 1),
                     in.bool("tailLost", true),
                     Endpoint.readAll(in),
-                    NodeRole.read(in));
+                    NodeRole.read(in),
+                    in.int64("previousEpoch", 0, Long.MAX_VALUE, 0));
         }
 
         @Override
@@ -101,6 +107,7 @@ public final class RegisterBroker {
             out.writeBooleanField("tailLost", tailLost);
             Endpoint.writeAll(out, endpoints);
             role.writeField(out);
+            out.writeNumberField("previousEpoch", previousEpoch);
         }
     }
 

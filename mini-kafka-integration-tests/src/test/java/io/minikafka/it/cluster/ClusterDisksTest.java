@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -124,6 +125,34 @@ final class ClusterDisksTest {
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(partitions())
                         .allSatisfy(partition -> assertThat(partition.isr()).hasSize(3)));
+    }
+
+    @Test
+    void anOldCopyOfTheDataDirectoryIsNotTakenForComplete() throws Exception {
+        admin.createTopics(List.of(new NewTopic("orders", Map.of(0, List.of(3)))))
+                .all()
+                .get();
+        cluster.stop(3);
+        Path copy = folder.resolve("copy");
+        try (Stream<Path> files = Files.walk(cluster.dataFolder(3))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, copy.resolve(cluster.dataFolder(3).relativize(file)));
+            }
+        }
+        cluster.start(3);
+        await().atMost(LIMIT).until(() -> partitions().get(0).leader() == 3);
+        assertThat(partitions().get(0).lossyEpoch())
+                .as("after a restart")
+                .isLessThan(partitions().get(0).leaderEpoch());
+        cluster.stop(3);
+        Files.move(cluster.dataFolder(3), folder.resolve("newer"));
+        Files.move(copy, cluster.dataFolder(3));
+
+        cluster.start(3);
+
+        await().atMost(LIMIT).until(() -> partitions().get(0).leader() == 3);
+        assertThat(partitions().get(0).lossyEpoch())
+                .isEqualTo(partitions().get(0).leaderEpoch());
     }
 
     @Test
