@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.group.classic.MemberIdentity;
 import io.minikafka.broker.security.Access;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.ConsumerGroupHeartbeat;
 import io.minikafka.common.api.ListGroups;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 
 /** Topics change, and the groups get no request. */
@@ -40,14 +43,24 @@ final class OutdatedGroupsTest {
     }
 
     @Test
-    void aMemberGetsTheNewPartitionsOnceItsAssignmentCanBeWritten() {
-        TestMember member = harness.joined("a").beat();
+    void aRegularExpressionGetsANewTopicOnceThatCanBeWritten() {
+        MemberHeartbeat.Subscription all = new MemberHeartbeat.Subscription(
+                Optional.of(List.of()), Optional.of(".*"), Optional.empty(), Optional.empty(), Optional.empty());
+        MemberIdentity member = new MemberIdentity("a", Optional.empty(), "app", "host");
+        IntFunction<ConsumerGroupHeartbeat.Result> beat = epoch -> harness.coordinator
+                .heartbeat(
+                        GroupHarness.GROUP,
+                        MemberHeartbeat.ofKafka(member, epoch, all, Optional.of(Set.of())),
+                        new TestConnection())
+                .join();
+        int epoch = beat.apply(0).memberEpoch;
         harness.store.fail(true);
-        harness.setTopic("orders", 8);
+        harness.setTopic("bills", 1);
 
         harness.store.fail(false);
+        beat.apply(epoch);
 
-        assertThat(member.beat().beat().assigned).hasSize(8);
+        assertThat(harness.owners()).containsKey(new TopicPartition("bills", 0));
     }
 
     @Test
