@@ -58,7 +58,7 @@ final class OutdatedGroupsTest {
         harness.setTopic("bills", 1);
 
         harness.store.fail(false);
-        beat.apply(epoch);
+        assertThat(beat.apply(epoch).memberEpoch).isGreaterThan(epoch);
 
         assertThat(harness.owners()).containsKey(new TopicPartition("bills", 0));
     }
