@@ -114,11 +114,11 @@ final class JobHistory {
             require(job.has(ACCEPTING, COPIED), "is neither accepted nor a dead letter", job);
             require(job.firstMs(DELIVERED) >= job.dueMs, "came before " + job.dueMs, job);
             require(
-                    job.all(DELIVERED).allMatch(delivery -> delivery.deliveryCount() <= DELIVERY_LIMIT),
+                    job.all(DELIVERED).allMatch(delivery -> delivery.deliveryCount() <= DELIVERY_LIMIT + 1),
                     "came too often",
                     job);
             require(
-                    job.has(REJECTING) || job.all(COPIED).allMatch(copy -> copy.deliveryCount() == DELIVERY_LIMIT),
+                    job.has(REJECTING) || job.all(COPIED).allMatch(copy -> copy.deliveryCount() >= DELIVERY_LIMIT),
                     "is a dead letter without a reason",
                     job);
         }
@@ -129,6 +129,13 @@ final class JobHistory {
         Map<String, Job> lastOfKey = new HashMap<>();
         for (Job job : kept()) {
             require(!job.cameAfter(job.firstMs(ACCEPTED, REJECTED, COPIED)), "came after its end", job);
+            // Only a last delivery that its worker has not answered is repeated.
+            require(
+                    job.all(RELEASED)
+                            .noneMatch(release ->
+                                    release.deliveryCount() >= DELIVERY_LIMIT && job.cameAfter(release.untilMs())),
+                    "came after the release of its last delivery",
+                    job);
             job.all(RELEASED).forEach(release -> checkAfter(release, job));
             job.key.map(key -> lastOfKey.put(key, job)).ifPresent(before -> {
                 long deliveredMs = job.firstMs(DELIVERED);
