@@ -168,7 +168,7 @@ final class OlderFoldersTest extends BrokerTestBase {
 
                 String id =
                         "clusterId:" + client.call("apiVersions", "{}").result().get("clusterId");
-                assertThat(client.call("followMetadata", "{" + id + ",version:0,maxWaitMs:0,withSecrets:true}")
+                assertThat(client.call("followMetadata", "{" + id + ",version:0,maxWaitMs:30000,withSecrets:true}")
                                 .result()
                                 .toString())
                         .contains("SASL_PLAINTEXT")

@@ -90,7 +90,8 @@ final class SourcePasswordTest {
             try (RawClient client = new RawClient(cluster.broker(1).address())) {
                 RawClient.Answer answer = client.call(
                         "followMetadata",
-                        "{clusterId:'" + cluster.broker(1).clusterId() + "',version:0,maxWaitMs:0,withSecrets:true}");
+                        "{clusterId:'" + cluster.broker(1).clusterId()
+                                + "',version:0,maxWaitMs:30000,withSecrets:true}");
 
                 assertThat(answer.envelope().toString())
                         .doesNotContain(PASSWORD)
