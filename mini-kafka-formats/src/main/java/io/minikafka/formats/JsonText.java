@@ -23,6 +23,7 @@ import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -111,6 +112,19 @@ public final class JsonText {
         } catch (CharacterCodingException e) {
             throw new FormatException("the text is not UTF-8");
         }
+    }
+
+    /**
+     * Decodes base64, with or without padding.
+     *
+     * @throws IllegalArgumentException also if the last character has bits that belong to no byte, as in "n/a"
+     */
+    public static byte[] base64(String text) {
+        byte[] bytes = Base64.getDecoder().decode(text);
+        if (!text.startsWith(Base64.getEncoder().withoutPadding().encodeToString(bytes))) {
+            throw new IllegalArgumentException("no bytes have this base64");
+        }
+        return bytes;
     }
 
     private static JsonNode read(JsonFactory factory, String text, int maxDepth, Steps steps) {

@@ -9,6 +9,7 @@ import io.minikafka.common.api.RegisterSchema;
 import io.minikafka.common.api.SchemaRequest;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.formats.FormatException;
 import io.minikafka.common.formats.Formats;
 import io.minikafka.common.formats.ParsedSchema;
 import io.minikafka.common.formats.SchemaType;
@@ -19,8 +20,11 @@ import io.minikafka.common.schema.SchemaOption;
 import io.minikafka.common.schema.SchemaReference;
 import io.minikafka.common.schema.SchemaVersion;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Decides about the schemas that one client sends. Pure: it changes nothing, and returns the records to write or throws a {@link
@@ -74,6 +78,7 @@ final class SchemaRules {
             throw notPermitted("the next version of subject " + subject + " is " + number + "; version "
                     + request.version.getAsInt() + " needs the mode IMPORT");
         }
+        requireValid(subject, offered);
         List<String> reasons = reasons(offered, level(subject), reads.live(subject));
         if (!reasons.isEmpty()) {
             throw BrokerException.ofElement(
@@ -191,11 +196,32 @@ final class SchemaRules {
                 ? live
                 : List.of(reads.version(subject, request.version, false));
         Offered offered = offered(request, request.schema, false, false);
+        requireValid(subject, offered);
         boolean isRegistered = request.version == SchemaVersion.ALL
                 && request.compatibility.isEmpty()
                 && find(subject, offered, false).isPresent();
         return new CheckSchema.Result(
                 isRegistered ? List.of() : reasons(offered, request.compatibility.orElse(level(subject)), compared));
+    }
+
+    /** A schema that is stored stays valid, in all subjects. A new version may keep the violations of the latest one. */
+    private void requireValid(String subject, Offered offered) {
+        if (state.similarTo(offered.stored).anyMatch(similar -> similar.hasFormOf(offered.stored, offered.normalize))) {
+            return;
+        }
+        try {
+            Set<String> violations = new LinkedHashSet<>(offered.parsed.violations());
+            List<Version> live = reads.live(subject);
+            if (!violations.isEmpty() && !live.isEmpty()) {
+                parse(state.describe(reads.latest(live)).schema).violations().forEach(violations::remove);
+            }
+            if (!violations.isEmpty()) {
+                throw new FormatException(
+                        violations.stream().limit(ParsedSchema.MAX_REASONS).collect(Collectors.joining("; ")));
+            }
+        } catch (FormatException e) {
+            throw invalid("invalid " + offered.parsed.type() + " schema: " + e.getMessage());
+        }
     }
 
     private Compatibility level(String subject) {

@@ -282,6 +282,22 @@ final class SchemasTest extends TestRegistry {
     }
 
     @Test
+    void onlyStoredAndImportedSchemasMayHaveViolations() {
+        assertThat(refused(INVALID_SCHEMA, () -> register("a", "x y ?old"))).endsWith("?old");
+        refused(INVALID_SCHEMA, () -> check("a", ALL, "x y ?old"));
+        alter("a", SubjectSettings.of(SchemaMode.IMPORT));
+        importAs("a", 1, 7, "x y ?old");
+        alter("a", SubjectSettings.of(Compatibility.NONE), RESET_MODE);
+
+        assertThat(find("a", schema("?old x y")).id).isEqualTo(7);
+        assertThat(register("a", "?old x y").version).isEqualTo(1);
+        assertThat(register("b", "?old x y").id).isEqualTo(7);
+        assertThat(check("a", ALL, "x ?old")).isEmpty();
+        assertThat(register("a", "x ?old").version).isEqualTo(2);
+        assertThat(refused(INVALID_SCHEMA, () -> register("a", "x ?old ?new"))).endsWith(": ?new");
+    }
+
+    @Test
     void aSubjectHasThePermissionsOfItsTopic() {
         register("common", "c");
         register("orders-value", "x y", "common");

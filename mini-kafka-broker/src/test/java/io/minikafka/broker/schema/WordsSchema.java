@@ -13,7 +13,7 @@ import java.util.TreeSet;
 
 /**
  * A format for tests of the registry: a schema is a set of words, and reads what a schema with all of its words wrote. The word
- * {@code !} is invalid, and {@code ~} does not count with NORMALIZE.
+ * {@code !} is invalid, a word that begins with {@code ?} is a violation, and {@code ~} does not count with NORMALIZE.
  */
 final class WordsSchema extends ParsedSchema {
     private final String text;
@@ -33,6 +33,11 @@ final class WordsSchema extends ParsedSchema {
     @Override
     public String text() {
         return text;
+    }
+
+    @Override
+    public List<String> violations() {
+        return words.stream().filter(word -> word.startsWith("?")).toList();
     }
 
     @Override

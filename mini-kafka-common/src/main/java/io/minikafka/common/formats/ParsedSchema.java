@@ -88,6 +88,16 @@ public abstract class ParsedSchema {
     }
 
     /**
+     * Returns the rules of its format that the schema breaks although it can be used. A new schema must break none; a stored or imported
+     * one may.
+     *
+     * @throws FormatException if finding them takes too many steps
+     */
+    public List<String> violations() {
+        return List.of();
+    }
+
+    /**
      * Returns the payload as plain JSON on one line.
      *
      * @throws FormatException unless it decodes to its last byte, within the bounds

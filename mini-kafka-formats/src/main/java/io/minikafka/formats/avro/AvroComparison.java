@@ -11,11 +11,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.avro.LogicalType;
+import org.apache.avro.LogicalTypes.Decimal;
 import org.apache.avro.Schema;
 import org.apache.avro.Schema.Field;
 
 /**
- * Avro's schema resolution. It refuses what the library's {@code SchemaCompatibility} refuses, and a test compares the two. That
+ * Avro's schema resolution. It refuses what the library's {@code SchemaCompatibility} refuses, and a test compares the two. It also refuses
+ * a default that cannot be used, and a logical type that gives the data another meaning. That
  * class cannot be stopped, doubles its list of reasons with each type that is used twice, and names no field inside a union.
  */
 final class AvroComparison {
@@ -70,6 +73,10 @@ final class AvroComparison {
                             : "the reader's %s cannot read the writer's %s; keep the type, or give the reader a union of both",
                     reader.getFullName(),
                     writer.getFullName()));
+        } else if (changesMeaning(reader, writer)) {
+            reasons.add(at.says(
+                    "the reader's %s would misread the writer's %s; keep the logical type, or add a new field",
+                    meaning(reader), meaning(writer)));
         } else if (reader.getType() == Schema.Type.ARRAY) {
             reasons.addAll(compare(reader.getElementType(), writer.getElementType(), at.child("*")));
         } else if (reader.getType() == Schema.Type.MAP) {
@@ -92,13 +99,21 @@ final class AvroComparison {
         }
     }
 
+    /** Avro reads a type with the branch of the same type if there is one, so no other branch makes up for its logical type. */
     private List<Supplier<String>> anyBranch(Schema union, Schema writer, DataPath at) {
+        Integer same = union.getIndexNamed(writer.getFullName());
+        if (same != null && changesMeaning(union.getTypes().get(same), writer)) {
+            return compare(union.getTypes().get(same), writer, at);
+        }
         List<Supplier<String>> reasons =
                 List.of(at.says("the reader's union lacks the writer's %s; add it", writer.getFullName()));
         for (Schema branch : union.getTypes()) {
             steps.take();
             if (!reasons.isEmpty() && matches(branch, writer)) {
                 reasons = compare(branch, writer, at);
+                if (same == null && changesMeaning(branch, writer)) {
+                    break; // otherwise Avro takes the first branch to which it can promote the type
+                }
             }
         }
         return reasons;
@@ -115,12 +130,36 @@ final class AvroComparison {
                     at.says("name and aliases of the reader's field match several of the writer; remove an alias"));
         }
         if (written.isEmpty()) {
-            return field.hasDefaultValue()
+            return AvroRules.hasUsableDefault(field, steps)
                     ? List.of()
                     : List.of(
-                            at.says("the writer lacks this field, and the reader has no default for it; give it one"));
+                            at.says(
+                                    field.hasDefaultValue()
+                                            ? "the writer lacks this field, and the reader's default is no value of its type; correct the default"
+                                            : "the writer lacks this field, and the reader has no default for it; give it one"));
         }
         return compare(field.schema(), written.get(0).schema(), at);
+    }
+
+    /** A logical type may be added or removed, since the number or the text stays the same. A decimal may get more digits. */
+    private static boolean changesMeaning(Schema reader, Schema writer) {
+        LogicalType read = reader.getLogicalType();
+        LogicalType written = writer.getLogicalType();
+        if (read instanceof Decimal to && written instanceof Decimal from) {
+            return to.getScale() != from.getScale() || to.getPrecision() < from.getPrecision();
+        }
+        if (read != null && written != null) {
+            return !read.getName().equals(written.getName());
+        }
+        return (read instanceof Decimal || written instanceof Decimal)
+                && reader.getType() != writer.getType(); // bytes and string
+    }
+
+    private static String meaning(Schema schema) {
+        if (schema.getLogicalType() instanceof Decimal decimal) {
+            return "decimal with precision " + decimal.getPrecision() + " and scale " + decimal.getScale();
+        }
+        return schema.getLogicalType() == null ? schema.getName() : LogicalValues.name(schema);
     }
 
     /** Whether types and names agree, whatever is inside. */

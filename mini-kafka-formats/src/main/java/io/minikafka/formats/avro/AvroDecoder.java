@@ -8,11 +8,13 @@ import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Base64;
 import java.util.List;
 import org.apache.avro.Schema;
 
 /** Turns Avro's binary encoding into plain JSON. It allocates nothing for a length that the payload does not have. */
 final class AvroDecoder {
+
     private final ByteBuffer in;
     private final JsonGenerator json;
     private final Runnable checkSize;
@@ -61,14 +63,10 @@ final class AvroDecoder {
             case BYTES -> LogicalValues.write(schema, bytes(number()), json);
             case FIXED -> LogicalValues.write(schema, bytes(schema.getFixedSize()), json);
             case ENUM -> json.writeString(choose(schema.getEnumSymbols(), "the index of a symbol"));
-            case UNION -> value(choose(schema.getTypes(), "the index of a branch"), depth);
+            case UNION -> branch(schema, depth);
             case RECORD -> {
-                Steps.checkDepth(depth);
                 json.writeStartObject();
-                for (Schema.Field field : schema.getFields()) {
-                    json.writeFieldName(field.name());
-                    value(field.schema(), depth + 1);
-                }
+                fields(schema, depth);
                 json.writeEndObject();
             }
             case ARRAY -> {
@@ -81,6 +79,36 @@ final class AvroDecoder {
                 blocks(schema.getValueType(), depth);
                 json.writeEndObject();
             }
+        }
+    }
+
+    /** Marks a value that would otherwise be read as that of another branch. */
+    private void branch(Schema union, int depth) throws IOException {
+        Schema branch = choose(union.getTypes(), "the index of a branch");
+        steps.take(union.getTypes().size() / Unions.BRANCHES_OF_A_STEP);
+        if (branch.getType() == Schema.Type.RECORD && Unions.hasTwin(union, branch)) {
+            json.writeStartObject();
+            json.writeStringField(Unions.TYPE, branch.getFullName());
+            fields(branch, depth);
+            json.writeEndObject();
+        } else if (LogicalValues.isBase64(branch)) {
+            byte[] content = bytes(branch.getType() == Schema.Type.FIXED ? branch.getFixedSize() : number());
+            String text = Base64.getEncoder().encodeToString(content);
+            if (Unions.meansText(union, text)) {
+                LogicalValues.writeMarked(content, json);
+            } else {
+                json.writeString(text);
+            }
+        } else {
+            value(branch, depth);
+        }
+    }
+
+    private void fields(Schema record, int depth) throws IOException {
+        Steps.checkDepth(depth);
+        for (Schema.Field field : record.getFields()) {
+            json.writeFieldName(field.name());
+            value(field.schema(), depth + 1);
         }
     }
 

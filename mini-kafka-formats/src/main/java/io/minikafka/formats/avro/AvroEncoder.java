@@ -7,27 +7,28 @@ import io.minikafka.common.formats.FormatException;
 import io.minikafka.common.formats.ParsedSchema;
 import io.minikafka.common.formats.Steps;
 import io.minikafka.formats.DataPath;
+import io.minikafka.formats.avro.Unions.Fit;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.avro.Schema;
 import org.apache.avro.io.BinaryEncoder;
 import org.apache.avro.io.EncoderFactory;
 import org.apache.avro.util.internal.Accessor;
 
-/** Turns plain JSON into Avro's binary encoding. A union takes the first branch that fits, and a missing field its default. */
+/** Turns plain JSON into Avro's binary encoding. {@link Unions} chooses the branch of a union, and a missing field takes its default. */
 final class AvroEncoder {
-    private static final Set<String> NOT_FINITE = Set.of("NaN", "Infinity", "-Infinity");
 
     private static final class Output extends ByteArrayOutputStream {
-        void truncate(int size) {
-            count = size;
+        void remove(int from, int to) {
+            if (from < to) {
+                System.arraycopy(buf, to, buf, from, count - to);
+                count -= to - from;
+            }
         }
     }
 
@@ -107,32 +108,62 @@ final class AvroEncoder {
         }
     }
 
+    /** Takes the first of the branches that keep the value best. A default takes the first one that it fits, as Avro's readers do. */
     private void union(Schema union, JsonNode value, DataPath at, int depth) throws IOException, Misfit {
+        steps.take(union.getTypes().size() / Unions.BRANCHES_OF_A_STEP);
+        boolean isText = value.isTextual() && Unions.meansText(union, value.textValue());
         int start = bytes.size();
+        int chosen = -1;
+        Fit best = Fit.NONE;
+        Schema rival = null; // a record that the value fits as well as the chosen one
         Misfit inside = null;
         for (int i = 0; i < union.getTypes().size(); i++) {
             Schema branch = union.getTypes().get(i);
-            if (branch.getType() == Schema.Type.FLOAT
-                    && union.getIndexNamed("double") != null
-                    && floatLosesDigits(value)) {
+            Fit fit = defaultsEntered > 0 ? Fit.EXACT : Unions.fit(branch, value, isText);
+            boolean isBetter = fit.compareTo(best) < 0;
+            boolean mayBeRival = fit == best
+                    && defaultsEntered == 0
+                    && branch.getType() == Schema.Type.RECORD
+                    && union.getTypes().get(chosen).getType() == Schema.Type.RECORD;
+            if (!isBetter && !mayBeRival) {
                 continue;
             }
+            int end = bytes.size();
             try {
                 out.writeLong(i);
                 value(branch, value, at, depth);
-                return;
+                rival = isBetter ? null : branch;
+                if (isBetter) {
+                    chosen = i;
+                    best = fit;
+                    bytes.remove(start, end);
+                    continue;
+                }
             } catch (Misfit e) {
-                bytes.truncate(start);
                 inside = inside == null && e.at != at ? e : inside;
             }
+            bytes.remove(end, bytes.size());
         }
-        throw inside == null ? misfit(union, value, at) : inside;
+        if (chosen < 0) {
+            throw inside == null ? misfit(union, value, at) : inside;
+        }
+        if (rival != null) {
+            throw new FormatException(at.says(
+                            "the value fits both %s and %s; name its type with a member such as \"%s\":\"%1$s\"",
+                            union.getTypes().get(chosen).getFullName(), rival.getFullName(), Unions.TYPE)
+                    .get());
+        }
     }
 
     private void record(Schema schema, JsonNode value, DataPath at, int depth) throws IOException, Misfit {
         Steps.checkDepth(depth);
+        boolean namesType = Unions.namesType(schema, value);
+        if (namesType && !schema.getFullName().equals(value.get(Unions.TYPE).textValue())) {
+            throw new Misfit(at, "%s is %s; expected: %s", Unions.TYPE, value.get(Unions.TYPE), schema.getFullName());
+        }
         for (Map.Entry<String, JsonNode> member : value.properties()) {
-            if (schema.getField(member.getKey()) == null) {
+            if (schema.getField(member.getKey()) == null
+                    && !(namesType && member.getKey().equals(Unions.TYPE))) {
                 throw new Misfit(at.child(member.getKey()), "%s has no such field", schema.getFullName());
             }
         }
@@ -199,24 +230,23 @@ final class AvroEncoder {
     }
 
     private static double fraction(JsonNode value, double parsed) {
-        require(NOT_FINITE.contains(value.asText()) || (value.isNumber() && Double.isFinite(parsed)));
+        require(Unions.NOT_FINITE.contains(value.asText()) || (value.isNumber() && Double.isFinite(parsed)));
         return parsed;
     }
 
-    private static boolean floatLosesDigits(JsonNode value) {
-        return value.isNumber()
-                && Float.isFinite(value.floatValue())
-                && new BigDecimal(Float.toString(value.floatValue())).compareTo(value.decimalValue()) != 0;
-    }
-
     private byte[] content(Schema schema, JsonNode value) {
-        return defaultsEntered > 0 && value.isTextual()
-                ? value.textValue().getBytes(StandardCharsets.ISO_8859_1)
-                : LogicalValues.toBytes(schema, value);
+        if (defaultsEntered == 0 || !value.isTextual()) {
+            return LogicalValues.toBytes(schema, value);
+        }
+        require(StandardCharsets.ISO_8859_1.newEncoder().canEncode(value.textValue())
+                && !LogicalValues.isMistakenDefault(schema, value.textValue()));
+        return value.textValue().getBytes(StandardCharsets.ISO_8859_1);
     }
 
     private Misfit misfit(Schema schema, JsonNode value, DataPath at) {
-        Object found = value.isObject() ? "an object" : value.isArray() ? "an array" : value;
+        Object found = value.has(Unions.TYPE)
+                ? "an object with the " + Unions.TYPE + " " + value.get(Unions.TYPE)
+                : value.isObject() ? "an object" : value.isArray() ? "an array" : value;
         return new Misfit(
                 at,
                 "the %s is %s; expected: %s",

@@ -10,10 +10,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.avro.NameValidator;
 import org.apache.avro.Schema;
 
-/** An Avro schema. Names and defaults are not validated, so that the schemas of old libraries load. */
+/** An Avro schema. Invalid names and defaults are only {@linkplain #violations reported}, so that the schemas of old libraries load. */
 final class AvroSchema extends ParsedSchema {
     /** With the references inlined. */
     private static final int MAX_INLINED_DEPTH = 500;
@@ -61,6 +63,19 @@ final class AvroSchema extends ParsedSchema {
     @Override
     public String text() {
         return text;
+    }
+
+    @Override
+    public List<String> violations() {
+        Set<String> referenced = references().values().stream()
+                .flatMap(reference -> ((AvroSchema) reference).namedTypes.stream())
+                .map(Schema::getFullName)
+                .collect(Collectors.toSet());
+        Steps steps = new Steps();
+        return namedTypes.stream()
+                .filter(type -> !referenced.contains(type.getFullName()))
+                .flatMap(type -> AvroRules.violations(type, steps).stream())
+                .toList();
     }
 
     @Override

@@ -2,12 +2,14 @@ package io.minikafka.formats.avro;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.minikafka.formats.JsonText;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -17,17 +19,21 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
+import org.apache.avro.LogicalType;
 import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
 
 /**
  * The readable forms of logical types: dates and times as in ISO 8601, a decimal as a number, a UUID as text, a duration as an
- * object. A value that has no such form is shown, and may be given, as its number or as its bytes in base64.
+ * object. A time that has no such form is shown as its number. A decimal that has none is shown as marked bytes, because many words are
+ * valid base64.
  */
 final class LogicalValues {
+    /** The only member of an object that stands for bytes. */
+    private static final String BASE64 = "@base64";
+
     private static final int MAX_DECIMAL_DIGITS = 400;
     private static final List<String> DURATION_PARTS = List.of("months", "days", "milliseconds");
 
@@ -59,7 +65,7 @@ final class LogicalValues {
 
     static void write(Schema schema, byte[] value, JsonGenerator json) throws IOException {
         ByteBuffer bytes = ByteBuffer.wrap(value);
-        if (isDecimal(schema) && value.length > 0 && value.length <= MAX_DECIMAL_DIGITS / 2) {
+        if (hasNumber(schema, value)) {
             int scale = ((LogicalTypes.Decimal) schema.getLogicalType()).getScale();
             json.writeNumber(new BigDecimal(new BigInteger(value), scale).toPlainString());
         } else if (name(schema).equals("uuid")) {
@@ -73,9 +79,37 @@ final class LogicalValues {
                                 bytes.order(ByteOrder.LITTLE_ENDIAN).getInt()));
             }
             json.writeEndObject();
-        } else {
+        } else if (isBase64(schema)) {
             json.writeBinary(value);
+        } else {
+            writeMarked(value, json);
         }
+    }
+
+    static void writeMarked(byte[] value, JsonGenerator json) throws IOException {
+        json.writeStartObject();
+        json.writeBinaryField(BASE64, value);
+        json.writeEndObject();
+    }
+
+    /** Whether it is a bytes or a fixed whose values are texts in base64. */
+    static boolean isBase64(Schema schema) {
+        return (schema.getType() == Schema.Type.BYTES || schema.getType() == Schema.Type.FIXED)
+                && !claimsDecimal(schema)
+                && schema.getLogicalType() == null;
+    }
+
+    /**
+     * Whether the default of a decimal is a number in quotes, or bytes that the decimal cannot have. Avro takes each character for a byte, so
+     * "0.00" would be 8083333.60.
+     */
+    static boolean isMistakenDefault(Schema schema, String text) {
+        return isDecimal(schema)
+                && (text.isEmpty()
+                        || text.matches("-?[0-9]+\\.[0-9]+")
+                        || text.length() > MAX_DECIMAL_DIGITS / 2
+                        || new BigDecimal(new BigInteger(text.getBytes(StandardCharsets.ISO_8859_1))).precision()
+                                > ((LogicalTypes.Decimal) schema.getLogicalType()).getPrecision());
     }
 
     /** Returns the number of a date or time. Throws an unchecked exception if the text is none, or is too fine for the type. */
@@ -108,6 +142,11 @@ final class LogicalValues {
             System.arraycopy(digits, 0, bytes, bytes.length - digits.length, digits.length);
             return bytes;
         }
+        if (value.size() == 1 && value.path(BASE64).isTextual()) {
+            byte[] bytes = JsonText.base64(value.get(BASE64).textValue());
+            require(isBase64(schema) || (claimsDecimal(schema) && !hasNumber(schema, bytes)));
+            return bytes;
+        }
         if (name(schema).equals("duration")) {
             ByteBuffer bytes = ByteBuffer.allocate(12).order(ByteOrder.LITTLE_ENDIAN);
             DURATION_PARTS.forEach(part ->
@@ -124,9 +163,8 @@ final class LogicalValues {
                     .putLong(uuid.getLeastSignificantBits())
                     .array();
         }
-        require(!isDecimal(schema)
-                || !value.textValue().matches("[+0-9]+")); // a number in quotes would pass for base64
-        return Base64.getDecoder().decode(value.textValue());
+        require(isBase64(schema));
+        return JsonText.base64(value.textValue());
     }
 
     /** What a user may give for this type. */
@@ -135,6 +173,9 @@ final class LogicalValues {
         if (isDecimal(schema) && schema.getLogicalType() instanceof LogicalTypes.Decimal decimal) {
             return "a number of at most " + decimal.getPrecision() + " digits, " + decimal.getScale()
                     + " of them after the point";
+        }
+        if (claimsDecimal(schema)) {
+            return "the bytes of a decimal, as {\"" + BASE64 + "\":\"...\"}";
         }
         return switch (type.replaceFirst("-(millis|micros|nanos)", "")) {
             case "date" -> "a date such as \"2026-01-31\"";
@@ -164,6 +205,17 @@ final class LogicalValues {
         if (!fits) {
             throw new IllegalArgumentException();
         }
+    }
+
+    private static boolean hasNumber(Schema schema, byte[] value) {
+        return isDecimal(schema) && value.length > 0 && value.length <= MAX_DECIMAL_DIGITS / 2;
+    }
+
+    /** Also if the library ignores the logical type, for example because it has no precision. */
+    private static boolean claimsDecimal(Schema schema) {
+        String claimed = schema.getProp(LogicalType.LOGICAL_TYPE_PROP);
+        return (schema.getType() == Schema.Type.BYTES || schema.getType() == Schema.Type.FIXED)
+                && ("decimal".equals(claimed) || "big-decimal".equals(claimed));
     }
 
     private static boolean isDecimal(Schema schema) {

@@ -178,15 +178,20 @@ final class KeywordRules {
         Set<String> given = texts(writer.get("required"));
         return all(reader.get("required").valueStream().map(JsonNode::asText).toList(), name -> {
             Subschema property = reader.part(reader.get("properties").get(name));
-            return given.contains(name)
-                            || property.node.has("default")
-                            || property.part("$ref").node.has("default")
+            return given.contains(name) || hasValidDefault(property)
                     ? YES
                     : List.of(
                             at.child(name)
                                     .says(
-                                            "the reader requires this property, and the writer does not; make it optional, or give it a default"));
+                                            "the reader requires this property, and the writer does not; make it optional, or give it a default that it allows"));
         });
+    }
+
+    private static boolean hasValidDefault(Subschema property) {
+        JsonNode value = property.node.has("default")
+                ? property.node.get("default")
+                : property.part("$ref").node.get("default");
+        return value != null && property.accepts(value);
     }
 
     private List<Supplier<String>> items(int from, int to, Subschema reader, Subschema writer, DataPath at) {

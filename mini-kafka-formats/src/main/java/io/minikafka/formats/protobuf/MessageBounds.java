@@ -19,8 +19,10 @@ record MessageBounds(Symbols symbols, Steps steps) {
     private static final int FIELDS_PER_STEP = 32;
 
     /** The library's parser of JSON is lenient and has no bounds. Any object may stand for the largest message. */
-    void check(String json) {
-        objects(JsonText.read(json, steps));
+    JsonNode read(String json) {
+        JsonNode value = JsonText.read(json, steps);
+        objects(value);
+        return value;
     }
 
     private void objects(JsonNode value) {

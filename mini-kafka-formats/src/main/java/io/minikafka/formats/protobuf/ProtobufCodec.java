@@ -104,7 +104,7 @@ final class ProtobufCodec {
 
     byte[] encode(String json, String name) {
         Descriptor type = find(name);
-        new MessageBounds(symbols, new Steps()).check(json);
+        JsonRules.check(type, new MessageBounds(symbols, new Steps()).read(json), symbols);
         try {
             DynamicMessage.Builder builder = DynamicMessage.newBuilder(type);
             JsonFormat.parser().usingTypeRegistry(symbols.types()).merge(json, builder);

@@ -195,7 +195,7 @@ final class JsonSchemaTest {
                         "at /a: the reader's \"maxLength\": 3 may refuse what the writer allows with 9; keep the writer's, or remove it",
                         "at /c: the writer allows any value here, and the reader does not; a property can only be added to an object that had"
                                 + " \"additionalProperties\": false",
-                        "at /a: the reader requires this property, and the writer does not; make it optional, or give it a default");
+                        "at /a: the reader requires this property, and the writer does not; make it optional, or give it a default that it allows");
     }
 
     @Test
@@ -217,5 +217,14 @@ final class JsonSchemaTest {
 
     private static ByteBuffer payload(String value) {
         return ByteBuffer.wrap(json(value).getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void aDefaultThatItsPropertyRefusesIsNoDefault() {
+        ParsedSchema writer = jsonSchema("{'properties':{'b':{'type':'string'}}}");
+        String reader = "{'properties':{'b':{'type':'string','default':%s}},'required':['b']}";
+
+        assertThat(jsonSchema(reader.formatted("null")).whyNotReads(writer)).hasSize(1);
+        assertThat(jsonSchema(reader.formatted("''")).whyNotReads(writer)).isEmpty();
     }
 }

@@ -185,6 +185,26 @@ final class ProtobufCodecTest {
         assertThatThrownBy(() -> ORDERS.encode(json, "")).isInstanceOf(FormatException.class);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {'token':'n/a'}                                   | /token
+            {'token':1234}                                    | /token
+            {'at':'2026-02-31T00:00:00Z'}                     | /at
+            {'at':'26-1-1T0:0:0Z'}                            | /at
+            {'at':'2026-01-01T00:00:00.1234567891Z'}          | /at
+            {'at':'2026-01-01T00:00:00+25:99'}                | /at
+            {'weights':[1,3.4028236e38]}                      | /weights/1
+            {'note':{'id':9007199254740993}}                  | /note/id
+            {'note':[1e999]}                                  | /note/0
+            {'parent':{'who':'\\ud800'}}                      | /parent/who
+            {'extra':{'@type':'x/shop.v1.Order','token':true}} | /extra/token
+            {'extra':{'@type':'x/google.protobuf.Timestamp','value':'2026-13-01T00:00:00Z'}} | /extra/value
+            """)
+    void aValueThatTheLibraryWouldTurnIntoAnotherIsRefused(String json, String path) {
+        assertThatThrownBy(() -> ORDERS.encode(json.replace('\'', '"'), ""))
+                .hasMessageStartingWith("at " + path + ": the value is");
+    }
+
     @Test
     void groupsExtensionsAndRequiredFieldsAreRead() {
         ProtobufSchema legacy = parse(Protos.PROTO2);
