@@ -34,13 +34,15 @@ segments() {
 
 # Links the entries of the data folder that these words of find select. That takes milliseconds, and keeps each file that the
 # broker deletes while the copy is made. Fails if a segment is deleted, or replaced by compaction, meanwhile.
-# Without the mark of a clean stop, the next start checks the end of each log.
+# Without the mark of a clean stop, the next start checks the end of each log. A link to origin.mark would make the
+# broker take its own folder for a copy.
 link() {
     rm -rf "$links"
     mkdir -m 700 "$links"
     chown --reference="$data" "$links" # if root makes the backup, the user of the broker can read it
     before=$(segments)
-    find "$data" -mindepth 1 -maxdepth 1 ! -name clean-shutdown ! -name .lock ! -name .backup "$@" \
+    find "$data" -mindepth 1 -maxdepth 1 ! -name clean-shutdown ! -name .lock ! -name .backup \
+    ! -name 'origin*' "$@" \
         -exec cp -al -t "$links" {} + 2>/dev/null || return 1
     after=$(segments)
     [ -z "$(printf '%s\n' "$before" "$after" "$after" | sort | uniq -u)" ]

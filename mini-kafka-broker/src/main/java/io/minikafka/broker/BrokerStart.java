@@ -221,7 +221,7 @@ final class BrokerStart {
                 new TransactionStart.Leaders(
                         registry, leaders(metadata), groups, new ProducerIds(metadata), routing, folder));
         TransactionCoordinator coordinator = transactions.run();
-        schemas = new SchemaStart(context, metadata, topics, registry, cluster);
+        schemas = new SchemaStart(context, folder, metadata, topics, registry, cluster);
         writer = new BatchWriter(
                 config.network().maxRequestBytes(),
                 context.clock,

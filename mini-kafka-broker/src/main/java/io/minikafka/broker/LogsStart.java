@@ -5,10 +5,12 @@ import io.minikafka.broker.handler.LogHandlers;
 import io.minikafka.broker.log.LogCleaner;
 import io.minikafka.broker.log.LogContext;
 import io.minikafka.broker.log.LogManager;
+import io.minikafka.broker.log.PartitionLog;
 import io.minikafka.broker.metadata.LocalMetadata;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.TopicImage;
+import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.metrics.CleanerMetrics;
 import io.minikafka.broker.metrics.DiskMetrics;
 import io.minikafka.broker.queue.ConsumedRecords;
@@ -24,6 +26,7 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
@@ -101,6 +104,11 @@ final class LogsStart {
 
     /** All logs are recovered now. A start that fails earlier must not mark the folder as cleanly closed. */
     void recovered() {
+        if (local != null) {
+            logs.log(new TopicPartition(TopicNames.SCHEMAS, 0))
+                    .filter(PartitionLog::hasLostRecords)
+                    .ifPresent(this::noteLostSchemas);
+        }
         if (local != null && folder.mayHave(FolderFeature.SHARE_GROUPS)) { // other folders keep their older format
             LostRecords.beginEpochs(context.config.brokerId(), local, logs, folder.lostLastWrites());
         }
@@ -110,6 +118,16 @@ final class LogsStart {
         context.threads
                 .periodic()
                 .schedule("closing of idle files", folder.files().openFiles()::closeIdle, storage, IDLE, IDLE);
+    }
+
+    /** In a cluster the controller learns of such a loss, and elects a replica that has the records. */
+    private void noteLostSchemas(PartitionLog log) {
+        folder.markIncomplete();
+        try {
+            log.forgetLostRecords();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /**

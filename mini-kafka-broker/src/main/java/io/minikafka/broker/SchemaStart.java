@@ -8,6 +8,7 @@ import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.metrics.SchemaMetrics;
 import io.minikafka.broker.request.HandlerSet;
+import io.minikafka.broker.schema.BrokerAsHost;
 import io.minikafka.broker.schema.FormatsThread;
 import io.minikafka.broker.schema.RecordCodec;
 import io.minikafka.broker.schema.SchemaLeader;
@@ -15,6 +16,7 @@ import io.minikafka.broker.schema.SchemaLookup;
 import io.minikafka.broker.schema.SchemaTopic;
 import io.minikafka.broker.schema.Schemas;
 import io.minikafka.broker.security.Access;
+import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.topic.Topics;
 import io.minikafka.common.TopicPartition;
@@ -41,6 +43,7 @@ import java.util.function.Supplier;
  */
 final class SchemaStart implements Supplier<SchemaLookup> {
     private final StartContext context;
+    private final DataFolder folder;
     private final MetadataStore metadata;
     private final Topics topics;
     private final TopicRegistry registry;
@@ -51,8 +54,14 @@ final class SchemaStart implements Supplier<SchemaLookup> {
     private volatile Parts parts; // null until the first use
 
     SchemaStart(
-            StartContext context, MetadataStore metadata, Topics topics, TopicRegistry registry, ClusterStart cluster) {
+            StartContext context,
+            DataFolder folder,
+            MetadataStore metadata,
+            Topics topics,
+            TopicRegistry registry,
+            ClusterStart cluster) {
         this.context = context;
+        this.folder = folder;
         this.metadata = metadata;
         this.topics = topics;
         this.registry = registry;
@@ -141,6 +150,7 @@ final class SchemaStart implements Supplier<SchemaLookup> {
                     () -> leaders.partitionCount(TopicNames.SCHEMAS) > 0 && !exists());
             schemas = new Schemas(
                     topic,
+                    new BrokerAsHost(folder, metadata, owner),
                     context.threads.watch("thread of the schema registry", owner),
                     formats,
                     context.config.schemasMaxBytes());

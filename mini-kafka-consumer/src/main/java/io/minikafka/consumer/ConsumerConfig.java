@@ -127,6 +127,11 @@ public final class ConsumerConfig {
             "false",
             Parser.bool(),
             "Whether upper and lower case differ in fetch.search and fetch.where");
+    public static final Key<Boolean> FETCH_SKIP_UNTESTABLE = new Key<>(
+            "fetch.skip.untestable",
+            "false",
+            Parser.bool(),
+            "Whether a search passes a record that is beyond its limits, with a warning. Otherwise poll fails at that record");
     public static final Key<Boolean> ALLOW_AUTO_CREATE_TOPICS = new Key<>(
             "allow.auto.create.topics",
             "true",
@@ -159,6 +164,7 @@ public final class ConsumerConfig {
                             FETCH_SEARCH,
                             FETCH_WHERE,
                             FETCH_MATCH_CASE,
+                            FETCH_SKIP_UNTESTABLE,
                             ALLOW_AUTO_CREATE_TOPICS))
             .collect(Collectors.toUnmodifiableList());
 
@@ -217,7 +223,8 @@ public final class ConsumerConfig {
         String condition = settings.get(FETCH_WHERE);
         this.search = text.isEmpty() && condition.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Search(text, condition, settings.get(FETCH_MATCH_CASE)));
+                : Optional.of(new Search(
+                        text, condition, settings.get(FETCH_MATCH_CASE), settings.get(FETCH_SKIP_UNTESTABLE)));
         this.allowAutoCreateTopics = settings.get(ALLOW_AUTO_CREATE_TOPICS);
     }
 

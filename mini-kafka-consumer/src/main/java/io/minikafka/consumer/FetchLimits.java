@@ -18,7 +18,7 @@ final class FetchLimits {
     private final int maxBytes;
     private final IsolationLevel isolationLevel;
     private final Optional<String> rack;
-    private final Optional<Search> search;
+    final Optional<Search> search;
 
     FetchLimits(ConsumerConfig config) {
         this.maxWaitMs = config.fetchMaxWaitMs;

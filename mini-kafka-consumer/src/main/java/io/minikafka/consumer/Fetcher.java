@@ -270,7 +270,10 @@ final class Fetcher {
             } else if (isFound(element)) {
                 slot.target = null;
                 dropIfDone(slot);
-                answers.add(FoundRecords.of(target, element));
+                answers.add(FoundRecords.of(
+                        target,
+                        element,
+                        limits.search.map(search -> search.skipsUntestable).orElse(false)));
             } else if (element.size > 0) {
                 slot.target = null;
                 dropIfDone(slot);

@@ -24,13 +24,21 @@ final class FoundRecords {
 
     private FoundRecords() {}
 
-    static FetchResult of(FetchTarget target, Fetch.Records element) {
+    static FetchResult of(FetchTarget target, Fetch.Records element, boolean skipsUntestable) {
         if (element.searched.isEmpty()) {
             BrokerException tooOld = new BrokerException(
                     ErrorCode.INVALID_PARAMS, "the leader of " + target.partition + " cannot search; upgrade it");
             return FetchResult.error(target, RpcError.of(tooOld), element.offsets);
         }
         Search.Progress progress = element.searched.get();
+        if (progress.skipped > 0 && !skipsUntestable) {
+            BrokerException passed = new BrokerException(
+                    ErrorCode.INVALID_RECORD,
+                    "the search cannot test " + progress.skipped + " records of " + target.partition + " before offset "
+                            + progress.nextOffset
+                            + "; upgrade the leader to learn which, or set fetch.skip.untestable=true");
+            return FetchResult.error(target, RpcError.of(passed), element.offsets);
+        }
         if (progress.skipped > 0) {
             LOG.warn(
                     "the search has skipped {} records of {} before offset {}: they are too large or too deep to test",

@@ -34,6 +34,9 @@ public final class JsonText {
     /** Arithmetic takes time by the exponent. Jackson allows as many digits. */
     public static final int MAX_EXPONENT = 1000;
 
+    private static final long OBJECT_BYTES = 120;
+    private static final long MEMBER_BYTES = 130;
+    private static final long VALUE_BYTES = 72;
     private static final long MAX_PATH_CHARS = 64 << 20;
     /** What Jackson's messages say of its own classes and switches. */
     private static final Pattern LIBRARY_WORDS = Pattern.compile(
@@ -68,6 +71,15 @@ public final class JsonText {
         return schema;
     }
 
+    /** Estimates the heap that a tree retains, without the characters of its texts. */
+    public static long heapBytes(JsonNode tree) {
+        long bytes = tree.isObject() ? OBJECT_BYTES + MEMBER_BYTES * tree.size() : VALUE_BYTES;
+        for (JsonNode part : tree) {
+            bytes += heapBytes(part);
+        }
+        return bytes;
+    }
+
     /** Returns a text that has been read before, without blanks and comments. Numbers stay as they are written. */
     public static String compact(String text) {
         return write((json, checkSize) -> {
@@ -93,7 +105,7 @@ public final class JsonText {
         ByteArrayOutputStream out = new ByteArrayOutputStream(256);
         Runnable checkSize = () -> {
             if (out.size() > ParsedSchema.MAX_JSON_BYTES) {
-                throw new FormatException("the JSON has more than " + ParsedSchema.MAX_JSON_BYTES + " bytes");
+                throw new FormatException.NoJson("the JSON has more than " + ParsedSchema.MAX_JSON_BYTES + " bytes");
             }
         };
         try (JsonGenerator json = RECORDS.createGenerator(out)) {
@@ -155,7 +167,7 @@ public final class JsonText {
     private static JsonNode value(JsonParser parser, int maxDepth, Steps steps) throws IOException {
         steps.take();
         if (parser.getParsingContext().getNestingDepth() > maxDepth) {
-            throw new FormatException("the JSON is nested more than " + maxDepth + " deep");
+            throw new FormatException.NoJson("the JSON is nested more than " + maxDepth + " deep");
         }
         return switch (parser.currentToken()) {
             case START_OBJECT -> {
@@ -187,7 +199,7 @@ public final class JsonText {
     private static JsonNode decimal(String text) {
         BigDecimal number = new BigDecimal(text);
         if (Math.abs((long) number.scale()) > MAX_EXPONENT) {
-            throw new FormatException("the number " + text + " has an exponent beyond " + MAX_EXPONENT);
+            throw new FormatException.NoJson("the number " + text + " has an exponent beyond " + MAX_EXPONENT);
         }
         return number.signum() == 0 && text.startsWith("-") ? NODES.numberNode(-0.0) : new DecimalNode(number);
     }

@@ -56,6 +56,7 @@ final class CliDocTest {
             ## Decoded records
 
             `consume` prints a key or value as JSON if it names a schema of the registry and decodes to its last byte. `--raw` prints the bytes. To copy records, use `consume --json | produce --json`, since bytes may contain line feeds.
+            Into a pipe, a value that is no object or array is decoded only if its schema belongs to `TOPIC-key` or `TOPIC-value`, since many numbers look like such a value.
             `--value-as` and `--key-as` read numbers, UUIDs and other bytes. What does not decode is printed as it is, with one warning if its schema is known or its length is wrong.
 
             With `--json`, `key` and `value` are always the stored bytes. What is decoded is beside them, in `keyAsJson` and `valueAsJson`, and the ids of its schemas in `keySchemaId` and `valueSchemaId`. `produce --json` writes the stored bytes. With `--schema` it encodes `valueAsJson`, so that edits there count, unless `value` is null or itself JSON (an object or an array). `--key-schema` does the same for keys.

@@ -23,6 +23,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -190,6 +191,40 @@ final class SearchTest extends HttpTestBase {
         assertThat(http().rpc("fetch", "{\"search\":\"a\",\"format\":\"batches\",\"partitions\":[]}")
                         .toString())
                 .contains("for a search");
+    }
+
+    @Test
+    void aConsumerStopsAtARecordThatCannotBeTestedUnlessItMaySkipIt() throws IOException {
+        InetSocketAddress broker = startWithTopic();
+        String list = "{\"type\":\"record\",\"name\":\"L\",\"fields\":[{\"name\":\"next\",\"type\":[\"null\",\"L\"]}]}";
+        byte[] tooDeep = Arrays.copyOf(encoded(broker, SchemaType.AVRO, list, "{\"next\":null}"), 206);
+        Arrays.fill(tooDeep, 5, 205, (byte) 2);
+        for (byte[] value : List.of(order(1, 0), utf8("[".repeat(200)), tooDeep, order(1, 0))) {
+            write(broker, List.of(value));
+        }
+        TopicPartition partition = new TopicPartition("orders", 0);
+        List<Long> found = new ArrayList<>();
+
+        try (MiniKafkaConsumer<String, String> consumer = consumer(broker, "fetch.where", "value.total == 1")) {
+            for (int offset = 1; offset <= 2; offset++) {
+                assertThatThrownBy(() -> {
+                            while (found.size() < 2) {
+                                consumer.poll(Duration.ofSeconds(1)).forEach(record -> found.add(record.offset()));
+                            }
+                        })
+                        .hasMessageContaining("cannot test the record at offset " + offset + " of orders-0");
+                assertThat(consumer.position(partition)).isEqualTo(offset);
+                consumer.seek(partition, offset + 1);
+            }
+        }
+        try (MiniKafkaConsumer<String, String> consumer =
+                consumer(broker, "fetch.where", "value.total == 1", "fetch.skip.untestable", "true")) {
+            while (found.size() < 3) {
+                consumer.poll(Duration.ofSeconds(1)).forEach(record -> found.add(record.offset()));
+            }
+        }
+
+        assertThat(found).containsExactly(0L, 0L, 3L);
     }
 
     @Test

@@ -80,6 +80,7 @@ public final class AvroDeserializer<T> extends SchemaDeserializer<T> {
 
     private static DatumReader<?> specificReader(Schema written, Class<?> generated) {
         SpecificData model = SpecificData.getForClass(generated);
+        LogicalMeanings.requireSame(written, model.getSchema(generated));
         return new SpecificDatumReader<>(written, model.getSchema(generated), model);
     }
 }

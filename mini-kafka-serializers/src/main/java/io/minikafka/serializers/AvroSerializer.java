@@ -17,6 +17,7 @@ import org.apache.avro.generic.GenericDatumWriter;
 import org.apache.avro.io.DatumReader;
 import org.apache.avro.io.DatumWriter;
 import org.apache.avro.io.DecoderFactory;
+import org.apache.avro.io.Encoder;
 import org.apache.avro.io.EncoderFactory;
 import org.apache.avro.specific.SpecificDatumWriter;
 import org.apache.avro.specific.SpecificRecordBase;
@@ -36,6 +37,26 @@ public final class AvroSerializer<T> extends SchemaSerializer<T> {
             Double.class, Schema.create(Schema.Type.DOUBLE),
             Boolean.class, Schema.create(Schema.Type.BOOLEAN),
             byte[].class, Schema.create(Schema.Type.BYTES));
+
+    /** The library casts any number to the type of its field, so that 3000000000L becomes a negative int and 19.99 the long 19. */
+    private static final class ExactWriter extends GenericDatumWriter<Object> {
+        ExactWriter(Schema schema) {
+            super(schema);
+        }
+
+        @Override
+        protected void writeWithoutConversion(Schema schema, Object datum, Encoder out) throws IOException {
+            boolean isWhole = schema.getType() == Schema.Type.INT || schema.getType() == Schema.Type.LONG;
+            if (isWhole && datum instanceof Number && !(datum instanceof Integer)) {
+                Number number = (Number) datum;
+                long written = schema.getType() == Schema.Type.INT ? number.intValue() : number.longValue();
+                if (written != number.longValue() || (double) written != number.doubleValue()) {
+                    throw new SerializationException("the number " + number + " is no " + schema.getName());
+                }
+            }
+            super.writeWithoutConversion(schema, datum, out);
+        }
+    }
 
     /** Needs {@link #configure}, which a producer calls if its settings name this class. */
     public AvroSerializer() {}
@@ -63,7 +84,7 @@ public final class AvroSerializer<T> extends SchemaSerializer<T> {
         Schema own = schema(first);
         DatumWriter<Object> writer = first instanceof SpecificRecordBase
                 ? new SpecificDatumWriter<>(own, ((SpecificRecordBase) first).getSpecificData())
-                : new GenericDatumWriter<>(own);
+                : new ExactWriter(own);
         Writer<T> payload =
                 data -> data instanceof byte[] ? (byte[]) data : encode(writer, data); // bytes have no length
         if (!registry.setting(SchemaSettings.USE_LATEST_VERSION)) {
@@ -76,6 +97,7 @@ public final class AvroSerializer<T> extends SchemaSerializer<T> {
         if (latest.equals(own)) {
             return data -> WireFormat.write(version.id, payload.write(data));
         }
+        LogicalMeanings.requireSame(own, latest);
         DatumReader<Object> resolver = new GenericDatumReader<>(own, latest, new GenericData());
         DatumWriter<Object> latestWriter = new GenericDatumWriter<>(latest, new GenericData());
         return data -> {

@@ -4,6 +4,7 @@ import com.google.protobuf.AnyProto;
 import com.google.protobuf.ApiProto;
 import com.google.protobuf.DescriptorProtos;
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
+import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FileDescriptor;
@@ -18,6 +19,7 @@ import com.google.protobuf.TypeProto;
 import com.google.protobuf.WrappersProto;
 import io.minikafka.common.formats.SchemaType;
 import io.minikafka.common.schema.Schema;
+import io.minikafka.common.schema.SchemaOption;
 import io.minikafka.common.schema.SchemaReference;
 import io.minikafka.common.schema.SchemaVersion;
 import io.minikafka.common.serialization.SerializationException;
@@ -55,7 +57,21 @@ final class ProtoFiles {
             }
         }
         String text = Base64.getEncoder().encodeToString(file.toProto().toByteArray());
-        return registry.versionOf(subject, new Schema(SchemaType.PROTOBUF, text, references));
+        Schema schema = new Schema(SchemaType.PROTOBUF, text, references);
+        if (!hasMessageAfterMap(file.toProto())) {
+            return registry.versionOf(subject, schema);
+        }
+        // Either form will do. A new one gets a text whose indexes are the same for all clients.
+        return registry.find(subject, schema)
+                .filter(found -> found.declaredIndexes)
+                .orElseGet(() -> registry.versionOf(subject, schema, SchemaOption.NORMALIZE));
+    }
+
+    /** Whether the indexes of a message depend on how the text of the file declares its maps. */
+    static boolean hasMessageAfterMap(FileDescriptorProto file) {
+        Map<String, int[]> without = paths(file, false);
+        return paths(file, true).entrySet().stream()
+                .anyMatch(path -> !Arrays.equals(path.getValue(), without.get(path.getKey())));
     }
 
     static FileDescriptorProto parse(String serialized) {
@@ -97,10 +113,28 @@ final class ProtoFiles {
                 imports.add(linked.get(name));
             }
         }
+        FileDescriptorProto.Builder linkable = file.toBuilder();
+        if (file.getDependencyList().stream()
+                .anyMatch(name -> name.startsWith("google/type/") && !linked.containsKey(name))) {
+            linkable.getMessageTypeBuilderList().forEach(ProtoFiles::readUnknownEnumsAsNumbers);
+        }
         try {
-            return FileDescriptor.buildFrom(file, imports.toArray(new FileDescriptor[0]), true);
+            return FileDescriptor.buildFrom(linkable.build(), imports.toArray(new FileDescriptor[0]), true);
         } catch (DescriptorValidationException e) {
             throw new SerializationException("the schema cannot be linked: " + e.getMessage(), e);
+        }
+    }
+
+    /** The library takes each type of a missing file for a message. */
+    private static void readUnknownEnumsAsNumbers(DescriptorProto.Builder message) {
+        message.getNestedTypeBuilderList().forEach(ProtoFiles::readUnknownEnumsAsNumbers);
+        for (FieldDescriptorProto.Builder field : message.getFieldBuilderList()) {
+            if (field.getType() == FieldDescriptorProto.Type.TYPE_ENUM
+                    && field.getTypeName().startsWith(".google.type.")) {
+                field.setType(FieldDescriptorProto.Type.TYPE_INT32)
+                        .clearTypeName()
+                        .clearDefaultValue();
+            }
         }
     }
 

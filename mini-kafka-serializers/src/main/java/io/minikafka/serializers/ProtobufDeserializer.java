@@ -11,6 +11,7 @@ import io.minikafka.common.schema.SchemaVersion;
 import io.minikafka.common.serialization.SerializationException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,9 @@ import java.util.Optional;
  */
 public final class ProtobufDeserializer<T extends Message> extends SchemaDeserializer<T> {
     private static final int[] FIRST = {0};
+
+    /** A smaller count of indexes cannot be the first byte of a message. */
+    private static final int MIN_INDEXES_THAT_ARE_A_TAG = 4;
 
     /** Needs {@link #configure}, which a consumer calls if its settings name this class. */
     public ProtobufDeserializer() {
@@ -36,8 +40,10 @@ public final class ProtobufDeserializer<T extends Message> extends SchemaDeseria
     @Override
     Reader reader(Registry registry, SchemaVersion written, Optional<Class<?>> type) {
         FileDescriptorProto file = ProtoFiles.parse(written.schema.text);
-        Map<ByteBuffer, String> names = new HashMap<>(); // by indexes. Some writers do not count map entries
-        ProtoFiles.paths(file, false).forEach((name, path) -> names.put(key(path), name));
+        Map<ByteBuffer, String> names = new HashMap<>(); // by indexes
+        if (!written.declaredIndexes) { // under such an id, some writers have not counted map entries
+            ProtoFiles.paths(file, false).forEach((name, path) -> names.put(key(path), name));
+        }
         ProtoFiles.paths(file, true).forEach((name, path) -> names.put(key(path), name));
         Map<String, Message> prototypes = new HashMap<>();
         if (type.isPresent()) {
@@ -48,7 +54,12 @@ public final class ProtobufDeserializer<T extends Message> extends SchemaDeseria
         }
         return payload -> {
             ByteBuffer rest = payload.duplicate();
-            String name = indexes(rest).map(path -> names.get(key(path))).orElse(null);
+            Optional<int[]> indexes = indexes(rest);
+            String name = indexes.map(path -> names.get(key(path))).orElse(null);
+            if (name == null && indexes.isPresent() && indexes.get().length < MIN_INDEXES_THAT_ARE_A_TAG) {
+                throw new SerializationException(
+                        "schema " + written + " has no message at the indexes " + Arrays.toString(indexes.get()));
+            }
             if (name == null) { // some writers leave the indexes out
                 return parse(prototypes, names.get(key(FIRST)), payload);
             }

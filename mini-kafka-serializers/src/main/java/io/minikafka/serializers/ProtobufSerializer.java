@@ -1,9 +1,11 @@
 package io.minikafka.serializers;
 
 import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import io.minikafka.common.formats.MessageIndexes;
+import io.minikafka.common.formats.SchemaId;
 import io.minikafka.common.formats.SchemaType;
 import io.minikafka.common.formats.WireFormat;
 import io.minikafka.common.schema.SchemaVersion;
@@ -31,14 +33,18 @@ public final class ProtobufSerializer<T extends Message> extends SchemaSerialize
         SchemaVersion version = latest
                 ? registry.latest(subject, SchemaType.PROTOBUF)
                 : ProtoFiles.versionOf(registry, subject, type.getFile());
-        int[] path = ProtoFiles.paths(
-                        latest
-                                ? ProtoFiles.parse(version.schema.text)
-                                : type.getFile().toProto(),
-                        true)
-                .get(type.getFullName());
+        FileDescriptorProto file = type.getFile().toProto();
+        if (latest) {
+            file = ProtoFiles.parse(version.schema.text);
+        } else if (ProtoFiles.hasMessageAfterMap(file)) { // the indexes are those of the id, and not those of the class
+            file = ProtoFiles.parse(registry.get(SchemaId.of(version.id), SchemaType.PROTOBUF).schema.text);
+        }
+        int[] path = ProtoFiles.paths(file, true).get(type.getFullName());
         if (path == null) {
             throw new SerializationException("schema " + version + " has no message " + type.getFullName());
+        }
+        if (latest) {
+            ProtoFields.requireSameMeaning(type, ProtoFiles.link(registry, version), path);
         }
         byte[] prefix = WireFormat.write(version.id, MessageIndexes.write(path));
         return data -> {

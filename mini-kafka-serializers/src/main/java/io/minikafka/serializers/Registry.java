@@ -21,6 +21,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
@@ -80,11 +81,23 @@ final class Registry implements AutoCloseable {
     }
 
     /** The version of the subject that has this schema. It is added if the settings allow that. */
-    SchemaVersion versionOf(String subject, Schema schema) {
+    SchemaVersion versionOf(String subject, Schema schema, SchemaOption... options) {
         return await(
                 setting(SchemaSettings.AUTO_REGISTER_SCHEMAS)
-                        ? admin.schemas().registerSchema(subject, schema)
-                        : admin.schemas().findSchema(subject, schema));
+                        ? admin.schemas().registerSchema(subject, schema, options)
+                        : admin.schemas().findSchema(subject, schema, options));
+    }
+
+    /** Empty if the subject does not have the schema. */
+    Optional<SchemaVersion> find(String subject, Schema schema) {
+        try {
+            return Optional.of(await(admin.schemas().findSchema(subject, schema)));
+        } catch (BrokerException e) {
+            if (e.code() == ErrorCode.SUBJECT_NOT_FOUND || e.code() == ErrorCode.SCHEMA_NOT_FOUND) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 
     SchemaVersion latest(String subject, SchemaType type) {

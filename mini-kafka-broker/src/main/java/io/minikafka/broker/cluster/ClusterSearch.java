@@ -4,7 +4,7 @@ import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.LocalMetadata;
 import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
-import io.minikafka.broker.metadata.TopicImage;
+import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.common.api.DescribeCluster;
 import io.minikafka.common.error.BrokerException;
@@ -51,7 +51,8 @@ final class ClusterSearch {
                 context.brokerId(),
                 folder.folderId(),
                 context.config().name(),
-                !single.topics().values().stream().allMatch(TopicImage::isInternal),
+                single.topics().values().stream()
+                        .anyMatch(topic -> !topic.isInternal() || topic.name().equals(TopicNames.SCHEMAS)),
                 true,
                 context.config().tag());
     }

@@ -25,6 +25,7 @@ final class Candidate {
     private final List<Object> variables = new ArrayList<>();
     private Map<String, Object> headers; // null until needed
     private long steps;
+    private boolean isUndecoded;
 
     /** The record is beyond a bound. That is no failure, so there is no stack trace. */
     static final class TooMuchWork extends RuntimeException {
@@ -89,9 +90,14 @@ final class Candidate {
         this.partition = partition;
         this.cursor = cursor;
         this.matchCase = matchCase;
-        this.key = new Part(() -> decoder.readableKey(cursor));
-        this.value = new Part(() -> decoder.readableValue(cursor));
+        this.key = new Part(() -> decoder.readableKey(cursor, () -> isUndecoded = true));
+        this.value = new Part(() -> decoder.readableValue(cursor, () -> isUndecoded = true));
         work(cursor.sizeInBytes() / BYTES_PER_STEP + (long) cursor.headerCount() * HEADER_STEPS);
+    }
+
+    /** Whether a part that was needed has a schema but no JSON form, so that only its stored bytes were tested. */
+    boolean isUndecoded() {
+        return isUndecoded;
     }
 
     void work(long more) {

@@ -19,7 +19,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Decodes keys and values that name a schema, for one client. It never waits: its methods throw {@link SchemaPending}, and a
+ * Decodes keys and values that name a schema, for one client. It never waits for the registry: its methods throw {@link SchemaPending}, and a
  * {@link BrokerException} if the registry is away.
  *
  * <p>Threads: one at a time.
@@ -71,27 +71,28 @@ public final class RecordDecoder {
     }
 
     public Optional<DecodeRecords.Part> key(RecordCursor record) {
-        return decode(record, record.key(), true);
+        return decode(record, record.key(), true, () -> {});
     }
 
     public Optional<DecodeRecords.Part> value(RecordCursor record) {
-        return decode(record, record.value(), false);
+        return decode(record, record.value(), false, () -> {});
     }
 
-    byte[] readableKey(RecordCursor record) {
-        return readable(record, record.key(), true);
+    /** @param noJson is run if the key has a schema but no JSON form. Then the result is the stored bytes */
+    byte[] readableKey(RecordCursor record, Runnable noJson) {
+        return readable(record, record.key(), true, noJson);
     }
 
-    byte[] readableValue(RecordCursor record) {
-        return readable(record, record.value(), false);
+    byte[] readableValue(RecordCursor record, Runnable noJson) {
+        return readable(record, record.value(), false, noJson);
     }
 
-    private byte[] readable(RecordCursor record, byte[] stored, boolean isKey) {
-        Optional<DecodeRecords.Part> decoded = decode(record, stored, isKey);
+    private byte[] readable(RecordCursor record, byte[] stored, boolean isKey, Runnable noJson) {
+        Optional<DecodeRecords.Part> decoded = decode(record, stored, isKey, noJson);
         return decoded.isEmpty() ? stored : decoded.get().json.getBytes(StandardCharsets.UTF_8);
     }
 
-    private Optional<DecodeRecords.Part> decode(RecordCursor record, byte[] stored, boolean isKey) {
+    private Optional<DecodeRecords.Part> decode(RecordCursor record, byte[] stored, boolean isKey, Runnable noJson) {
         if (stored == null || (record.headerCount() == 0 && (stored.length == 0 || stored[0] != 0))) {
             return Optional.empty();
         }
@@ -99,6 +100,9 @@ public final class RecordDecoder {
             return (isKey ? WireFormat.KEY : WireFormat.VALUE)
                     .read(stored, record.headers())
                     .flatMap(framed -> schema(framed.schema).map(schema -> schema.decode(framed.payload)));
+        } catch (FormatException.NoJson e) {
+            noJson.run();
+            return Optional.empty();
         } catch (FormatException e) { // it only looks as if it had this schema
             return Optional.empty();
         }

@@ -18,7 +18,7 @@ public final class RecordFilter {
     public enum Verdict {
         MATCH,
         NO_MATCH,
-        /** It is too much work to find out. */
+        /** It is too much work to find out, or the record has a schema but no JSON form. */
         SKIPPED
     }
 
@@ -44,7 +44,10 @@ public final class RecordFilter {
             Candidate candidate = new Candidate(partition, record, decoder, matchCase);
             boolean matches =
                     (text == null || candidate.contains(text)) && (condition == null || condition.holdsFor(candidate));
-            return matches ? Verdict.MATCH : Verdict.NO_MATCH;
+            if (matches) {
+                return Verdict.MATCH;
+            }
+            return candidate.isUndecoded() ? Verdict.SKIPPED : Verdict.NO_MATCH;
         } catch (Candidate.TooMuchWork e) {
             return Verdict.SKIPPED;
         }

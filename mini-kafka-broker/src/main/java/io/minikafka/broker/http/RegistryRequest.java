@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.formats.SchemaType;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonBody;
 import io.minikafka.common.rpc.JsonObject;
@@ -137,6 +138,24 @@ final class RegistryRequest {
         IN_QUERY.stream().filter(option -> flag(option.wireName())).forEach(options::add);
         if (parameter("format").orElse("").equalsIgnoreCase("serialized")) {
             options.add(SchemaOption.SERIALIZED);
+        }
+        return options.toArray(SchemaOption[]::new);
+    }
+
+    /**
+     * The options of a request that has a schema. Two of Confluent's clients ignore {@code normalize} in the message indexes that they write: with
+     * the descriptor of its class, Python's always counts the entries of maps, and JavaScript's never does.
+     */
+    SchemaOption[] optionsOfSchema() {
+        List<SchemaOption> options = new ArrayList<>(List.of(options()));
+        String client = call.header("Confluent-Client-Version").orElse("");
+        Schema schema = schema();
+        if (schema.type == SchemaType.PROTOBUF && schema.text.matches("[A-Za-z0-9+/=]++")) {
+            if (client.startsWith("python/")) {
+                options.remove(SchemaOption.NORMALIZE);
+            } else if (client.startsWith("javascript/")) {
+                options.add(SchemaOption.NORMALIZE);
+            }
         }
         return options.toArray(SchemaOption[]::new);
     }

@@ -129,7 +129,7 @@ final class RegistryRoutes {
     private static Translation<?> register(RegistryRequest in) {
         return new Translation<>(
                 new RegisterSchema.Request(
-                        in.subject(), in.schema(), in.field("id", 0), in.field("version", 1), in.options()),
+                        in.subject(), in.schema(), in.field("id", 0), in.field("version", 1), in.optionsOfSchema()),
                 result -> OBJECT.with("id", (long) result.version.id)
                         .with("version", (long) result.version.version)
                         .with("guid", result.version.guid));
@@ -137,13 +137,14 @@ final class RegistryRoutes {
 
     private static Translation<?> find(RegistryRequest in) {
         return new Translation<>(
-                new FindSchema.Request(in.subject(), in.schema(), in.options()), result -> result.version);
+                new FindSchema.Request(in.subject(), in.schema(), in.optionsOfSchema()), result -> result.version);
     }
 
     private static Translation<?> check(RegistryRequest in) {
         boolean isVerbose = in.flag("verbose");
         return new Translation<>(
-                new CheckSchema.Request(in.subject(), in.version(), in.schema(), Optional.empty(), in.options()),
+                new CheckSchema.Request(
+                        in.subject(), in.version(), in.schema(), Optional.empty(), in.optionsOfSchema()),
                 result -> {
                     JsonObject verdict = OBJECT.with("is_compatible", result.reasons.isEmpty());
                     return isVerbose ? verdict.with("messages", result.reasons) : verdict;

@@ -1,6 +1,8 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.common.TopicPartition;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -18,6 +20,15 @@ final class LossMark {
     LossMark(FileSystem files, Path folder) {
         this.files = files;
         this.folder = folder;
+    }
+
+    /** Whether recovery leaves the mark for a log. A single broker needs it only so that no schema id is given out again. */
+    static boolean isNeeded(TopicPartition partition, boolean replicated) {
+        return replicated || hasSchemaIds(partition);
+    }
+
+    static boolean hasSchemaIds(TopicPartition partition) {
+        return partition.topic().equals(TopicNames.SCHEMAS);
     }
 
     /** The file is empty, so that a full disk takes it. */

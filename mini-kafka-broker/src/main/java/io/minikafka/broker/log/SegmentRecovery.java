@@ -202,9 +202,10 @@ final class SegmentRecovery {
         if (appender.nextOffset() < recoveryPoint) {
             SetAsideSegments.keepDamaged(files, appender, bytes); // they had been whole on the disk
         }
-        if (!scanner.endsInBatch()) {
+        // A damaged length looks like an interrupted append, although the batch may have been acknowledged.
+        if (!scanner.endsInBatch() || LossMark.hasSchemaIds(partition)) {
             lostRecords = true;
-            if (replicated) {
+            if (LossMark.isNeeded(partition, replicated)) {
                 new LossMark(files, appender.segment().path().getParent()).leave();
             }
         }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.formats.OtherRegistries;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import java.io.ByteArrayInputStream;
@@ -57,6 +58,7 @@ final class SourceRegistry {
     private final String url;
     private final Map<String, String> config = new TreeMap<>(); // without the prefix
     private final Optional<SSLSocketFactory> tls;
+    private String policy; // of the last response, or null
 
     /** @throws BrokerException if the address or a setting is wrong */
     SourceRegistry(String url, Map<String, String> sourceConfig) {
@@ -95,10 +97,12 @@ final class SourceRegistry {
                 .orElse(List.of());
     }
 
+    /** It has {@code declaredIndexes}, whatever the registry is. */
     Optional<JsonObject> version(String subject, int number) {
         return get(
-                "/subjects/" + encoded(subject) + "/versions/" + number + "?deleted=true",
-                answer -> answer.object("body"));
+                        "/subjects/" + encoded(subject) + "/versions/" + number + "?deleted=true",
+                        answer -> answer.object("body"))
+                .map(version -> version.with("declaredIndexes", OtherRegistries.hasDeclaredIndexes(version, policy)));
     }
 
     /** The settings of a subject, or the global ones for the empty name. */
@@ -114,6 +118,7 @@ final class SourceRegistry {
         try {
             HttpURLConnection http = open(path);
             int status = http.getResponseCode();
+            policy = http.getHeaderField(OtherRegistries.POLICY_HEADER);
             if (status != HttpURLConnection.HTTP_OK) {
                 http.disconnect();
                 if (status == HttpURLConnection.HTTP_NOT_FOUND) {

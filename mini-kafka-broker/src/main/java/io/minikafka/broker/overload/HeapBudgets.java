@@ -36,7 +36,13 @@ public enum HeapBudgets {
     JSON_RESPONSE(16, Scope.RESPONSE),
 
     /** What the batches of a response in JSON may inflate to. */
-    JSON_INFLATED(8, Scope.RESPONSE);
+    JSON_INFLATED(8, Scope.RESPONSE),
+
+    /** What the cached parsed schemas retain. The newest one stays, even if it is larger. */
+    PARSED_SCHEMAS(8, Scope.REGISTRY),
+
+    /** What one parsed schema retains together with its references. A comparison has two, and parsing takes more for a moment. */
+    ONE_SCHEMA(5, Scope.REGISTRY);
 
     /** What a share bounds. */
     enum Scope {
@@ -44,7 +50,10 @@ public enum HeapBudgets {
         BROKER,
 
         /** What one response takes while it is made. */
-        RESPONSE
+        RESPONSE,
+
+        /** What the schema registry keeps. Its limits are outside the sum. */
+        REGISTRY
     }
 
     final int divisor;

@@ -10,6 +10,8 @@ import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.api.Fetch;
 import io.minikafka.common.api.JsonRecord;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.filter.Search;
 import io.minikafka.common.record.RecordCursor;
 import java.util.List;
@@ -23,6 +25,7 @@ import java.util.function.LongSupplier;
  */
 final class FetchSearch {
     private final RecordFilter filter;
+    private final boolean skipsUntestable;
     private final IsolationLevel isolation;
     private final RecordDecoder decoder;
     private final JsonRecords json;
@@ -36,10 +39,12 @@ final class FetchSearch {
     private boolean isOver;
     private int skipped; // of the current partition
     private long matchedBytes; // the same
+    private long untestable; // the same: the offset at which the search has stopped for good, or -1
 
     FetchSearch(
             Fetch.Request request, RecordDecoder decoder, JsonRecords json, boolean mayTakeLong, LongSupplier nanos) {
         this.filter = new RecordFilter(request.search.orElseThrow());
+        this.skipsUntestable = request.search.orElseThrow().skipsUntestable;
         this.isolation = request.isolationLevel;
         this.decoder = decoder;
         this.json = json;
@@ -60,7 +65,8 @@ final class FetchSearch {
         long offset = asked.offset;
         skipped = 0;
         matchedBytes = 0;
-        while (records.isEmpty() && !isOver()) {
+        untestable = -1;
+        while (records.isEmpty() && untestable < 0 && !isOver()) {
             long from = offset;
             try (LogRegion region = partition.readWithTransactions(from, JsonRecords.MAX_RECORD_BYTES, isolation)) {
                 if (region.isEmpty() || isLong(region.sizeInBytes() > Cost.MAX_SHORT_STORED_BYTES)) {
@@ -73,11 +79,17 @@ final class FetchSearch {
                 if (offset > from) {
                     moved();
                 }
-                isOver |= offset == from || budget.inflating().isSpent();
+                isOver |=
+                        (offset == from && untestable < 0) || budget.inflating().isSpent();
             }
         }
         if (offset > asked.offset) {
             fetched.addFound(partition, records, matchedBytes, new Search.Progress(offset, skipped));
+        } else if (untestable >= 0) {
+            throw BrokerException.ofElement(
+                    ErrorCode.INVALID_RECORD,
+                    "the search cannot test the record at offset " + untestable + " of " + partition.id()
+                            + ", because it is too large or too deep, or has no JSON form; seek past it, or pass all such records with fetch.skip.untestable=true (consume --skip-untestable)");
         } else {
             fetched.addJson(partition, records, 0);
         }
@@ -112,6 +124,10 @@ final class FetchSearch {
         }
         try {
             RecordFilter.Verdict verdict = filter.test(partition.id().partition(), record, decoder);
+            if (verdict == RecordFilter.Verdict.SKIPPED && !skipsUntestable) {
+                untestable = record.offset();
+                return Choice.STOP;
+            }
             moved();
             skipped += verdict == RecordFilter.Verdict.SKIPPED ? 1 : 0;
             matchedBytes += verdict == RecordFilter.Verdict.MATCH ? record.sizeInBytes() : 0;

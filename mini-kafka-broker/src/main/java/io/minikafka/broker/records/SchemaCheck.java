@@ -1,5 +1,6 @@
 package io.minikafka.broker.records;
 
+import io.minikafka.broker.schema.KnownSchema;
 import io.minikafka.broker.schema.SchemaLookup;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
@@ -49,7 +50,7 @@ final class SchemaCheck implements RecordRules.Check {
     private boolean undecided; // a record has passed without an answer
 
     /** {@code schema} is there if the id belongs to the subject, the content is checked, and the client may read it. */
-    private record Answer(boolean belongs, Optional<ParsedSchema> schema) {}
+    private record Answer(boolean belongs, Optional<KnownSchema> schema) {}
 
     SchemaCheck(SchemaLookup registry, Access access, Partition partition, TopicConfig.Validation wanted) {
         this.registry = registry;
@@ -149,9 +150,9 @@ final class SchemaCheck implements RecordRules.Check {
                 return "has a " + name + " with the schema " + id + allowed();
             }
             if (content) {
-                Optional<ParsedSchema> schema = answer.get().schema();
+                Optional<KnownSchema> schema = answer.get().schema();
                 return schema.isPresent()
-                        ? misfit(schema.get(), framed.get())
+                        ? misfit(schema.get().parsed(), framed.get())
                         : "has a " + name + " with the schema " + id + ", but " + access.principal()
                                 + " may not read all that it refers to (schema.validation.content)";
             }
@@ -201,7 +202,7 @@ final class SchemaCheck implements RecordRules.Check {
         private CompletableFuture<Answer> ask(SchemaId id) {
             return registry.belongsTo(id, subject)
                     .thenCompose(belongs -> belongs && content
-                            ? registry.parsed(access, id).thenApply(schema -> new Answer(true, schema))
+                            ? registry.known(access, id).thenApply(schema -> new Answer(true, schema))
                             : CompletableFuture.completedFuture(new Answer(belongs, Optional.empty())));
         }
     }

@@ -3,6 +3,7 @@ package io.minikafka.broker.schema;
 import io.minikafka.broker.overload.Budget;
 import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.broker.overload.FairExecutor;
+import io.minikafka.broker.overload.HeapBudgets;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -32,12 +33,12 @@ public final class FormatsThread {
     private final Budget bytes = new Budget(MAX_BYTES);
 
     public FormatsThread(Executor thread) {
-        this(thread, () -> Formats.load()::parse);
+        this(thread, () -> Formats.load()::parse, HeapBudgets.ONE_SCHEMA.bytes(), HeapBudgets.PARSED_SCHEMAS.bytes());
     }
 
-    FormatsThread(Executor thread, Supplier<SchemaParser.Parser> loader) {
+    FormatsThread(Executor thread, Supplier<SchemaParser.Parser> loader, long maxSchemaBytes, long cacheBytes) {
         this.thread = new FairExecutor<>(thread, System::nanoTime, 1);
-        this.parser = new SchemaParser(loader);
+        this.parser = new SchemaParser(loader, maxSchemaBytes, cacheBytes);
     }
 
     /**

@@ -2,24 +2,73 @@ package io.minikafka.broker.schema;
 
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.api.DecodeRecords;
+import io.minikafka.common.api.GetSchema;
 import io.minikafka.common.formats.FormatException;
 import io.minikafka.common.formats.ParsedSchema;
+import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * A schema that {@link SchemaLookup} has found. Any number of threads may use it.
+ * A schema that {@link SchemaLookup} has found. Searches and writes may keep many, so it has only the texts. The parsed form belongs to
+ * the cache of {@link SchemaParser}, and is made again if that has dropped it.
  *
- * @param subjects those that have it
- * @param needed the subjects of its references
- * @param bytes of its text and that of its references
+ * <p>Threads: any, but no event loop may ask for the parsed form.
  */
-public record KnownSchema(int id, ParsedSchema parsed, List<String> subjects, List<String> needed, long bytes) {
+public final class KnownSchema {
+    private final SchemaParser parser;
+    private final GetSchema.Result got;
+    private final List<String> subjects; // those that have it
+    private final List<String> needed; // the subjects of its references
+    private volatile WeakReference<ParsedSchema> parsed = new WeakReference<>(null); // a race only asks the cache twice
+
+    /** Parses the schema, and throws as {@link SchemaParser} does. */
+    static KnownSchema of(GetSchema.Result got, SchemaParser parser) {
+        KnownSchema known = new KnownSchema(got, parser);
+        known.parsed();
+        return known;
+    }
+
+    private KnownSchema(GetSchema.Result got, SchemaParser parser) {
+        this.parser = parser;
+        this.got = got;
+        this.subjects = got.subjects;
+        this.needed = got.referenced.stream()
+                .map(version -> version.subject)
+                .distinct()
+                .toList();
+    }
+
+    public int id() {
+        return got.found.id;
+    }
+
+    /** The caller must not keep the result beyond its work on a record. */
+    public ParsedSchema parsed() {
+        ParsedSchema schema = parsed.get();
+        if (schema == null) {
+            schema = parser.parse(got.found, got.referenced);
+            parsed = new WeakReference<>(schema);
+        }
+        return schema;
+    }
 
     /** Throws a {@link FormatException} unless the payload decodes to its last byte */
     public DecodeRecords.Part decode(ByteBuffer payload) {
-        String json = parsed.decode(payload);
-        return new DecodeRecords.Part(id, parsed.type(), parsed.messageName(payload), json);
+        ParsedSchema schema = parsed();
+        String json = schema.decode(payload);
+        return new DecodeRecords.Part(id(), schema.type(), schema.messageName(payload), json);
+    }
+
+    long textBytes() {
+        return textBytes(got);
+    }
+
+    /** Of the schema's text, its references' texts and its subjects. */
+    static long textBytes(GetSchema.Result got) {
+        return got.found.schema.text.length()
+                + SchemaParser.bytesOf(got.referenced)
+                + got.subjects.stream().mapToLong(String::length).sum();
     }
 
     boolean isVisibleTo(Access access) {

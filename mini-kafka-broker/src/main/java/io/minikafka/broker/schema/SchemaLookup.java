@@ -4,11 +4,9 @@ import io.minikafka.broker.security.Access;
 import io.minikafka.common.api.GetSchema;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
-import io.minikafka.common.formats.ParsedSchema;
 import io.minikafka.common.formats.SchemaId;
 import io.minikafka.common.schema.SchemaOption;
 import io.minikafka.common.schema.SchemaVersion;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -32,6 +30,7 @@ public final class SchemaLookup {
     private static final long YES_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final long NO_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int MEMBERSHIP_BYTES = 4 << 20;
+    private static final int TEXT_BYTES = 2 << 20;
     private static final Set<ErrorCode> UNKNOWN = Set.of(
             ErrorCode.SCHEMA_NOT_FOUND,
             ErrorCode.SUBJECT_NOT_FOUND,
@@ -42,7 +41,7 @@ public final class SchemaLookup {
     private final FormatsThread formats;
     private final LongSupplier nanoTime;
     private final LruCache<Membership, Answer<Boolean>> memberships = new LruCache<>(MEMBERSHIP_BYTES);
-    private final LruCache<SchemaId, Answer<Optional<KnownSchema>>> schemas = new LruCache<>(SchemaParser.CACHE_BYTES);
+    private final LruCache<SchemaId, Answer<Optional<KnownSchema>>> schemas = new LruCache<>(TEXT_BYTES);
 
     /** Asks the registry, wherever it is, with the permissions of a broker. */
     public interface Source {
@@ -77,11 +76,6 @@ public final class SchemaLookup {
     }
 
     /** Empty if the schema is unknown, or if the client may not read it with its references. */
-    public CompletableFuture<Optional<ParsedSchema>> parsed(Access access, SchemaId id) {
-        return known(access, id).thenApply(known -> known.map(KnownSchema::parsed));
-    }
-
-    /** The same with its id. */
     public CompletableFuture<Optional<KnownSchema>> known(Access access, SchemaId id) {
         if (id.guid().isEmpty() && id.id() <= 0) { // such as a small number of eight bytes
             return CompletableFuture.completedFuture(Optional.empty());
@@ -94,7 +88,7 @@ public final class SchemaLookup {
                         : remember(
                                 schemas,
                                 id,
-                                known -> known.map(KnownSchema::bytes).orElse(0L),
+                                known -> known.map(KnownSchema::textBytes).orElse(0L),
                                 () -> ask(request(id, "", SchemaOption.WITH_REFERENCES))
                                         .thenCompose(got -> got.isEmpty()
                                                 ? CompletableFuture.completedFuture(Optional.empty())
@@ -119,18 +113,7 @@ public final class SchemaLookup {
     }
 
     private CompletableFuture<KnownSchema> parse(Access access, GetSchema.Result got) {
-        long bytes = got.found.schema.text.length()
-                + SchemaParser.bytesOf(got.referenced)
-                + got.subjects.stream().mapToLong(String::length).sum();
-        List<String> needed = got.referenced.stream()
-                .map(version -> version.subject)
-                .distinct()
-                .toList();
-        return formats.call(
-                access,
-                bytes,
-                parser -> new KnownSchema(
-                        got.found.id, parser.parse(got.found.schema, got.referenced), got.subjects, needed, bytes));
+        return formats.call(access, KnownSchema.textBytes(got), parser -> KnownSchema.of(got, parser));
     }
 
     private static GetSchema.Request request(SchemaId id, String subject, SchemaOption... options) {

@@ -176,6 +176,7 @@ record SchemaReads(SchemaState state, Access access) {
             Subjects.requireRead(access, request.subject);
             own.computeIfAbsent(request.subject, state.settings()::get);
         }
-        return new DescribeSubjects.Result(state.effective(""), own, state.jumpedAt());
+        return new DescribeSubjects.Result(
+                state.effective(""), own, state.ids().jumpedAt(), state.ids().jumpedMs());
     }
 }

@@ -30,6 +30,9 @@ final class SchemaRecords {
             if (!stored.normalized().equals(stored.fingerprint())) {
                 out.writeStringField("normalized", stored.normalized());
             }
+            if (stored.declaredIndexes()) {
+                out.writeBooleanField("declaredIndexes", true);
+            }
         });
     }
 
@@ -54,11 +57,15 @@ final class SchemaRecords {
         return settings.equals(SubjectSettings.NONE) ? tombstone(key) : record(key, out -> settings.writeFields(out));
     }
 
-    static StateRecord lastId(int id, int jumpedAt) {
+    static StateRecord of(SchemaIds ids) {
         return record(key(LAST_ID), out -> {
-            out.writeNumberField("id", id);
-            if (jumpedAt != 0) {
-                out.writeNumberField("jumpedAt", jumpedAt);
+            out.writeNumberField("id", ids.last());
+            if (ids.clockOffset() != 0) {
+                out.writeNumberField("clockOffset", ids.clockOffset());
+            }
+            if (ids.jumpedAt() != 0) {
+                out.writeNumberField("jumpedAt", ids.jumpedAt());
+                out.writeNumberField("jumpedMs", ids.jumpedMs());
             }
         });
     }
@@ -85,16 +92,28 @@ final class SchemaRecords {
             case SETTINGS ->
                 state.put(
                         key.string("subject"), value.map(SubjectSettings::read).orElse(SubjectSettings.NONE));
-            case LAST_ID ->
-                value.ifPresent(in -> state.putLastId(in.int32("id"), in.int32("jumpedAt", 0, Integer.MAX_VALUE, 0)));
+            case LAST_ID -> value.map(SchemaRecords::ids).ifPresent(state::put);
             default -> throw key.wrong("type", "schema, version, settings or lastId");
         }
+    }
+
+    private static SchemaIds ids(JsonObject in) {
+        return new SchemaIds(
+                in.int32("id"),
+                in.int32("clockOffset", 0, Integer.MAX_VALUE, 0),
+                in.int32("jumpedAt", 0, Integer.MAX_VALUE, 0),
+                in.int64("jumpedMs", 0, Long.MAX_VALUE, 0));
     }
 
     private static StoredSchema schema(int id, JsonObject in) {
         String fingerprint = in.string("fingerprint");
         return new StoredSchema(
-                id, Schema.read(in), in.string("guid"), fingerprint, in.string("normalized", fingerprint));
+                id,
+                Schema.read(in),
+                in.string("guid"),
+                fingerprint,
+                in.string("normalized", fingerprint),
+                in.bool("declaredIndexes", false));
     }
 
     private static JsonObject read(String name, byte[] bytes) {

@@ -10,20 +10,20 @@ import io.minikafka.common.api.SchemaRequest;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.formats.FormatException;
-import io.minikafka.common.formats.Formats;
+import io.minikafka.common.formats.ParseMode;
 import io.minikafka.common.formats.ParsedSchema;
 import io.minikafka.common.formats.SchemaType;
 import io.minikafka.common.schema.Compatibility;
 import io.minikafka.common.schema.Schema;
 import io.minikafka.common.schema.SchemaMode;
 import io.minikafka.common.schema.SchemaOption;
-import io.minikafka.common.schema.SchemaReference;
 import io.minikafka.common.schema.SchemaVersion;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -36,42 +36,75 @@ final class SchemaRules {
     private final SchemaState state;
     private final Access access;
     private final SchemaParser parser;
+    private final SchemaHost host;
     private final long maxBytes;
     private final SchemaReads reads;
 
-    SchemaRules(SchemaState state, Access access, SchemaParser parser, long maxBytes) {
+    SchemaRules(SchemaState state, Access access, SchemaParser parser, SchemaHost host, long maxBytes) {
         this.state = state;
         this.access = access;
         this.parser = parser;
+        this.host = host;
         this.maxBytes = maxBytes;
         this.reads = new SchemaReads(state, access);
     }
 
-    /** The schema of a request, as it would be stored, but without an id. */
-    private record Offered(StoredSchema stored, ParsedSchema parsed, boolean normalize) {}
+    /** The next id is {@linkplain SchemaIds#isDue not due} yet. The same request succeeds within seconds. */
+    static final class IdNotDueException extends BrokerException {
+        private static final long serialVersionUID = 1L;
+
+        private IdNotDueException() {
+            super(
+                    ErrorCode.THROTTLING_QUOTA_EXCEEDED,
+                    "after a restore or a loss of records, the registry gains one new id each second, and has none left now; try again");
+        }
+    }
 
     Change<SchemaVersion> register(RegisterSchema.Request request) {
         String subject = request.subject;
         Subjects.requireRead(access, subject);
-        SchemaMode mode = state.effective(subject).mode.orElseThrow();
         int id = request.id.orElse(0); // some clients send 0 or -1 for none
         if (request.has(SchemaOption.IMPORT)) {
             Subjects.require(access, AclOperation.ALTER_CONFIGS, subject); // as to set the mode
         }
-        if ((mode == SchemaMode.IMPORT || request.has(SchemaOption.IMPORT)) && id > 0) {
+        if ((mode(subject) == SchemaMode.IMPORT || request.has(SchemaOption.IMPORT)) && id > 0) {
             return imported(request, id);
         }
-        Offered offered = offered(request, request.schema, false, false);
-        Optional<Version> known = find(subject, offered, false)
-                .filter(version -> id <= 0 || id == version.id())
-                .filter(version -> request.version.orElse(version.number()) == version.number());
-        if (known.isPresent()) {
-            return Change.none(state.describe(known.get()).withoutText().asExisting());
-        }
+        OfferedSchema offered = offered(request, request.schema, false);
+        Predicate<Version> isNamed = version ->
+                (id <= 0 || id == version.id()) && request.version.orElse(version.number()) == version.number();
+        Optional<Version> known = offered.find(subject, false)
+                .filter(isNamed)
+                .or(() -> offered.findOld(subject, false)
+                        .filter(isNamed)
+                        .filter(old -> id > 0 || request.version.isPresent() || !canFollow(old, offered)));
+        return known.map(version ->
+                        Change.none(state.describe(version).withoutText().asExisting()))
+                .orElseGet(() -> newVersion(request, offered));
+    }
+
+    /**
+     * Whether a version of release 8d47a080 can be followed by the same schema with an id whose indexes are certain. Otherwise its producers
+     * keep their id: an earlier schema must not become the latest, and a new number would change the schemas that refer to it.
+     */
+    private boolean canFollow(Version old, OfferedSchema offered) {
+        String subject = old.subject();
+        return offered.isFormOf(reads.latest(reads.live(subject)))
+                && state.referrers(old).findAny().isEmpty()
+                && mode(subject) == SchemaMode.READWRITE
+                && Subjects.may(access, AclOperation.WRITE, subject)
+                && !host.hasMirror()
+                && (host.isUpgraded() || !offered.needsDeclaredIndexes())
+                && reasons(offered, level(subject), reads.live(subject)).isEmpty();
+    }
+
+    private Change<SchemaVersion> newVersion(RegisterSchema.Request request, OfferedSchema offered) {
+        String subject = request.subject;
+        boolean hasId = request.id.orElse(0) > 0;
         Subjects.require(access, AclOperation.WRITE, subject);
-        if (mode != SchemaMode.READWRITE || id > 0) {
-            throw notPermitted("subject " + subject + " has the mode " + mode + "; a new version "
-                    + (id > 0 ? "with an id needs IMPORT" : "without an id needs READWRITE"));
+        if (mode(subject) != SchemaMode.READWRITE || hasId) {
+            throw notPermitted("subject " + subject + " has the mode " + mode(subject) + "; a new version "
+                    + (hasId ? "with an id needs IMPORT" : "without an id needs READWRITE"));
         }
         int number = nextVersion(subject);
         if (request.version.orElse(number) != number) {
@@ -86,11 +119,31 @@ final class SchemaRules {
                     "the schema is incompatible with subject " + subject + ", whose compatibility is " + level(subject)
                             + ": " + String.join("; ", reasons));
         }
-        StoredSchema stored = state.similarTo(offered.stored)
-                .filter(similar -> similar.isSameAs(offered.stored, offered.normalize))
-                .findFirst()
-                .orElseGet(() -> offered.stored.withId(after(state.lastId(), "id")));
-        return add(subject, number, stored);
+        Optional<StoredSchema> same = offered.same();
+        if (same.isPresent()) {
+            return add(subject, number, same.get(), state.ids(), false);
+        }
+        SchemaIds ids = nextId();
+        return add(
+                subject, number, withOwnGuid(offered.stored()).withId(ids.last()), ids, offered.needsDeclaredIndexes());
+    }
+
+    private SchemaIds nextId() {
+        long nowMs = host.nowMs();
+        requireSuccessor(state.ids().last(), "id");
+        SchemaIds ids = (host.hasMirror() ? state.ids().apart(nowMs) : state.ids()).next(nowMs);
+        if (!ids.isDue(nowMs)) {
+            throw new IdNotDueException();
+        }
+        return ids;
+    }
+
+    /** A record may name its schema by the guid, so the same text with another rule for indexes needs another one. */
+    private StoredSchema withOwnGuid(StoredSchema stored) {
+        return stored.declaredIndexes()
+                        && state.withGuid(stored.guid()).findAny().isPresent()
+                ? withOwnGuid(stored.withLineFeed())
+                : stored;
     }
 
     private Change<SchemaVersion> imported(RegisterSchema.Request request, int id) {
@@ -100,9 +153,14 @@ final class SchemaRules {
         if (id > MAX_IMPORTED_ID) {
             throw invalid("the id is " + id + "; allowed: 1 to " + MAX_IMPORTED_ID);
         }
-        StoredSchema offered = offered(request, request.schema, true, true).stored;
-        StoredSchema stored = state.schema(id).orElse(offered.withId(id));
-        if (!stored.isSameAs(offered, request.has(SchemaOption.NORMALIZE))) {
+        OfferedSchema offered = OfferedSchema.imported(
+                reads,
+                parser,
+                request.schema,
+                request.has(SchemaOption.NORMALIZE),
+                ParseMode.ofRecords(request.schema.type, !request.has(SchemaOption.OLD_INDEXES)));
+        Optional<StoredSchema> stored = state.schema(id);
+        if (stored.isPresent() && !offered.isImportedAs(stored.get())) {
             throw notPermitted("id " + id + " means another schema");
         }
         Optional<Version> known = request.version.isPresent()
@@ -111,7 +169,12 @@ final class SchemaRules {
                         .filter(version -> version.id() == id)
                         .findFirst();
         if (known.isEmpty()) {
-            return add(subject, request.version.orElseGet(() -> nextVersion(subject)), stored);
+            return add(
+                    subject,
+                    request.version.orElseGet(() -> nextVersion(subject)),
+                    stored.orElse(offered.stored().withId(id)),
+                    state.ids().afterImport(id, host.nowMs()),
+                    stored.isEmpty() && offered.needsDeclaredIndexes());
         }
         if (known.get().id() != id) {
             throw notPermitted(known.get().text() + " has the id " + known.get().id() + ", not " + id);
@@ -123,19 +186,20 @@ final class SchemaRules {
                 : Change.none(result.asExisting());
     }
 
-    private Change<SchemaVersion> add(String subject, int number, StoredSchema stored) {
+    /** @param ids what is stored with the schema, if that is new */
+    private Change<SchemaVersion> add(
+            String subject, int number, StoredSchema stored, SchemaIds ids, boolean needsDeclaredIndexes) {
         List<StateRecord> records = new ArrayList<>();
         long bytes = SchemaState.ENTRY_BYTES;
         if (state.schema(stored.id()).isEmpty()) {
             bytes += StoredSchema.bytesOf(stored.schema());
-            records.add(SchemaRecords.lastId(Math.max(state.lastId(), stored.id()), state.jumpedAt()));
+            records.add(SchemaRecords.of(ids));
             records.add(SchemaRecords.of(stored));
         }
         requireRoom(state, bytes, maxBytes);
-        records.add(SchemaRecords.of(new Version(subject, number, stored.id(), false)));
-        return new Change<>(
-                new SchemaVersion(subject, number, stored.id(), stored.guid(), false, stored.schema()).withoutText(),
-                records);
+        Version version = new Version(subject, number, stored.id(), false);
+        records.add(SchemaRecords.of(version));
+        return new Change<>(stored.describe(version).withoutText(), records, needsDeclaredIndexes);
     }
 
     static void requireRoom(SchemaState state, long addedBytes, long maxBytes) {
@@ -149,38 +213,36 @@ final class SchemaRules {
     }
 
     private int nextVersion(String subject) {
-        return after(
-                state.versions(subject).stream().mapToInt(Version::number).max().orElse(0), "version");
-    }
-
-    private static int after(int last, String what) {
-        if (last == Integer.MAX_VALUE) {
-            throw notPermitted("there is no " + what + " after " + last);
-        }
+        int last =
+                state.versions(subject).stream().mapToInt(Version::number).max().orElse(0);
+        requireSuccessor(last, "version");
         return last + 1;
     }
 
-    SchemaVersion find(FindSchema.Request request) {
-        Subjects.requireRead(access, request.subject);
-        boolean withDeleted = request.has(SchemaOption.DELETED);
-        reads.versions(request.subject, withDeleted); // an unknown subject has its own error
-        return find(request.subject, offered(request, request.schema, true, false), withDeleted)
-                .map(state::describe)
-                .orElseThrow(() -> BrokerException.ofElement(
-                        ErrorCode.SCHEMA_NOT_FOUND, "no version of subject " + request.subject + " has this schema"));
+    private static void requireSuccessor(int last, String what) {
+        if (last == Integer.MAX_VALUE) {
+            throw notPermitted("there is no " + what + " after " + last);
+        }
     }
 
-    /** A generated Avro class has the types of its references inlined, so a request without references finds a version with them. */
-    private Optional<Version> find(String subject, Offered offered, boolean withDeleted) {
-        boolean hasReferences = !offered.stored.schema().references.isEmpty();
-        List<Version> found = state.similarTo(offered.stored)
-                .filter(similar -> hasReferences
-                        ? similar.isSameAs(offered.stored, offered.normalize)
-                        : similar.hasFormOf(offered.stored, offered.normalize))
-                .flatMap(same -> state.withId(same.id()))
-                .filter(version -> version.subject().equals(subject) && (withDeleted || state.isLive(version)))
-                .toList();
-        return found.isEmpty() ? Optional.empty() : Optional.of(reads.latest(found));
+    SchemaVersion find(FindSchema.Request request) {
+        String subject = request.subject;
+        Subjects.requireRead(access, subject);
+        boolean withDeleted = request.has(SchemaOption.DELETED);
+        reads.versions(subject, withDeleted); // an unknown subject has its own error
+        OfferedSchema offered = offered(request, request.schema, true);
+        return offered.find(subject, withDeleted)
+                .or(() -> offered.findOld(subject, withDeleted))
+                .map(state::describe)
+                .orElseThrow(() -> BrokerException.ofElement(
+                        ErrorCode.SCHEMA_NOT_FOUND,
+                        "no version of subject " + subject + " has this schema"
+                                + offered.findWithOtherIndexes(subject, withDeleted)
+                                        .map(
+                                                other -> "; version " + other.number()
+                                                        + " differs only in how it declares maps, which gives the messages after them other indexes."
+                                                        + " Register this form too, or declare the map fields after the nested messages")
+                                        .orElse("")));
     }
 
     CheckSchema.Result check(CheckSchema.Request request) {
@@ -195,33 +257,39 @@ final class SchemaRules {
         List<Version> compared = request.version == SchemaVersion.ALL || live.isEmpty()
                 ? live
                 : List.of(reads.version(subject, request.version, false));
-        Offered offered = offered(request, request.schema, false, false);
+        OfferedSchema offered = offered(request, request.schema, false);
         requireValid(subject, offered);
         boolean isRegistered = request.version == SchemaVersion.ALL
                 && request.compatibility.isEmpty()
-                && find(subject, offered, false).isPresent();
+                && offered.find(subject, false)
+                        .or(() -> offered.findOld(subject, false))
+                        .isPresent();
         return new CheckSchema.Result(
                 isRegistered ? List.of() : reasons(offered, request.compatibility.orElse(level(subject)), compared));
     }
 
     /** A schema that is stored stays valid, in all subjects. A new version may keep the violations of the latest one. */
-    private void requireValid(String subject, Offered offered) {
-        if (state.similarTo(offered.stored).anyMatch(similar -> similar.hasFormOf(offered.stored, offered.normalize))) {
+    private void requireValid(String subject, OfferedSchema offered) {
+        if (offered.isStored()) {
             return;
         }
         try {
-            Set<String> violations = new LinkedHashSet<>(offered.parsed.violations());
+            Set<String> violations = new LinkedHashSet<>(offered.parsed().violations());
             List<Version> live = reads.live(subject);
             if (!violations.isEmpty() && !live.isEmpty()) {
-                parse(state.describe(reads.latest(live)).schema).violations().forEach(violations::remove);
+                parse(state.describe(reads.latest(live))).violations().forEach(violations::remove);
             }
             if (!violations.isEmpty()) {
                 throw new FormatException(
                         violations.stream().limit(ParsedSchema.MAX_REASONS).collect(Collectors.joining("; ")));
             }
         } catch (FormatException e) {
-            throw invalid("invalid " + offered.parsed.type() + " schema: " + e.getMessage());
+            throw invalid("invalid " + offered.parsed().type() + " schema: " + e.getMessage());
         }
+    }
+
+    private SchemaMode mode(String subject) {
+        return state.effective(subject).mode.orElseThrow();
     }
 
     private Compatibility level(String subject) {
@@ -229,19 +297,19 @@ final class SchemaRules {
     }
 
     /** Those of the latest version that has any. */
-    private List<String> reasons(Offered offered, Compatibility level, List<Version> versions) {
+    private List<String> reasons(OfferedSchema offered, Compatibility level, List<Version> versions) {
         List<String> reasons = new ArrayList<>();
         int first = level.name().endsWith("_TRANSITIVE") ? 0 : Math.max(0, versions.size() - 1);
         for (int i = versions.size() - 1; level != Compatibility.NONE && i >= first && reasons.isEmpty(); i--) {
             int number = versions.get(i).number();
-            ParsedSchema old = parse(state.describe(versions.get(i)).schema);
+            ParsedSchema old = parse(state.describe(versions.get(i)));
             if (!level.name().startsWith("FORWARD")) {
-                offered.parsed
+                offered.parsed()
                         .whyNotReads(old)
                         .forEach(why -> reasons.add("it cannot read version " + number + ": " + why));
             }
             if (!level.name().startsWith("BACKWARD")) {
-                old.whyNotReads(offered.parsed)
+                old.whyNotReads(offered.parsed())
                         .forEach(why -> reasons.add("version " + number + " cannot read it: " + why));
             }
         }
@@ -253,65 +321,18 @@ final class SchemaRules {
         Schema schema = version.schema;
         return schema.type != SchemaType.PROTOBUF || schema.text.isEmpty()
                 ? version
-                : new SchemaVersion(
-                        version.subject,
-                        version.version,
-                        version.id,
-                        version.guid,
-                        version.deleted,
-                        new Schema(schema.type, parse(schema).serialized(), schema.references));
+                : version.withSchema(new Schema(schema.type, parse(version).serialized(), schema.references));
     }
 
-    private ParsedSchema parse(Schema schema) {
-        return parser.parse(schema, reads.referenced(schema));
+    private ParsedSchema parse(SchemaVersion version) {
+        return parser.parse(version, reads.referenced(version.schema));
     }
 
-    /**
-     * @param withDeleted whether it may refer to soft-deleted versions
-     * @param keepsText whether the text is stored byte for byte
-     */
-    private Offered offered(SchemaRequest<?> request, Schema sent, boolean withDeleted, boolean keepsText) {
-        long bytes = StoredSchema.bytesOf(sent);
-        if (bytes > Formats.MAX_SCHEMA_BYTES) {
-            throw BrokerException.ofElement(
-                    ErrorCode.SCHEMA_TOO_LARGE,
-                    "the schema has " + bytes + " bytes; allowed: " + Formats.MAX_SCHEMA_BYTES);
-        }
-        if (sent.references.size() > Formats.MAX_REFERENCES) {
-            throw invalid(
-                    "the schema has " + sent.references.size() + " references; allowed: " + Formats.MAX_REFERENCES);
-        }
-        Schema schema = new Schema(
-                sent.type,
-                sent.text,
-                sent.references.stream()
-                        .map(to -> resolved(to, withDeleted))
-                        .distinct()
-                        .toList());
-        if (schema.references.stream().map(to -> to.name).distinct().count() < schema.references.size()) {
-            throw invalid("two references of the schema have the same name");
-        }
-        List<SchemaVersion> referenced = reads.referenced(schema);
-        referenced.forEach(version -> Subjects.requireRead(access, version.subject));
-        ParsedSchema parsed = parser.parse(schema, referenced);
-        Schema kept = keepsText ? schema : new Schema(schema.type, parsed.text(), schema.references);
-        return new Offered(StoredSchema.of(0, kept, parsed), parsed, request.has(SchemaOption.NORMALIZE));
+    private OfferedSchema offered(SchemaRequest<?> request, Schema sent, boolean withDeleted) {
+        return OfferedSchema.of(reads, parser, sent, request.has(SchemaOption.NORMALIZE), withDeleted);
     }
 
-    private SchemaReference resolved(SchemaReference reference, boolean withDeleted) {
-        Subjects.requireRead(access, reference.subject);
-        try {
-            return new SchemaReference(
-                    reference.name,
-                    reference.subject,
-                    reads.version(reference.subject, reference.version, withDeleted)
-                            .number());
-        } catch (BrokerException e) {
-            throw invalid("a reference of the schema does not exist: " + e.getMessage());
-        }
-    }
-
-    private static BrokerException invalid(String message) {
+    static BrokerException invalid(String message) {
         return BrokerException.ofElement(ErrorCode.INVALID_SCHEMA, message);
     }
 

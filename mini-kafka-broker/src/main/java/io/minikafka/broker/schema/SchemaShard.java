@@ -18,20 +18,19 @@ import org.slf4j.LoggerFactory;
  * <p>Threads: {@code mini-kafka-schemas}.
  */
 final class SchemaShard implements CoordinatorShard {
-    /** More ids than a lost end of the log is likely to have given out. */
-    static final int ID_JUMP = 100_000;
-
     private static final Logger LOG = LoggerFactory.getLogger(SchemaShard.class);
 
     private final ShardLog log;
     private final SchemaState state;
+    private final SchemaHost host;
     private final Consumer<SchemaStats> stats;
     private int skipped;
     private boolean isJumpUnwritten;
 
-    SchemaShard(ShardLog log, SchemaState state, Consumer<SchemaStats> stats) {
+    SchemaShard(ShardLog log, SchemaState state, SchemaHost host, Consumer<SchemaStats> stats) {
         this.log = log;
         this.state = state;
+        this.host = host;
         this.stats = stats;
     }
 
@@ -61,20 +60,23 @@ final class SchemaShard implements CoordinatorShard {
                     broken.size());
         }
         if (log.hasLostRecords() || log.hasDamagedRecords()) {
-            jump();
+            jump(state.ids().afterReportedLoss(host.nowMs()));
+        } else {
+            host.unknownUntilMs().ifPresent(lossMs -> jump(state.ids().afterLoss(lossMs, host.nowMs())));
         }
         stats.accept(state.stats());
     }
 
-    /** The next write stores the jump: after a loss, too few replicas may be in sync for one. */
-    private void jump() {
-        int last = state.lastId();
-        state.putLastId((int) Math.min(Integer.MAX_VALUE, (long) last + ID_JUMP), Math.max(1, last));
-        isJumpUnwritten = true;
-        LOG.warn(
-                "__schemas may have lost schemas. So that none of their ids is given out again, ids jump from {} to {}",
-                last,
-                state.lastId());
+    /** The next write stores the jump: after a loss, too few replicas may be in sync for one. Until then each load repeats it. */
+    private void jump(SchemaIds ids) {
+        if (ids.last() > state.ids().last()) {
+            LOG.info(
+                    "__schemas may lack the newest schemas, for example after a restore. So that none of their ids is given out again, ids jump from {} to {}",
+                    state.ids().last(),
+                    ids.last());
+        }
+        isJumpUnwritten = !ids.equals(state.ids());
+        state.put(ids);
     }
 
     /** Appends the records as one batch. If that throws, nothing has changed. */
@@ -84,7 +86,7 @@ final class SchemaShard implements CoordinatorShard {
         }
         List<StateRecord> batch = new ArrayList<>(records);
         if (isJumpUnwritten) {
-            batch.add(0, SchemaRecords.lastId(state.lastId(), state.jumpedAt()));
+            batch.add(0, SchemaRecords.of(state.ids()));
         }
         log.append(batch);
         isJumpUnwritten = false;

@@ -31,8 +31,7 @@ class SchemaState {
     private final Index<String, Integer> idsByGuid = new Index<>(Comparator.<Integer>naturalOrder());
     private final Index<String, Integer> idsByForm = new Index<>(Comparator.<Integer>naturalOrder());
     private final Index<Referenced, Integer> idsByReference = new Index<>(Comparator.<Integer>naturalOrder());
-    private int lastId;
-    private int jumpedAt;
+    private SchemaIds ids = SchemaIds.NONE;
     private int versionCount;
     private long schemaBytes;
 
@@ -69,7 +68,7 @@ class SchemaState {
             schemas.put(id, stored);
             index(stored, true);
         });
-        lastId = Math.max(lastId, id);
+        ids = ids.atLeast(id);
     }
 
     private void index(StoredSchema stored, boolean isThere) {
@@ -92,7 +91,7 @@ class SchemaState {
             versions.put(number, added);
             versionsById.set(added.id(), added, true);
             versionCount++;
-            lastId = Math.max(lastId, added.id());
+            ids = ids.atLeast(added.id());
         });
         if (versions.isEmpty()) {
             subjects.remove(subject);
@@ -107,9 +106,8 @@ class SchemaState {
         }
     }
 
-    void putLastId(int id, int newJumpedAt) {
-        lastId = Math.max(lastId, id);
-        jumpedAt = newJumpedAt;
+    void put(SchemaIds newIds) {
+        ids = newIds.atLeast(ids.last());
     }
 
     Optional<StoredSchema> schema(int id) {
@@ -118,9 +116,7 @@ class SchemaState {
 
     /** The version as clients see it. */
     SchemaVersion describe(Version version) {
-        StoredSchema stored = schemas.get(version.id());
-        return new SchemaVersion(
-                version.subject(), version.number(), version.id(), stored.guid(), version.deleted(), stored.schema());
+        return schemas.get(version.id()).describe(version);
     }
 
     Optional<Version> version(String subject, int number) {
@@ -178,14 +174,8 @@ class SchemaState {
         return settings(subject).or(settings("")).or(SubjectSettings.DEFAULTS);
     }
 
-    /** No id above it was ever given out. */
-    int lastId() {
-        return lastId;
-    }
-
-    /** The id after which ids jumped last, or 0. */
-    int jumpedAt() {
-        return jumpedAt;
+    SchemaIds ids() {
+        return ids;
     }
 
     SchemaStats stats() {

@@ -33,7 +33,10 @@ import java.util.function.Supplier;
  * and it begins each request with a round trip through the same queue.
  */
 public final class Schemas {
+    private static final int MAX_TRIES_FOR_AN_ID = 20;
+
     private final SchemaTopic topic;
+    private final SchemaHost host;
     private final FormatsThread formats;
     private final long maxBytes;
     private final CoordinatorRuntime<SchemaShard> runtime;
@@ -47,28 +50,43 @@ public final class Schemas {
     }
 
     /** @param maxBytes {@code schema.registry.max.bytes} */
-    public Schemas(SchemaTopic topic, EventExecutor owner, FormatsThread formats, long maxBytes) {
-        this(topic, owner, formats, maxBytes, SchemaState::new);
+    public Schemas(SchemaTopic topic, SchemaHost host, EventExecutor owner, FormatsThread formats, long maxBytes) {
+        this(topic, host, owner, formats, maxBytes, SchemaState::new);
     }
 
     Schemas(
             SchemaTopic topic,
+            SchemaHost host,
             EventExecutor owner,
             FormatsThread formats,
             long maxBytes,
             Supplier<SchemaState> states) {
         this.topic = topic;
+        this.host = host;
         this.formats = formats;
         this.maxBytes = maxBytes;
         this.runtime = new CoordinatorRuntime<>(
-                "schema registry", topic.logs(), log -> new SchemaShard(log, states.get(), now -> stats = now), owner);
+                "schema registry",
+                topic.logs(),
+                log -> new SchemaShard(log, states.get(), host, now -> stats = now),
+                owner);
     }
 
     public CompletableFuture<SchemaVersion> register(Access access, RegisterSchema.Request request) {
+        return register(access, request, 1);
+    }
+
+    /** Waits some seconds for an id that is not due, since the clients of a registry seldom try again. */
+    private CompletableFuture<SchemaVersion> register(Access access, RegisterSchema.Request request, int tries) {
         return decide(
-                access,
-                charsOf(request, request.schema),
-                (state, parser) -> new SchemaRules(state, access, parser, maxBytes).register(request));
+                        access,
+                        charsOf(request, request.schema),
+                        (state, parser) -> new SchemaRules(state, access, parser, host, maxBytes).register(request))
+                .exceptionallyCompose(failure -> BrokerException.of(failure) instanceof SchemaRules.IdNotDueException
+                                && tries < MAX_TRIES_FOR_AN_ID
+                        ? CompletableFuture.runAsync(() -> {}, host::later)
+                                .thenCompose(waited -> register(access, request, tries + 1))
+                        : CompletableFuture.failedFuture(failure));
     }
 
     public CompletableFuture<SchemaVersion> find(Access access, FindSchema.Request request) {
@@ -151,7 +169,7 @@ public final class Schemas {
         return decide(
                 access,
                 heldBytes,
-                (state, parser) -> Change.none(reading.apply(new SchemaRules(state, access, parser, maxBytes))));
+                (state, parser) -> Change.none(reading.apply(new SchemaRules(state, access, parser, host, maxBytes))));
     }
 
     private <T> CompletableFuture<T> decide(Access access, long heldBytes, Rule<T> rule) {
@@ -167,7 +185,13 @@ public final class Schemas {
     private <T> CompletableFuture<T> decideStored(Access access, long heldBytes, Rule<T> rule) {
         return open().thenCompose(loaded -> formats.call(access, heldBytes, parser -> {
                     SchemaShard shard = runtime.call(() -> runtime.shard("")).join();
-                    return write(shard, outcome(() -> rule.decide(shard.state(), parser)));
+                    return write(shard, outcome(() -> {
+                        Change<T> change = rule.decide(shard.state(), parser);
+                        if (change.needsDeclaredIndexes()) {
+                            host.useDeclaredIndexes();
+                        }
+                        return change;
+                    }));
                 }))
                 .thenCompose(written -> written);
     }

@@ -1,8 +1,11 @@
 package io.minikafka.broker.schema;
 
+import io.minikafka.common.formats.ParseMode;
 import io.minikafka.common.formats.ParsedSchema;
+import io.minikafka.common.formats.SchemaType;
 import io.minikafka.common.schema.Schema;
 import io.minikafka.common.schema.SchemaReference;
+import io.minikafka.common.schema.SchemaVersion;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -14,15 +17,39 @@ import java.util.UUID;
  * What an id means. It never changes, and exists as long as a version has it.
  *
  * @param normalized the fingerprint with the option NORMALIZE
+ * @param declaredIndexes see {@link SchemaVersion#declaredIndexes}
  */
-record StoredSchema(int id, Schema schema, String guid, String fingerprint, String normalized) {
+record StoredSchema(
+        int id, Schema schema, String guid, String fingerprint, String normalized, boolean declaredIndexes) {
 
-    static StoredSchema of(int id, Schema schema, ParsedSchema parsed) {
-        return new StoredSchema(id, schema, guidOf(schema), parsed.fingerprint(false), parsed.fingerprint(true));
+    /** It has no id yet. */
+    static StoredSchema of(Schema schema, ParsedSchema parsed, ParseMode mode) {
+        return new StoredSchema(
+                0,
+                schema,
+                guidOf(schema),
+                parsed.fingerprint(false),
+                parsed.fingerprint(true),
+                schema.type == SchemaType.PROTOBUF && mode == ParseMode.RECORDS);
+    }
+
+    ParseMode mode() {
+        return ParseMode.ofRecords(schema.type, declaredIndexes);
+    }
+
+    /** The same schema with another guid. */
+    StoredSchema withLineFeed() {
+        Schema longer = new Schema(schema.type, schema.text + "\n", schema.references);
+        return new StoredSchema(id, longer, guidOf(longer), fingerprint, normalized, declaredIndexes);
+    }
+
+    SchemaVersion describe(Version version) {
+        return new SchemaVersion(version.subject(), version.number(), id, guid, version.deleted(), schema)
+                .withDeclaredIndexes(declaredIndexes);
     }
 
     StoredSchema withId(int newId) {
-        return new StoredSchema(newId, schema, guid, fingerprint, normalized);
+        return new StoredSchema(newId, schema, guid, fingerprint, normalized, declaredIndexes);
     }
 
     /** The recipe of Confluent's registry, so that guids survive an import. */

@@ -48,6 +48,10 @@ final class Subjects {
                 access.principal() + " has no permission to describe a topic whose subject has the schema with " + id);
     }
 
+    static boolean may(Access access, AclOperation operation, String subject) {
+        return access.allows(operation, ResourceType.TOPIC, topicOf(subject));
+    }
+
     static void require(Access access, AclOperation operation, String subject) {
         checkName(subject);
         access.require(operation, ResourceType.TOPIC, topicOf(subject));

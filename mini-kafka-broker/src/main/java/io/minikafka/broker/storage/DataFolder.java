@@ -32,8 +32,16 @@ public final class DataFolder implements AutoCloseable {
     private final Object metaLock = new Object(); // guards the changes of meta.json, and the lock on it
     private volatile FolderMeta meta; // written with metaLock
     private final boolean stoppedCleanly;
+    private volatile FolderOrigin origin; // written by the thread that starts the broker
 
-    private DataFolder(Path path, FileSystem files, FolderLock lock, FolderMeta meta, boolean stoppedCleanly) {
+    private DataFolder(
+            Path path,
+            FileSystem files,
+            FolderLock lock,
+            FolderMeta meta,
+            boolean stoppedCleanly,
+            FolderOrigin origin) {
+        this.origin = origin;
         this.path = path;
         this.files = files;
         this.lock = lock;
@@ -51,17 +59,23 @@ public final class DataFolder implements AutoCloseable {
         FolderLock lock = null;
         try {
             createFolder(path, files);
-            requireNoForeignFiles(path, files.list(path));
+            List<Path> content = files.list(path);
+            requireNoForeignFiles(path, content);
+            boolean mayBeSnapshot = FolderOrigin.isLongUnchanged(path, files);
             restrictToOwner(path, files);
             lock = FolderLock.acquire(path, brokerId, files);
             FolderMeta meta = lock.readMeta(brokerId);
             boolean stoppedCleanly = files.exists(path.resolve(CLEAN_MARK));
+            boolean isNew =
+                    !content.contains(path.resolve(FolderMeta.FILE)) && !content.contains(path.resolve("topics.json"));
+            FolderOrigin origin =
+                    FolderOrigin.open(path, files, isNew, !stoppedCleanly && (!lock.isOfSameBoot() || mayBeSnapshot));
             if (stoppedCleanly) {
                 files.delete(path.resolve(CLEAN_MARK));
                 lock.noteBoot();
             }
             files.syncFolder(path); // also for folders of partitions that were created right before a crash
-            return new DataFolder(path, new ReservingFileSystem(files, path), lock, meta, stoppedCleanly);
+            return new DataFolder(path, new ReservingFileSystem(files, path), lock, meta, stoppedCleanly, origin);
         } catch (IOException | RuntimeException e) {
             if (lock != null) {
                 lock.close();
@@ -237,6 +251,18 @@ public final class DataFolder implements AutoCloseable {
             }
             meta = changed;
         }
+    }
+
+    public FolderOrigin origin() {
+        return origin;
+    }
+
+    /**
+     * Stores that the directory may lack writes that were acknowledged before now. Whoever restores a directory in a way that {@link
+     * FolderOrigin} cannot notice calls this before the broker serves, so that no schema id is given out again.
+     */
+    public void markIncomplete() {
+        origin = FolderOrigin.afterBreak(path, files);
     }
 
     /** Whether the last broker on this folder stopped cleanly. */

@@ -25,7 +25,8 @@ final class FailedLoadTest {
     void theRegistryAnswersAgainWhenItsLogCanBeRead() {
         MemoryTopic log = new MemoryTopic();
         SchemaTopic topic = new SchemaTopic(log, false, () -> CompletableFuture.completedFuture(null), () -> false);
-        Schemas schemas = new Schemas(topic, owner, new TestRegistry() {}.formats, TestRegistry.MAX_BYTES);
+        Schemas schemas =
+                new Schemas(topic, new TestHost(), owner, new TestRegistry() {}.formats, TestRegistry.MAX_BYTES);
         DescribeSubjects.Request request = new DescribeSubjects.Request("");
         log.failReads(true);
         assertThatThrownBy(schemas.describe(Access.BROKER, request)::join).hasMessageContaining("could not be loaded");

@@ -1,6 +1,7 @@
 package io.minikafka.broker.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.api.DecodeRecords;
@@ -62,7 +63,7 @@ final class SchemaLookupTest extends TestRegistry {
         assertThat(now(lookup.belongsTo(FIRST, "a"))).isTrue();
         pass(1);
         assertThat(now(lookup.belongsTo(FIRST, "a"))).isFalse();
-        assertThat(now(lookup.parsed(access, FIRST))).isPresent();
+        assertThat(now(lookup.known(access, FIRST))).isPresent();
     }
 
     @Test
@@ -70,12 +71,12 @@ final class SchemaLookupTest extends TestRegistry {
         register("a", "x");
         isAway = true;
 
-        refused(ErrorCode.COORDINATOR_NOT_AVAILABLE, () -> now(lookup.parsed(access, FIRST)));
+        refused(ErrorCode.COORDINATOR_NOT_AVAILABLE, () -> now(lookup.known(access, FIRST)));
         isAway = false;
-        refused(ErrorCode.COORDINATOR_NOT_AVAILABLE, () -> now(lookup.parsed(access, FIRST)));
+        refused(ErrorCode.COORDINATOR_NOT_AVAILABLE, () -> now(lookup.known(access, FIRST)));
         pass(1);
 
-        assertThat(now(lookup.parsed(access, FIRST))).isPresent();
+        assertThat(now(lookup.known(access, FIRST))).isPresent();
         assertThat(asked).isEqualTo(2);
     }
 
@@ -96,13 +97,37 @@ final class SchemaLookupTest extends TestRegistry {
     void largeSchemasPushOthersOut() {
         for (int i = 1; i <= 5; i++) {
             register("s" + i, i + "x".repeat(500_000));
-            now(lookup.parsed(access, SchemaId.of(i)));
+            now(lookup.known(access, SchemaId.of(i)));
         }
 
-        now(lookup.parsed(access, SchemaId.of(2)));
+        now(lookup.known(access, SchemaId.of(2)));
         assertThat(asked).isEqualTo(5);
-        now(lookup.parsed(access, FIRST));
+        now(lookup.known(access, FIRST));
         assertThat(asked).isEqualTo(6);
+    }
+
+    @Test
+    void whoeverKeepsSchemasKeepsOnlyThoseParsedThatFitTheCache() {
+        List<KnownSchema> kept = new ArrayList<>();
+        for (int i = 1; i <= 9; i++) {
+            register("s" + i, i + " x".repeat(MAX_PARSED_BYTES / BYTES_OF_A_WORD / 3));
+            kept.add(now(lookup.known(access, SchemaId.of(i))).orElseThrow());
+        }
+
+        await().untilAsserted(() -> {
+            System.gc();
+            assertThat(parsed).filteredOn(schema -> schema.get() != null).hasSize(2);
+        });
+        assertThat(kept.get(0).parsed().text()).startsWith("1 x");
+    }
+
+    @Test
+    void aSchemaThatNeedsTooMuchHeapWithItsReferencesIsRefused() {
+        String half = " x".repeat(MAX_PARSED_BYTES / BYTES_OF_A_WORD / 2);
+        register("a", "a" + half);
+
+        assertThat(refused(ErrorCode.SCHEMA_TOO_LARGE, () -> register("b", "b" + half, "a")))
+                .contains("33554432 bytes of the heap");
     }
 
     @Test

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
@@ -39,7 +40,8 @@ import java.util.stream.Stream;
 
 /**
  * Clients register, read, delete and import schemas at random. The leader ends between any two steps, also in the middle of a
- * decision. The next one has all committed batches and some others, or, rarely, has lost committed ones.
+ * decision. The next one has all committed batches and some others, or, rarely, has lost committed ones, with or
+ * without a trace in the log.
  */
 final class SchemaSimulation {
     private static final int STEPS = 400;
@@ -67,6 +69,7 @@ final class SchemaSimulation {
     private final Random random;
     private final Mutant mutant;
     private final Topic topic = new Topic();
+    private final TestHost host = new TestHost();
     private final Queue<Runnable> formatsTasks = new ArrayDeque<>();
     private final Schemas schemas;
     private final Map<Invariant, String> violations = new EnumMap<>(Invariant.class);
@@ -76,16 +79,26 @@ final class SchemaSimulation {
     private SchemaState memory = new SchemaState(); // of the latest shard
     private SchemaState committed = new SchemaState();
     private int highestId;
+    private int importedId = STEPS;
     private int registered;
+    private boolean mayHaveJumped; // in memory, which the next write stores
 
     SchemaSimulation(long seed, Mutant mutant) {
         this.random = new Random(seed);
         this.mutant = mutant;
         FormatsThread formats = new FormatsThread(
                 formatsTasks::add,
-                () -> (type, text, references) -> new WordsSchema(type, text, references, this::mayFailOver));
+                () -> (type, text, references, mode, heap) ->
+                        new WordsSchema(type, text, references, this::mayFailOver),
+                Long.MAX_VALUE,
+                Long.MAX_VALUE);
         this.schemas = new Schemas(
-                topic.topic(), ImmediateEventExecutor.INSTANCE, formats, Long.MAX_VALUE, () -> memory = new State());
+                topic.topic(),
+                host,
+                ImmediateEventExecutor.INSTANCE,
+                formats,
+                Long.MAX_VALUE,
+                () -> memory = new State());
     }
 
     private final class State extends SchemaState {
@@ -123,6 +136,7 @@ final class SchemaSimulation {
         topic.commitsAtOnce = false;
         for (int step = 0; step < STEPS; step++) {
             int choice = random.nextInt(100);
+            host.nowMs += random.nextInt(50);
             if (choice < 30) {
                 request();
             } else if (choice < 70 && !formatsTasks.isEmpty()) {
@@ -171,12 +185,9 @@ final class SchemaSimulation {
                                 : GetSchema.Request.ofVersion(subject, SchemaVersion.LATEST));
             default -> {
                 alter(IMPORTED, SubjectSettings.of(SchemaMode.IMPORT));
-                highestId += 200; // more than the requests under way can take
+                int id = ++importedId; // another registry's, above those that requests get before the first import
                 register(new RegisterSchema.Request(
-                        IMPORTED,
-                        new Schema(SchemaType.JSON, "i" + highestId),
-                        OptionalInt.of(highestId),
-                        OptionalInt.empty()));
+                        IMPORTED, new Schema(SchemaType.JSON, "i" + id), OptionalInt.of(id), OptionalInt.empty()));
             }
         }
     }
@@ -278,12 +289,16 @@ final class SchemaSimulation {
 
     private void failOver() {
         checkReplay();
-        boolean loses = topic.committed > 0 && committed.jumpedAt() == 0 && !topic.hasLost && random.nextInt(10) == 0;
+        boolean loses = topic.committed > 0 && random.nextInt(10) == 0;
         topic.failOver(
                 loses ? random.nextInt(topic.committed) : random.nextInt(topic.committed, topic.batches.size() + 1));
         if (loses) {
             committed = replayed();
-            topic.hasLost = mutant != Mutant.IDS_DO_NOT_JUMP;
+            topic.hasLost = mutant != Mutant.IDS_DO_NOT_JUMP && random.nextBoolean();
+            if (!topic.hasLost && mutant != Mutant.IDS_DO_NOT_JUMP) {
+                host.unknownUntilMs = OptionalLong.of(host.nowMs);
+            }
+            mayHaveJumped = true;
         }
         schemas.elected(topic.epoch);
     }
@@ -304,10 +319,7 @@ final class SchemaSimulation {
                 Invariant.REPLAY_EQUALS_MEMORY,
                 content(replayed).equals(content(memory)),
                 content(replayed) + " instead of " + content(memory));
-        check(
-                Invariant.REPLAY_EQUALS_MEMORY,
-                topic.hasLost || replayed.lastId() == memory.lastId(),
-                "the last id is " + replayed.lastId());
+        check(Invariant.REPLAY_EQUALS_MEMORY, mayHaveJumped || replayed.ids().equals(memory.ids()), replayed.ids());
     }
 
     private static List<Object> content(SchemaState state) {

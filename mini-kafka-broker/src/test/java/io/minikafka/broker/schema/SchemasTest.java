@@ -278,7 +278,7 @@ final class SchemasTest extends TestRegistry {
         refused(SCHEMA_OPERATION_NOT_PERMITTED, () -> register("b", "w"));
         refused(INVALID_SCHEMA, () -> importAs("b", 1, 2_000_000_001, "w"));
         alter("", SubjectSettings.NONE, RESET_MODE);
-        assertThat(register("b", "w").id).isEqualTo(71);
+        assertThat(register("b", "w").id).isGreaterThanOrEqualTo(SchemaIds.FIRST_APART);
     }
 
     @Test
@@ -384,7 +384,7 @@ final class SchemasTest extends TestRegistry {
         alter("a", SubjectSettings.of(Compatibility.NONE));
         topic.failOver(topic.committed);
 
-        assertThat(register("c", "z").id).isEqualTo(100_002);
+        assertThat(register("c", "z").id).isGreaterThan(20_000_000);
         assertThat(describe("").idJumpedAt).isEqualTo(1);
     }
 
@@ -401,7 +401,7 @@ final class SchemasTest extends TestRegistry {
         topic.failOver(3);
 
         assertThat(list(new ListSchemas.Request(""))).containsExactly("a:1");
-        assertThat(register("d", "z").id).isEqualTo(100_003);
+        assertThat(register("d", "z").id).isGreaterThan(20_000_000);
     }
 
     @Test

@@ -13,6 +13,8 @@ import io.minikafka.common.api.GetSchema;
 import io.minikafka.common.api.RegisterSchema;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.formats.HeapUse;
+import io.minikafka.common.formats.ParsedSchema;
 import io.minikafka.common.formats.SchemaType;
 import io.minikafka.common.schema.Schema;
 import io.minikafka.common.schema.SchemaOption;
@@ -20,7 +22,10 @@ import io.minikafka.common.schema.SchemaReference;
 import io.minikafka.common.schema.SchemaVersion;
 import io.minikafka.common.schema.SubjectSettings;
 import io.netty.util.concurrent.ImmediateEventExecutor;
+import java.lang.ref.WeakReference;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
@@ -28,12 +33,27 @@ import java.util.stream.Stream;
 /** A registry of {@link WordsSchema}s that does everything on the test's thread. */
 abstract class TestRegistry {
     static final int MAX_BYTES = 8 << 20;
+    static final int MAX_PARSED_BYTES = 32 << 20;
+    static final int BYTES_OF_A_WORD = 1 << 10;
 
     final MemoryTopic topic = new MemoryTopic();
     final FormatsThread formats = new FormatsThread(
-            Runnable::run, () -> (type, text, references) -> new WordsSchema(type, text, references, () -> {}));
-    final Schemas schemas = new Schemas(topic.topic(), ImmediateEventExecutor.INSTANCE, formats, MAX_BYTES);
+            Runnable::run,
+            () -> (type, text, references, mode, heap) -> parse(type, text, references, heap),
+            MAX_PARSED_BYTES,
+            MAX_PARSED_BYTES);
+    final TestHost host = new TestHost();
+    final Schemas schemas = new Schemas(topic.topic(), host, ImmediateEventExecutor.INSTANCE, formats, MAX_BYTES);
     Access access = Access.BROKER;
+    final List<WeakReference<ParsedSchema>> parsed = new ArrayList<>();
+
+    private ParsedSchema parse(SchemaType type, String text, Map<String, ParsedSchema> references, HeapUse heap) {
+        heap.add(text.length()
+                + (long) BYTES_OF_A_WORD * text.chars().filter(c -> c == ' ').count());
+        ParsedSchema schema = new WordsSchema(type, text, references, () -> {});
+        parsed.add(new WeakReference<>(schema));
+        return schema;
+    }
 
     /** @param permissions such as "WRITE orders" and "ALTER kafka-cluster"; none implies another */
     static Access user(String... permissions) {

@@ -8,6 +8,8 @@ import io.minikafka.common.api.DescribeSubjects;
 import io.minikafka.common.schema.SchemaMode;
 import io.minikafka.common.schema.SchemaVersion;
 import io.minikafka.common.schema.SubjectSettings;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +19,7 @@ import java.util.TreeMap;
 /** Looks at the schema registry of a broker that has one. */
 final class SchemaChecks {
     private static final String CHECK = "schemas";
+    private static final Duration JUMP_REPORTED_FOR = Duration.ofDays(7);
 
     private SchemaChecks() {}
 
@@ -24,7 +27,8 @@ final class SchemaChecks {
         try {
             return of(
                     session.get(session.admin().schemas().listSchemas()),
-                    session.call(new DescribeSubjects.Request("")));
+                    session.call(new DescribeSubjects.Request("")),
+                    Instant.now());
         } catch (CliException e) {
             return List.of(Finding.fail(
                     CHECK,
@@ -33,13 +37,17 @@ final class SchemaChecks {
         }
     }
 
-    static List<Finding> of(List<SchemaVersion> versions, DescribeSubjects.Result described) {
+    static List<Finding> of(List<SchemaVersion> versions, DescribeSubjects.Result described, Instant now) {
         List<Finding> findings = new ArrayList<>();
         long subjects =
                 versions.stream().map(version -> version.subject).distinct().count();
         findings.add(Finding.ok(
                 CHECK, Amount.count(subjects, "subject") + " with " + Amount.count(versions.size(), "version")));
-        if (described.idJumpedAt > 0) {
+        if (described.idJumpedAt > 0
+                && (described.idJumpedMs == 0
+                        || Instant.ofEpochMilli(described.idJumpedMs)
+                                .plus(JUMP_REPORTED_FOR)
+                                .isAfter(now))) {
             findings.add(Finding.warn(
                     CHECK,
                     "the ids jumped after " + described.idJumpedAt + ", because " + ParsedSchemas.TOPIC

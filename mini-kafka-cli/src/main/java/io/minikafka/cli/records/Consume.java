@@ -124,7 +124,10 @@ public final class Consume implements Callable<Integer> {
                 : StartPlace.parse("--until", until, InstantSource.system(), ZoneId.systemDefault());
         check(place, end);
         Map<String, String> clientSettings = settings.over(common, ownSettings(place), ConsumerConfig.KEYS);
-        Decoder decoder = new Decoder(common, new InputWarnings(streams.err(), "consume"));
+        Decoder decoder = new Decoder(
+                common,
+                new InputWarnings(streams.err(), "consume"),
+                streams.out().isTerminal());
         RecordPrinter printer = print.printer(streams.out(), common.json(), decoder);
         List<TopicPartition> chosen = choosePartitions();
         ByteArrayDeserializer bytes = new ByteArrayDeserializer();

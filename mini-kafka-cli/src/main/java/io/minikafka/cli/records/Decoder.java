@@ -24,15 +24,17 @@ import java.util.concurrent.TimeUnit;
 final class Decoder implements AutoCloseable {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final int MAX_UNKNOWN = 10_000;
-    private static final int MAX_CACHED_BYTES = 4 << 20;
+    private static final long MAX_CACHED_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
     private final CommonOptions common;
     private final InputWarnings warnings;
+    private final boolean isTerminal;
     private final Map<SchemaId, ParsedSchemas.Found> known = new HashMap<>();
     private final Set<SchemaId> unknown = new HashSet<>(); // since askedNanos
+    private final Map<Membership, Boolean> memberships = new HashMap<>(); // a no is from since askedNanos
     private long askedNanos = System.nanoTime();
     private boolean isAway; // no registry has answered since askedNanos
-    private int cachedBytes;
+    private long cachedBytes;
     private Session session; // null until a record names a schema
     private ParsedSchemas schemas; // null until the broker has a registry
 
@@ -53,7 +55,10 @@ final class Decoder implements AutoCloseable {
         }
     }
 
-    Decoder(CommonOptions common, InputWarnings warnings) {
+    private record Membership(int id, String subject) {}
+
+    Decoder(CommonOptions common, InputWarnings warnings, boolean isTerminal) {
+        this.isTerminal = isTerminal;
         this.common = common;
         this.warnings = warnings;
     }
@@ -74,15 +79,41 @@ final class Decoder implements AutoCloseable {
         Optional<ParsedSchemas.Found> found = framed.isEmpty() ? Optional.empty() : find(framed.get().schema);
         try {
             if (found.isPresent()) {
-                return new Data(
-                        bytes,
-                        found.get().schema().decode(framed.get().payload),
-                        found.get().id());
+                String json = found.get().schema().decode(framed.get().payload);
+                int id = found.get().id();
+                return isMeant(json, id, record, part) ? new Data(bytes, json, id) : new Data(bytes, null, null);
             }
         } catch (FormatException e) {
             warn(record, part, "does not fit the schema with id " + found.get().id(), " (" + e.getMessage() + ")");
         }
         return new Data(bytes, null, null);
+    }
+
+    /**
+     * Many numbers of eight bytes look like a primitive value with the id of a schema. A program that reads our output gets such a value
+     * decoded only if its schema belongs to the topic, or if a header names it.
+     */
+    private boolean isMeant(String json, int id, ConsumerRecord<byte[], byte[]> record, WireFormat part) {
+        if (isTerminal
+                || json.startsWith("{")
+                || json.startsWith("[")
+                || record.headers().stream()
+                        .anyMatch(header -> header.key().equals(part.headerName()) && header.value() != null)) {
+            return true;
+        }
+        forgetOldAnswers();
+        return memberships.computeIfAbsent(
+                new Membership(id, record.topic() + "-" + part.name().toLowerCase(Locale.ROOT)),
+                asked -> schemas.belongsTo(asked.id, asked.subject));
+    }
+
+    private void forgetOldAnswers() {
+        if (System.nanoTime() - askedNanos > RETRY_NANOS || unknown.size() + memberships.size() >= MAX_UNKNOWN) {
+            askedNanos = System.nanoTime();
+            unknown.clear();
+            memberships.values().removeIf(belongs -> !belongs || memberships.size() >= MAX_UNKNOWN / 2);
+            isAway = false;
+        }
     }
 
     private void warn(ConsumerRecord<byte[], byte[]> record, WireFormat part, String cause, String detail) {
@@ -97,11 +128,7 @@ final class Decoder implements AutoCloseable {
         if (known.containsKey(id)) {
             return Optional.of(known.get(id));
         }
-        if (System.nanoTime() - askedNanos > RETRY_NANOS || unknown.size() == MAX_UNKNOWN) {
-            askedNanos = System.nanoTime();
-            unknown.clear();
-            isAway = false;
-        }
+        forgetOldAnswers();
         if (isAway || unknown.contains(id)) {
             return Optional.empty();
         }
@@ -133,11 +160,11 @@ final class Decoder implements AutoCloseable {
     }
 
     private void remember(SchemaId id, ParsedSchemas.Found found) {
-        if (cachedBytes > MAX_CACHED_BYTES) {
+        if (cachedBytes + found.heapBytes() > MAX_CACHED_BYTES) {
             known.clear();
             cachedBytes = 0;
         }
-        cachedBytes += found.schema().textBytes();
+        cachedBytes += found.heapBytes();
         known.put(id, found);
     }
 

@@ -24,6 +24,12 @@ final class FilterOptions {
     private boolean matchCase;
 
     @Option(
+            names = "--skip-untestable",
+            description =
+                    "Passes records that are too large or too deep for --search and --where. Otherwise the command fails at the first one.")
+    private boolean skipsUntestable;
+
+    @Option(
             names = "--filter",
             paramLabel = "TEXT",
             defaultValue = "",
@@ -46,6 +52,12 @@ final class FilterOptions {
     void addTo(Map<String, String> consumerSettings) {
         if (matchCase && !isInBroker()) {
             throw CliException.usage("--match-case needs --search or --where", "");
+        }
+        if (skipsUntestable && !isInBroker()) {
+            throw CliException.usage("--skip-untestable needs --search or --where", "");
+        }
+        if (skipsUntestable) {
+            consumerSettings.put("fetch.skip.untestable", "true");
         }
         if (search != null) {
             consumerSettings.put("fetch.search", search);

@@ -95,7 +95,7 @@ public final class Produce implements Callable<Integer> {
         }
         InputWarnings warnings = new InputWarnings(streams.err(), "produce");
         InputFormat.Reader plain = format.reader(template, common.json(), warnings);
-        InputFormat.Reader reader = format.schemas().encoding(plain, common, topic);
+        InputFormat.Reader reader = format.schemas().encoding(plain, common, topic, warnings);
         boolean readsTypedLines = file == null && !format.needsNoInput(template) && !format.isWhole();
         Map<String, String> producerSettings = settings.over(common, common.producerTimeouts(), ProducerConfig.KEYS);
         try (ProduceInput input = file == null ? ProduceInput.standard(streams.in()) : ProduceInput.open(file)) {

@@ -88,7 +88,7 @@ final class SchemaOptions {
     }
 
     /** Gets the schemas from the registry, if any is needed. */
-    InputFormat.Reader encoding(InputFormat.Reader reader, CommonOptions common, String topic) {
+    InputFormat.Reader encoding(InputFormat.Reader reader, CommonOptions common, String topic, InputWarnings warnings) {
         if ((!message.isEmpty() && !value) || (!keyMessage.isEmpty() && !key)) {
             throw CliException.usage("--message needs --schema, and --key-message needs --key-schema", "");
         }
@@ -97,20 +97,28 @@ final class SchemaOptions {
         }
         try (Session session = new Session(common, AclOperation.WRITE)) {
             ParsedSchemas schemas = new ParsedSchemas(session);
-            Encoder keys = encoder(WireFormat.KEY, topic + "-key", key ? schemas : null, keyMessage, false);
+            Encoder keys = encoder(WireFormat.KEY, topic + "-key", key ? schemas : null, keyMessage, false, warnings);
             Encoder values = encoder(
                     WireFormat.VALUE,
                     topic + "-value",
                     value ? schemas : null,
                     message,
-                    !common.json() && !isWhole.getAsBoolean());
+                    !common.json() && !isWhole.getAsBoolean(),
+                    warnings);
             return (name, bytes) -> new Encoded(reader.open(name, bytes), keys, values);
         }
     }
 
     private static Encoder encoder(
-            WireFormat part, String subject, ParsedSchemas schemas, String message, boolean readsLines) {
-        ParsedSchemas.Found found = schemas == null ? null : schemas.latest(subject);
+            WireFormat part,
+            String subject,
+            ParsedSchemas schemas,
+            String message,
+            boolean readsLines,
+            InputWarnings warnings) {
+        ParsedSchemas.Found found = schemas == null
+                ? null
+                : schemas.latestFor(subject, message, notice -> warnings.tell(subject, notice, ""));
         if (found != null && !message.isEmpty() && found.schema().type() != SchemaType.PROTOBUF) {
             throw CliException.usage(
                     "only Protobuf has messages, and " + subject + " is "

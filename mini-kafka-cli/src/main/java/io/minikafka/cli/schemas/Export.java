@@ -79,12 +79,13 @@ record Export(List<SchemaVersion> versions, Map<String, SubjectSettings> setting
             throw in.wrong("subject", "a name");
         }
         return new SchemaVersion(
-                in.string("subject"),
-                in.int32("version", 1, Integer.MAX_VALUE),
-                in.int32("id", 0, Integer.MAX_VALUE),
-                in.string("guid", ""),
-                in.bool("deleted", false),
-                Schema.read(in));
+                        in.string("subject"),
+                        in.int32("version", 1, Integer.MAX_VALUE),
+                        in.int32("id", 0, Integer.MAX_VALUE),
+                        in.string("guid", ""),
+                        in.bool("deleted", false),
+                        Schema.read(in))
+                .withDeclaredIndexes(in.bool("declaredIndexes", false)); // the exports of release 8d47a080 lack it
     }
 
     void printTo(Output out) {

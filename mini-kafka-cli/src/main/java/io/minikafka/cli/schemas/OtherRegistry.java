@@ -6,6 +6,7 @@ import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.common.config.References;
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.formats.OtherRegistries;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.schema.Compatibility;
@@ -55,13 +56,22 @@ final class OtherRegistry {
                     + TRUSTED + " for a certificate in PEM.")
     private Path configFile;
 
+    @Option(
+            names = "--skip-contexts",
+            description = "Leaves out the subjects in contexts of that registry. Their records cannot be read here.")
+    private boolean skipsContexts;
+
     private final Map<String, String> config = new HashMap<>();
     private SSLContext tls; // null for the certificates that Java trusts
     private int timeoutMs;
+    private String policy; // of the last response, or null
 
     boolean isNamed() {
         if (url == null && configFile != null) {
             throw CliException.usage("--from-config needs --from", "");
+        }
+        if (url == null && skipsContexts) {
+            throw CliException.usage("--skip-contexts needs --from", "");
         }
         return url != null;
     }
@@ -84,7 +94,13 @@ final class OtherRegistry {
                     .strings("body");
             addSettings("", export);
             for (String subject : subjects) {
-                if (subject.startsWith(":.")) {
+                if (subject.startsWith(":.") && !skipsContexts) {
+                    throw new CliException(
+                            ExitCode.FAILED,
+                            "subject " + subject
+                                    + " is in a context, whose ids mean other schemas here, so its records could be misread; nothing was changed",
+                            "--skip-contexts goes on without such subjects");
+                } else if (subject.startsWith(":.")) {
                     err.println(SafeText.of(
                             "skipping " + subject + ": it is in a context of that registry, which has ids of its own"));
                 } else {
@@ -128,7 +144,9 @@ final class OtherRegistry {
         List<Integer> live = get(path).map(answer -> answer.int32s("body")).orElse(List.of());
         for (int number : require(path + "?deleted=true").int32s("body")) {
             JsonObject version = require(path + "/" + number + "?deleted=true").object("body");
-            export.versions().add(Export.version(version.with("deleted", !live.contains(number))));
+            export.versions()
+                    .add(Export.version(version.with("deleted", !live.contains(number)))
+                            .withDeclaredIndexes(OtherRegistries.hasDeclaredIndexes(version, policy)));
         }
     }
 
@@ -163,6 +181,7 @@ final class OtherRegistry {
         try {
             HttpURLConnection http = open(path);
             int status = http.getResponseCode();
+            policy = http.getHeaderField(OtherRegistries.POLICY_HEADER);
             try (InputStream in =
                     status < HttpURLConnection.HTTP_BAD_REQUEST ? http.getInputStream() : http.getErrorStream()) {
                 if (status == HttpURLConnection.HTTP_NOT_FOUND) {

@@ -9,6 +9,7 @@ import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Progress;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.api.RegisterSchema;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.schema.SchemaMode;
 import io.minikafka.common.schema.SchemaOption;
@@ -17,6 +18,7 @@ import io.minikafka.common.schema.SubjectSettings;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -110,7 +112,11 @@ public final class SchemasImport implements Callable<Integer> {
                 session.get(registry.deleteSchemas(one.subject, one.version));
                 return;
             }
-            SchemaVersion stored = session.get(registry.importSchema(one.subject, one.version, one.id, one.schema));
+            SchemaOption[] options =
+                    one.declaredIndexes ? new SchemaOption[0] : new SchemaOption[] {SchemaOption.OLD_INDEXES};
+            SchemaVersion stored = session.call(new RegisterSchema.Request(
+                            one.subject, one.schema, OptionalInt.of(one.id), OptionalInt.of(one.version), options))
+                    .version;
             if (stored.id != one.id || stored.version != one.version) {
                 throw new CliException(ExitCode.FAILED, "the registry has this schema as " + stored, "");
             }

@@ -35,23 +35,33 @@ public final class DescribeSubjects {
         public final Map<String, SubjectSettings> subjects;
         /** The id after which the ids last jumped, because records were lost; 0 if they never did. */
         public final int idJumpedAt;
+        /** When that was, in milliseconds since the epoch; 0 if it is not known. */
+        public final long idJumpedMs;
 
-        public Result(SubjectSettings global, Map<String, SubjectSettings> subjects, int idJumpedAt) {
+        public Result(SubjectSettings global, Map<String, SubjectSettings> subjects, int idJumpedAt, long idJumpedMs) {
             this.global = global;
             this.subjects = subjects;
             this.idJumpedAt = idJumpedAt;
+            this.idJumpedMs = idJumpedMs;
         }
 
         static Result read(JsonObject in) {
             Map<String, SubjectSettings> subjects = new TreeMap<>();
             in.list("subjects", subject -> subjects.put(subject.string("subject"), SubjectSettings.read(subject)));
-            return new Result(SubjectSettings.read(in), subjects, in.int32("idJumpedAt"));
+            return new Result(
+                    SubjectSettings.read(in),
+                    subjects,
+                    in.int32("idJumpedAt"),
+                    in.int64("idJumpedMs", 0, Long.MAX_VALUE, 0));
         }
 
         @Override
         public void writeFields(JsonGenerator out) throws IOException {
             global.writeFields(out);
             out.writeNumberField("idJumpedAt", idJumpedAt);
+            if (idJumpedMs > 0) {
+                out.writeNumberField("idJumpedMs", idJumpedMs);
+            }
             out.writeArrayFieldStart("subjects");
             for (Map.Entry<String, SubjectSettings> subject : subjects.entrySet()) {
                 out.writeStartObject();

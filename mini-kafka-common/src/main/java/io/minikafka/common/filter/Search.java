@@ -12,8 +12,15 @@ public final class Search {
     public final String condition;
     /** Whether upper and lower case differ, in the text and in the condition. */
     public final boolean matchCase;
+    /** Whether a fetch passes a record that it cannot test. Otherwise the partition gets an error at that record. */
+    public final boolean skipsUntestable;
 
     public Search(String text, String condition, boolean matchCase) {
+        this(text, condition, matchCase, true);
+    }
+
+    public Search(String text, String condition, boolean matchCase, boolean skipsUntestable) {
+        this.skipsUntestable = skipsUntestable;
         this.text = text;
         this.condition = condition;
         this.matchCase = matchCase;
@@ -21,13 +28,18 @@ public final class Search {
 
     /** Reads the fields of a request that has some. */
     public static Search read(JsonObject params) {
-        return new Search(params.string("search", ""), params.string("where", ""), params.bool("matchCase", false));
+        return new Search(
+                params.string("search", ""),
+                params.string("where", ""),
+                params.bool("matchCase", false),
+                params.bool("skipUntestable", true));
     }
 
     public void writeFields(JsonGenerator out) throws IOException {
         out.writeStringField("search", text);
         out.writeStringField("where", condition);
         out.writeBooleanField("matchCase", matchCase);
+        out.writeBooleanField("skipUntestable", skipsUntestable);
     }
 
     /** How far a fetch has searched a partition. */

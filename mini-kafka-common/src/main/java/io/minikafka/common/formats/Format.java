@@ -10,7 +10,8 @@ public interface Format {
      * May be called by several threads at once.
      *
      * @param references made by this parser, and within their bounds, as the text is
+     * @param heap gets what the result retains, apart from the references
      * @throws FormatException if the text is no valid schema
      */
-    ParsedSchema parse(String text, Map<String, ParsedSchema> references);
+    ParsedSchema parse(String text, Map<String, ParsedSchema> references, ParseMode mode, HeapUse heap);
 }

@@ -17,6 +17,15 @@ public class FormatException extends RuntimeException {
         }
     }
 
+    /** Data may fit its schema, but cannot be turned into JSON, for example because it is beyond a limit. */
+    public static final class NoJson extends FormatException {
+        private static final long serialVersionUID = 1L;
+
+        public NoJson(String message) {
+            super(message);
+        }
+    }
+
     /** Leaves out the middle of a long message: libraries quote whole schemas and values. */
     public FormatException(String message) {
         super(shorten(message), null, false, false);

@@ -15,6 +15,11 @@ public final class Formats {
     public static final int MAX_ALL_REFERENCES = 500;
     public static final int MAX_ALL_REFERENCES_BYTES = 4 << 20;
 
+    /** What any parsed schema retains. */
+    private static final long SCHEMA_BYTES = 4096;
+    /** The text as it came and as it is stored, and its names and values in the library's objects. */
+    private static final long BYTES_OF_A_CHAR = 4;
+
     private final Map<SchemaType, Format> formats = new EnumMap<>(SchemaType.class);
 
     private Formats(Iterable<Format> found) {
@@ -30,17 +35,25 @@ public final class Formats {
         return new Formats(SiblingJar.services(Format.class, "mini-kafka-formats.jar", "a schema"));
     }
 
+    /** Parses a schema for records, without a limit on its heap. */
+    public ParsedSchema parse(SchemaType type, String text, Map<String, ParsedSchema> references) {
+        return parse(type, text, references, ParseMode.RECORDS, HeapUse.unlimited());
+    }
+
     /**
      * Parses a schema whose references are parsed already.
      *
      * @param references the schemas that this one names itself, in their order. The key is the reference's name: a type's full
      *     name, an import's path or a {@code $ref}'s address
+     * @param heap the one with which the references were parsed
      * @throws FormatException if the schema is invalid or beyond a bound; {@link FormatException.TooLarge} for its bytes
      */
-    public ParsedSchema parse(SchemaType type, String text, Map<String, ParsedSchema> references) {
+    public ParsedSchema parse(
+            SchemaType type, String text, Map<String, ParsedSchema> references, ParseMode mode, HeapUse heap) {
         checkSize(text.getBytes(StandardCharsets.UTF_8).length);
         checkReferences(type, references);
-        ParsedSchema schema = formats.get(type).parse(text, references);
+        heap.add(SCHEMA_BYTES + BYTES_OF_A_CHAR * text.length());
+        ParsedSchema schema = formats.get(type).parse(text, references, mode, heap);
         checkSize(schema.textBytes()); // a printed descriptor is longer, and what is stored must parse again
         return schema;
     }

@@ -110,6 +110,29 @@ public abstract class ParsedSchema {
     }
 
     /**
+     * The index of each Protobuf message among its neighbours, without the entries of maps themselves. Two schemas with the same normalized
+     * fingerprint can share an id only if these are equal. Other types have none.
+     */
+    public List<Integer> messagePositions() {
+        return List.of();
+    }
+
+    /** The same schema as a text in which no index counts the entry of a map. Empty if that is true of this one. */
+    public Optional<String> textWithoutCountedMapEntries() {
+        return Optional.empty();
+    }
+
+    /** Whether a Protobuf message has other indexes with {@link ParseMode#RECORDS} than with {@link ParseMode#OLD_RECORDS}. */
+    public boolean hasMessageAfterMap() {
+        return false;
+    }
+
+    /** The same for one message, which is named as for {@link #encode}. */
+    public boolean isAfterMap(String message) {
+        return false;
+    }
+
+    /**
      * Returns the payload for one JSON value.
      *
      * @param message the name of a Protobuf message, or empty for the first; other types ignore it

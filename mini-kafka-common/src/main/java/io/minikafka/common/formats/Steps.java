@@ -22,7 +22,7 @@ public final class Steps {
     /** Throws again, for a caller whose library may have caught the exception. */
     public void check() {
         if (taken > MAX) {
-            throw new FormatException("this takes more than " + MAX
+            throw new FormatException.NoJson("this takes more than " + MAX
                     + " steps (values, references followed, and characters that patterns read)");
         }
     }
@@ -30,7 +30,7 @@ public final class Steps {
     /** The outermost object or array has the depth 1. */
     public static void checkDepth(int depth) {
         if (depth > MAX_DATA_DEPTH) {
-            throw new FormatException("the data is nested more than " + MAX_DATA_DEPTH + " deep");
+            throw new FormatException.NoJson("the data is nested more than " + MAX_DATA_DEPTH + " deep");
         }
     }
 }

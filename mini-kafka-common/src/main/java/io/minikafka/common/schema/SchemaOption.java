@@ -2,7 +2,7 @@ package io.minikafka.common.schema;
 
 /** A flag of a call to the schema registry. A call ignores those that do not concern it. */
 public enum SchemaOption {
-    /** The place of Protobuf's map entries does not count when schemas are compared. */
+    /** The message indexes of the client's Protobuf records do not count the entries of maps, wherever its schema has them. */
     NORMALIZE("normalize"),
     /** Soft-deleted versions are found too. */
     DELETED("deleted"),
@@ -26,7 +26,10 @@ public enum SchemaOption {
     RESET_MODE("resetMode"),
 
     /** A registration with an id is served as in the mode IMPORT, whatever the mode is. */
-    IMPORT("import");
+    IMPORT("import"),
+
+    /** An imported Protobuf schema has an id for which {@link SchemaVersion#declaredIndexes} is false. */
+    OLD_INDEXES("oldIndexes");
 
     private final String wireName;
 

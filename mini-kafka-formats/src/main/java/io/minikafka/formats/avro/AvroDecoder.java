@@ -40,8 +40,11 @@ final class AvroDecoder {
             }
         } catch (BufferUnderflowException | FormatException e) {
             String path = json.getOutputContext().pathAsPointer().toString();
-            throw new FormatException("at " + (path.isEmpty() ? "/" : path) + ": "
-                    + (e instanceof FormatException ? e.getMessage() : "the payload ends too early"));
+            String message = "at " + (path.isEmpty() ? "/" : path) + ": "
+                    + (e instanceof FormatException ? e.getMessage() : "the payload ends too early");
+            throw e instanceof FormatException.NoJson
+                    ? new FormatException.NoJson(message)
+                    : new FormatException(message);
         }
         if (in.hasRemaining()) {
             throw new FormatException(in.remaining() + " bytes follow the Avro value");

@@ -1,6 +1,9 @@
 package io.minikafka.formats.avro;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.common.formats.FormatException;
+import io.minikafka.common.formats.HeapUse;
+import io.minikafka.common.formats.ParseMode;
 import io.minikafka.common.formats.ParsedSchema;
 import io.minikafka.common.formats.SchemaType;
 import io.minikafka.common.formats.Steps;
@@ -20,6 +23,10 @@ final class AvroSchema extends ParsedSchema {
     /** With the references inlined. */
     private static final int MAX_INLINED_DEPTH = 500;
 
+    private static final long BYTES_OF_A_KNOWN_TYPE = 8;
+    private static final long BYTES_OF_A_LISTED_TYPE = 140;
+    private static final long BYTES_OF_A_NAMESPACE_CHAR = 5;
+
     private final String text;
     private final Schema schema;
     private final Collection<Schema> namedTypes;
@@ -32,8 +39,9 @@ final class AvroSchema extends ParsedSchema {
         this.namedTypes = namedTypes;
     }
 
-    static ParsedSchema parse(String text, Map<String, ParsedSchema> references) {
-        String name = JsonText.readSchema(text, JsonText.MAX_SCHEMA_DEPTH).textValue();
+    static ParsedSchema parse(String text, Map<String, ParsedSchema> references, ParseMode mode, HeapUse heap) {
+        String name = weighed(JsonText.readSchema(text, JsonText.MAX_SCHEMA_DEPTH), references, heap)
+                .textValue();
         String compact = JsonText.compact(text);
         try {
             Schema.Parser parser = new Schema.Parser(NameValidator.NO_VALIDATION).setValidateDefaults(false);
@@ -49,7 +57,9 @@ final class AvroSchema extends ParsedSchema {
                     throw new FormatException("a symbol of " + type.getFullName() + " is no text");
                 }
             }
-            parsed.normalForm(false); // refuses here what has no fingerprint
+            if (mode != ParseMode.REFERENCE) {
+                parsed.normalForm(false); // refuses here what has no fingerprint
+            }
             return parsed;
         } catch (StackOverflowError e) {
             throw new FormatException("the types of the schema are nested too deep");
@@ -58,6 +68,31 @@ final class AvroSchema extends ParsedSchema {
             throw new FormatException("the text is no Avro schema: " + reason
                     + (reason.startsWith("Undefined") ? "; define this type, or add a reference to it" : ""));
         }
+    }
+
+    private static JsonNode weighed(JsonNode tree, Map<String, ParsedSchema> references, HeapUse heap) {
+        heap.add(JsonText.heapBytes(tree) + bytesBeyondTree(tree, 0));
+        references
+                .values()
+                .forEach(reference -> heap.add(BYTES_OF_A_KNOWN_TYPE * ((AvroSchema) reference).namedTypes.size()));
+        return tree;
+    }
+
+    /** The library's objects take about as much as the tree. But a text in a list may be a type, and each type and alias has its full name. */
+    private static long bytesBeyondTree(JsonNode node, long enclosingChars) {
+        long namespaceChars = Math.max(
+                enclosingChars,
+                Math.max(
+                        node.path("namespace").asText().length(),
+                        node.path("name").asText().lastIndexOf('.')));
+        long bytes = BYTES_OF_A_NAMESPACE_CHAR
+                        * namespaceChars
+                        * (node.path("aliases").size() + (node.has("name") ? 1 : 0))
+                + (node.isArray() ? BYTES_OF_A_LISTED_TYPE * node.size() : 0);
+        for (JsonNode part : node) {
+            bytes += bytesBeyondTree(part, namespaceChars);
+        }
+        return bytes;
     }
 
     @Override

@@ -98,7 +98,7 @@ final class Unions {
     /** Whether another record of the union has the same field names, so that the JSON of this one needs {@link #TYPE}. */
     static boolean hasTwin(Schema union, Schema record) {
         for (Schema other : union.getTypes()) {
-            if (other != record
+            if (!other.getFullName().equals(record.getFullName())
                     && other.getType() == Schema.Type.RECORD
                     && other.getFields().size() == record.getFields().size()
                     && other.getFields().stream().allMatch(field -> record.getField(field.name()) != null)) {

@@ -26,12 +26,16 @@ record CountedKeyword(Keyword keyword) implements Keyword {
 
     private static final int CHARS_OF_A_STEP = 256;
 
+    private static final long KEYWORD_BYTES = 160;
+    private static final long SUBSCHEMA_BYTES = 260;
+    private static final long MEMBER_BYTES = 96;
+    private static final long BYTES_OF_A_PATTERN_CHAR = 160;
+
     /** One use of a keyword in a schema. It has its own name, because the library calls minContains "maxContains". */
     record Use(String name, KeywordValidator validator, JsonNode argument) implements KeywordValidator {
         static Use of(String name, KeywordValidator validator, JsonNode argument, Schema parent) {
             Validation.take(1);
-            ((Documents) parent.getSchemaContext().getSchemaRegistry().getSchemaLoader())
-                    .compiled.put(parent.getSchemaNode(), parent);
+            documents(parent).compiled.put(parent.getSchemaNode(), parent);
             return new Use(name, validator, argument);
         }
 
@@ -97,6 +101,7 @@ record CountedKeyword(Keyword keyword) implements Keyword {
                     @Override
                     public KeywordValidator newValidator(
                             SchemaLocation at, JsonNode argument, Schema parent, SchemaContext context) {
+                        documents(parent).retain(KEYWORD_BYTES);
                         return Use.of(getValue(), super.newValidator(at, argument, parent, context), argument, parent);
                     }
                 })
@@ -111,6 +116,30 @@ record CountedKeyword(Keyword keyword) implements Keyword {
     @Override
     public KeywordValidator newValidator(SchemaLocation at, JsonNode argument, Schema parent, SchemaContext context)
             throws Exception {
+        documents(parent).retain(heapBytes(getValue(), argument));
         return Use.of(getValue(), keyword.newValidator(at, argument, parent, context), argument, parent);
+    }
+
+    /** What the library makes of a keyword, without the keywords of its subschemas. */
+    private static long heapBytes(String name, JsonNode argument) {
+        return KEYWORD_BYTES
+                + switch (name) {
+                    case "pattern" ->
+                        BYTES_OF_A_PATTERN_CHAR * argument.asText().length();
+                    case "patternProperties" ->
+                        argument.propertyStream()
+                                .mapToLong(one -> SUBSCHEMA_BYTES
+                                        + 2
+                                                * BYTES_OF_A_PATTERN_CHAR
+                                                * one.getKey().length()) // additionalProperties has them too
+                                .sum();
+
+                    case "enum", "required", "type", "const" -> MEMBER_BYTES * argument.size();
+                    default -> SUBSCHEMA_BYTES * Math.max(argument.size(), argument.isNumber() ? 0 : 1);
+                };
+    }
+
+    private static Documents documents(Schema schema) {
+        return (Documents) schema.getSchemaContext().getSchemaRegistry().getSchemaLoader();
     }
 }

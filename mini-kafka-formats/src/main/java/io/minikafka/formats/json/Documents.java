@@ -7,6 +7,8 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaException;
 import com.networknt.schema.resource.InputStreamSource;
 import com.networknt.schema.resource.SchemaLoader;
+import io.minikafka.common.formats.FormatException;
+import io.minikafka.common.formats.HeapUse;
 import io.minikafka.common.formats.ParsedSchema;
 import io.minikafka.formats.JsonText;
 import java.io.ByteArrayInputStream;
@@ -29,6 +31,10 @@ final class Documents extends SchemaLoader {
     private static final Pattern META_SCHEMA = Pattern.compile(
             "https?://json-schema\\.org(/draft-0[467]/schema|/draft/(2019-09|2020-12)/(schema|meta/[a-z-]+))#?");
 
+    private static final long BYTES_OF_AN_ID_CHAR = 5;
+    /** What an {@code $id} costs besides its characters. */
+    private static final long ID_CHARS = 60;
+
     /** The address of a schema without {@code $id}. */
     static final AbsoluteIri ROOT = AbsoluteIri.of(BASE + "_");
 
@@ -36,8 +42,34 @@ final class Documents extends SchemaLoader {
     /** What the library has made of each object that has a keyword. */
     final Map<JsonNode, Schema> compiled = Collections.synchronizedMap(new IdentityHashMap<>());
 
-    Documents() {
+    private final HeapUse heap;
+
+    Documents(HeapUse heap) {
         super(List.of(), List.of());
+        this.heap = heap;
+    }
+
+    /** Counts a document that the library is going to keep. It keeps the whole address of each {@code $id}. */
+    void weigh(JsonNode document) {
+        retain(JsonText.heapBytes(document) + BYTES_OF_AN_ID_CHAR * idChars(document, 0));
+    }
+
+    private static long idChars(JsonNode node, long enclosing) {
+        long own = (long) node.path("$id").asText().length()
+                + node.path("id").asText().length();
+        long chars = own == 0 ? 0 : enclosing + own + ID_CHARS;
+        for (JsonNode part : node) {
+            chars += idChars(part, enclosing + own);
+        }
+        return chars;
+    }
+
+    void retain(long bytes) {
+        try {
+            heap.add(bytes);
+        } catch (FormatException e) {
+            throw new SchemaException(e); // the library logs other exceptions
+        }
     }
 
     /** A reference's name is an address, relative to the document that names it. */

@@ -1,11 +1,12 @@
 package io.minikafka.formats.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.networknt.schema.Error;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
 import io.minikafka.common.formats.FormatException;
+import io.minikafka.common.formats.HeapUse;
+import io.minikafka.common.formats.ParseMode;
 import io.minikafka.common.formats.ParsedSchema;
 import io.minikafka.common.formats.SchemaType;
 import io.minikafka.common.formats.Steps;
@@ -17,28 +18,46 @@ import java.util.Map;
 
 /** A JSON Schema. Any JSON decodes; only encoding and validation ask the schema. */
 final class JsonSchema extends ParsedSchema {
-    private static final SchemaRegistry META_SCHEMAS = Validation.registry(new Documents());
+    private static final SchemaRegistry META_SCHEMAS = Validation.registry(new Documents(HeapUse.unlimited()));
 
     private final String text;
-    private final JsonNode tree;
-    private final Documents documents;
+    private final HeapUse heap;
+    private volatile Compiled
+            compiled; // null for a reference, whose users compile its text again; a race only makes an equal one
 
-    private JsonSchema(String text, Map<String, ParsedSchema> references, JsonNode tree, Documents documents) {
+    private record Compiled(JsonNode tree, Documents documents) {}
+
+    private JsonSchema(String text, Map<String, ParsedSchema> references, HeapUse heap) {
         super(SchemaType.JSON, references);
         this.text = text;
-        this.tree = tree;
-        this.documents = documents;
+        this.heap = heap;
     }
 
-    static ParsedSchema parse(String text, Map<String, ParsedSchema> references) {
+    static ParsedSchema parse(String text, Map<String, ParsedSchema> references, ParseMode mode, HeapUse heap) {
         JsonNode tree = JsonText.readSchema(text, JsonText.MAX_SCHEMA_DEPTH);
-        Documents documents = new Documents();
+        JsonSchema schema = new JsonSchema(JsonText.compact(text), references, heap);
+        if (mode != ParseMode.REFERENCE) {
+            schema.compiled = schema.compile(tree);
+        }
+        return schema;
+    }
+
+    private Compiled compiled() {
+        if (compiled == null) {
+            compiled = compile(JsonText.readSchema(text, JsonText.MAX_SCHEMA_DEPTH));
+        }
+        return compiled;
+    }
+
+    private Compiled compile(JsonNode tree) {
+        Documents documents = new Documents(heap);
         return Validation.counting(new Steps(), () -> {
+            documents.weigh(tree);
             checkKeywords(tree);
-            documents.addReferences(Documents.ROOT, tree, references);
+            documents.addReferences(Documents.ROOT, tree, references());
             Schema schema = Validation.registry(documents).getSchema(new SchemaLocation(Documents.ROOT), tree);
             schema.initializeValidators(); // follows each $ref
-            return new JsonSchema(JsonText.compact(text), references, tree, documents);
+            return new Compiled(tree, documents);
         });
     }
 
@@ -47,12 +66,15 @@ final class JsonSchema extends ParsedSchema {
         String draft = META_SCHEMAS
                 .getDialect(tree.path("$schema").asText(Validation.DEFAULT_DRAFT))
                 .getId();
-        for (Error error : Validation.errorsOfSchema(META_SCHEMAS.getSchema(SchemaLocation.of(draft)), tree)) {
-            if (!List.of("minItems", "uniqueItems").contains(error.getKeyword())
-                    && !error.getInstanceLocation().toString().endsWith("/examples")) {
-                throw new FormatException("the text is no JSON Schema of " + draft + ": " + Validation.describe(error));
-            }
-        }
+        Validation.firstErrorOfSchema(
+                        META_SCHEMAS.getSchema(SchemaLocation.of(draft)),
+                        tree,
+                        error -> List.of("minItems", "uniqueItems").contains(error.getKeyword())
+                                || error.getInstanceLocation().toString().endsWith("/examples"))
+                .ifPresent(error -> {
+                    throw new FormatException(
+                            "the text is no JSON Schema of " + draft + ": " + Validation.describe(error));
+                });
     }
 
     @Override
@@ -80,7 +102,10 @@ final class JsonSchema extends ParsedSchema {
 
     private void validate(String json) {
         JsonNode value = JsonText.read(json, new Steps());
-        Validation.counting(new Steps(), () -> documents.firstError(tree, value).map(Validation::describe))
+        Compiled schema = compiled();
+        Validation.counting(
+                        new Steps(),
+                        () -> schema.documents.firstError(schema.tree, value).map(Validation::describe))
                 .ifPresent(reason -> {
                     throw new FormatException(reason);
                 });
@@ -88,15 +113,16 @@ final class JsonSchema extends ParsedSchema {
 
     @Override
     protected byte[] normalForm(boolean normalize) {
-        return JsonText.sorted(tree).getBytes(StandardCharsets.UTF_8);
+        return JsonText.sorted(compiled().tree).getBytes(StandardCharsets.UTF_8);
     }
 
     @Override
     protected List<String> compare(ParsedSchema writer, Steps steps) {
-        JsonSchema other = (JsonSchema) writer;
+        Compiled own = compiled();
+        Compiled other = ((JsonSchema) writer).compiled();
         return Validation.counting(
                 steps,
                 () -> JsonComparison.whyNotReads(
-                        new Subschema(documents, tree), new Subschema(other.documents, other.tree)));
+                        new Subschema(own.documents, own.tree), new Subschema(other.documents, other.tree)));
     }
 }

@@ -1,6 +1,8 @@
 package io.minikafka.formats.json;
 
 import io.minikafka.common.formats.Format;
+import io.minikafka.common.formats.HeapUse;
+import io.minikafka.common.formats.ParseMode;
 import io.minikafka.common.formats.ParsedSchema;
 import io.minikafka.common.formats.SchemaType;
 import java.util.Map;
@@ -13,7 +15,7 @@ public final class JsonSchemaFormat implements Format {
     }
 
     @Override
-    public ParsedSchema parse(String text, Map<String, ParsedSchema> references) {
-        return JsonSchema.parse(text, references);
+    public ParsedSchema parse(String text, Map<String, ParsedSchema> references, ParseMode mode, HeapUse heap) {
+        return JsonSchema.parse(text, references, mode, heap);
     }
 }

@@ -21,11 +21,11 @@ import io.minikafka.formats.JsonText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.PatternSyntaxException;
 
@@ -39,6 +39,9 @@ final class Validation {
     private static final Map<SpecificationVersion, Dialect> DIALECTS = new ConcurrentHashMap<>();
     private static final int MAX_SCHEMAS_ENTERED = 600;
     private static final int STEPS_OF_AN_ERROR = 4;
+    /** A text can have an error in every second character. */
+    private static final int MAX_ERRORS_OF_A_SCHEMA = 100;
+
     private static final ExecutionConfig OF_DATA =
             ExecutionConfig.builder().locale(Locale.ROOT).failFast(true).build();
     private static final ExecutionConfig OF_SCHEMA = ExecutionConfig.builder()
@@ -52,10 +55,12 @@ final class Validation {
             .regularExpressionFactory(Validation::compile)
             .build();
 
-    private static final class Reader implements NodeReader {
+    private record Reader(Documents documents) implements NodeReader {
         @Override
         public JsonNode readTree(String text, InputFormat format) {
-            return JsonText.readSchema(text, JsonText.MAX_SCHEMA_DEPTH);
+            JsonNode tree = JsonText.readSchema(text, JsonText.MAX_SCHEMA_DEPTH);
+            documents.weigh(tree);
+            return tree;
         }
 
         @Override
@@ -100,7 +105,7 @@ final class Validation {
                 .defaultDialectId(DEFAULT_DRAFT)
                 .dialectRegistry((id, registry) -> dialect(id))
                 .schemaLoader(documents)
-                .nodeReader(new Reader())
+                .nodeReader(new Reader(documents))
                 .schemaRegistryConfig(CONFIG)
                 .build();
     }
@@ -116,6 +121,9 @@ final class Validation {
             Throwable cause = e;
             while (cause.getCause() != null) {
                 cause = cause.getCause();
+            }
+            if (cause instanceof FormatException.TooLarge tooLarge) {
+                throw tooLarge;
             }
             throw new FormatException(String.valueOf(cause.getMessage()).replaceFirst("^: ", ""));
         } finally {
@@ -142,10 +150,17 @@ final class Validation {
     }
 
     /** Takes no steps for keywords: a meta-schema needs time by the size of the schema. */
-    static List<Error> errorsOfSchema(Schema metaSchema, JsonNode schema) {
-        ExecutionContext run = new ExecutionContext(OF_SCHEMA);
+    static Optional<Error> firstErrorOfSchema(Schema metaSchema, JsonNode schema, Predicate<Error> isHarmless) {
+        ExecutionContext run = new ExecutionContext(OF_SCHEMA) {
+            @Override
+            public void addError(Error error) {
+                if (getErrors().size() < MAX_ERRORS_OF_A_SCHEMA && !isHarmless.test(error)) {
+                    super.addError(error);
+                }
+            }
+        };
         metaSchema.validate(run, schema);
-        return run.getErrors();
+        return run.getErrors().stream().findFirst();
     }
 
     static String describe(Error error) {

@@ -15,6 +15,8 @@ import com.google.protobuf.TypeProto;
 import com.google.protobuf.WrappersProto;
 import com.google.protobuf.util.JsonEnumvalueOptionsProto;
 import com.google.protobuf.util.JsonOptionsProto;
+import io.minikafka.common.formats.HeapUse;
+import io.minikafka.common.formats.ParseMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +53,8 @@ final class BuiltInImports {
                 .filter(file -> file.getName().equals(name))
                 .findFirst()
                 .or(() -> Optional.ofNullable(text(name))
-                        .map(text -> ProtobufFormat.parseText(text, Map.of()).file()));
+                        .map(text -> ProtobufFormat.parseText(text, Map.of(), ParseMode.REFERENCE, HeapUse.unlimited())
+                                .file()));
     }
 
     private static String text(String name) {

@@ -18,6 +18,7 @@ import com.google.protobuf.DescriptorProtos.ServiceDescriptorProto;
 import com.google.protobuf.DescriptorProtos.SymbolVisibility;
 import com.google.protobuf.Message;
 import io.minikafka.common.formats.FormatException;
+import io.minikafka.common.formats.ParseMode;
 import io.minikafka.common.formats.Steps;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,10 +51,21 @@ final class ProtoParser {
     private final Map<String, Integer> positions = new HashMap<>();
     private final List<CustomOption> customOptions = new ArrayList<>();
     private final Set<List<Object>> takenOptions = new HashSet<>();
+    private final boolean countsAllEntries;
+    /** How many map fields each message has so far, by its name. */
+    private final Map<String, Integer> mapFields = new HashMap<>();
+
+    private final Set<String> afterMap = new HashSet<>();
     private long steps;
 
-    ProtoParser(String text) {
+    ProtoParser(String text, ParseMode mode) {
         tokens = new Tokens(text);
+        countsAllEntries = mode == ParseMode.OLD_RECORDS;
+    }
+
+    /** The messages that are declared after a map field, or inside such a message. The names have no package. */
+    Set<String> messagesAfterMap() {
+        return afterMap;
     }
 
     /** The file with its standard options. The builder stays that of this parser. */
@@ -186,14 +198,19 @@ final class ProtoParser {
         if (name.chars().filter(c -> c == '.').count() >= Elements.MAX_DEPTH) {
             throw tokens.error(tokens.position(), "messages are nested more than " + Elements.MAX_DEPTH + " deep");
         }
+        if (mapFields.containsKey(parent(name)) || afterMap.contains(parent(name))) {
+            afterMap.add(name);
+        }
+        // Records count the declared messages, so the entries of map fields stay behind them.
+        Supplier<DescriptorProto.Builder> nested = () -> message.addNestedTypeBuilder(
+                message.getNestedTypeCount() - (countsAllEntries ? 0 : mapFields.getOrDefault(name, 0)));
         block(message, parent(name), () -> {
             if (tokens.accept("oneof")) {
                 int index = message.getOneofDeclCount();
                 block(
                         message.addOneofDeclBuilder().setName(declare(name)),
                         name,
-                        () -> field(
-                                message.addFieldBuilder().setOneofIndex(index), name, message::addNestedTypeBuilder));
+                        () -> field(message.addFieldBuilder().setOneofIndex(index), name, nested));
             } else if (tokens.accept("reserved")) {
                 reserved(
                         1,
@@ -211,9 +228,8 @@ final class ProtoParser {
                                 .setEnd(to + 1)));
                 optionList(() -> set(ranges, Option.read(tokens, parent(name))));
                 tokens.expect(";");
-            } else if (!declaration(
-                    name, message::addNestedTypeBuilder, message::addEnumTypeBuilder, message::addExtensionBuilder)) {
-                field(message.addFieldBuilder(), name, message::addNestedTypeBuilder);
+            } else if (!declaration(name, nested, message::addEnumTypeBuilder, message::addExtensionBuilder)) {
+                field(message.addFieldBuilder(), name, isMap() ? message::addNestedTypeBuilder : nested);
             }
         });
         addSyntheticOneofs(message);
@@ -241,14 +257,12 @@ final class ProtoParser {
     }
 
     private void field(FieldDescriptorProto.Builder field, String scope, Supplier<DescriptorProto.Builder> messages) {
-        boolean map = tokens.peek().equals("map")
-                && tokens.peek(1).equals("<")
-                && !field.hasOneofIndex()
-                && !field.hasExtendee();
+        boolean map = isMap() && !field.hasOneofIndex() && !field.hasExtendee();
         List<Message.Builder> featureOwners = new ArrayList<>(List.of(field));
         DescriptorProto.Builder group = null;
         if (map) {
             featureOwners.addAll(mapField(field, scope, messages.get()));
+            mapFields.merge(scope, 1, Integer::sum);
         } else {
             label(field);
             if (tokens.peek().equals("group") && !file.hasSyntax()) {
@@ -269,6 +283,10 @@ final class ProtoParser {
         } else {
             message(group, join(scope, group.getName()));
         }
+    }
+
+    private boolean isMap() {
+        return tokens.peek().equals("map") && tokens.peek(1).equals("<");
     }
 
     /** Reads up to the field's name, and returns the key and the value, which get the features of the field. */

@@ -37,7 +37,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Writes a descriptor as {@code .proto} text. The messages keep their order, because records name them by their position.
+ * Writes a descriptor as {@code .proto} text. The messages keep their order, because records name them by their position. For the same
+ * reason, the entry of a map is declared as a message unless only entries follow it.
  * Messages come before enums, because some clients take the first type of the text for that of the record.
  */
 final class ProtoPrinter {
@@ -103,7 +104,7 @@ final class ProtoPrinter {
         file.getOptionDependencyList().forEach(name -> line("import option " + quote(name) + ";"));
         gap();
         optionLines(file.getOptions(), scope);
-        new Scope(scope, file.getMessageTypeList(), file.getExtensionList()).finish(file.getEnumTypeList());
+        new Scope(scope, file.getMessageTypeList(), List.of(), file.getExtensionList()).finish(file.getEnumTypeList());
         for (ServiceDescriptorProto service : file.getServiceList()) {
             block(
                     "service " + service.getName(),
@@ -131,8 +132,11 @@ final class ProtoPrinter {
 
     private void message(String head, DescriptorProto message, String outer) {
         block(head, message.getOptions(), outer, () -> {
-            Scope scope =
-                    new Scope(join(outer, message.getName()), message.getNestedTypeList(), message.getExtensionList());
+            Scope scope = new Scope(
+                    join(outer, message.getName()),
+                    message.getNestedTypeList(),
+                    message.getFieldList(),
+                    message.getExtensionList());
             Map<Object, List<FieldDescriptorProto>> statements = new LinkedHashMap<>();
             for (FieldDescriptorProto field : message.getFieldList()) {
                 Object key =
@@ -184,32 +188,40 @@ final class ProtoPrinter {
         private final Deque<FieldDescriptorProto> extensions;
         private final Map<String, Integer> indexes = new HashMap<>();
         private final Set<Integer> groupsOfExtensions;
+        private int firstMap; // the messages from here on are the entries of map fields, in the order of these fields
         private int next;
 
-        Scope(String name, List<DescriptorProto> messages, List<FieldDescriptorProto> extensions) {
+        Scope(
+                String name,
+                List<DescriptorProto> messages,
+                List<FieldDescriptorProto> fields,
+                List<FieldDescriptorProto> extensions) {
             this.name = name;
             this.messages = messages;
             this.extensions = new ArrayDeque<>(extensions);
             messages.forEach(message -> indexes.put("." + join(name, message.getName()), indexes.size()));
+            firstMap = messages.size();
+            for (int i = fields.size() - 1; i >= 0 && firstMap > 0; i--) {
+                FieldDescriptorProto field = fields.get(i);
+                if (indexes.getOrDefault(field.getTypeName(), -1) == firstMap - 1
+                        && isMap(field, messages.get(firstMap - 1))) {
+                    firstMap--;
+                } else if (field.getType() == TYPE_GROUP) {
+                    break; // it declares its message here, and an earlier map field would already have declared it
+                }
+            }
             groupsOfExtensions = extensions.stream().map(this::ownType).collect(Collectors.toSet());
         }
 
-        /** The index of the message that the field declares, or -1. A map entry that is out of its place is spelled out. */
+        /** The index of the message that the field declares, or -1. */
         int ownType(FieldDescriptorProto field) {
             int index = indexes.getOrDefault(field.getTypeName(), -1);
             if (index < next) {
                 return -1;
             }
-            DescriptorProto type = messages.get(index);
-            boolean map = type.getOptions().getMapEntry()
-                    && type.getOptions().getAllFields().size() == 1
-                    && type.getFieldCount() == 2
-                    && type.getField(0).getNumber() == 1
-                    && type.getOneofDeclCount() == 0
-                    && type.getName().equals(Elements.entryName(field.getName()))
-                    && field.getLabel() == Label.LABEL_REPEATED
-                    && !field.hasExtendee();
-            return map || field.getType() == TYPE_GROUP ? index : -1;
+            return field.getType() == TYPE_GROUP || (index >= firstMap && isMap(field, messages.get(index)))
+                    ? index
+                    : -1;
         }
 
         void messagesBefore(int end) {
@@ -270,6 +282,17 @@ final class ProtoPrinter {
                         + ";");
             }
         }
+    }
+
+    private static boolean isMap(FieldDescriptorProto field, DescriptorProto type) {
+        return type.getOptions().getMapEntry()
+                && type.getOptions().getAllFields().size() == 1
+                && type.getFieldCount() == 2
+                && type.getField(0).getNumber() == 1
+                && type.getOneofDeclCount() == 0
+                && type.getName().equals(Elements.entryName(field.getName()))
+                && field.getLabel() == Label.LABEL_REPEATED
+                && !field.hasExtendee();
     }
 
     private static String type(FieldDescriptorProto field) {

@@ -9,6 +9,7 @@ import com.google.protobuf.UninitializedMessageException;
 import com.google.protobuf.util.JsonFormat;
 import io.minikafka.common.formats.FormatException;
 import io.minikafka.common.formats.MessageIndexes;
+import io.minikafka.common.formats.ParseMode;
 import io.minikafka.common.formats.ParsedSchema;
 import io.minikafka.common.formats.Steps;
 import java.io.IOException;
@@ -27,11 +28,13 @@ final class ProtobufCodec {
     private static final Pattern HTML_ESCAPE = Pattern.compile("\\\\\\\\|\\\\u00(26|27|3c|3d|3e)");
 
     private final FileDescriptor file;
+    private final boolean hasOldRecords;
     private final Symbols symbols;
     private final JsonFormat.Printer printer;
 
-    ProtobufCodec(FileDescriptor file) {
+    ProtobufCodec(FileDescriptor file, ParseMode mode) {
         this.file = file;
+        this.hasOldRecords = mode == ParseMode.OLD_RECORDS;
         symbols = Symbols.of(file);
         printer = JsonFormat.printer()
                 .usingTypeRegistry(symbols.types())
@@ -47,7 +50,7 @@ final class ProtobufCodec {
             ByteBuffer rest = payload.slice();
             int[] path = MessageIndexes.read(rest);
             Descriptor type = find(path, true)
-                    .or(() -> find(path, false))
+                    .or(() -> hasOldRecords ? find(path, false) : Optional.empty())
                     .orElseThrow(() ->
                             new FormatException("the schema has no message at the indexes " + Arrays.toString(path)));
             return read(type, rest, steps);
@@ -94,7 +97,7 @@ final class ProtobufCodec {
                 public void close() {}
             });
         } catch (IOException | IllegalArgumentException e) {
-            throw new FormatException("the message has no JSON form: " + e.getMessage());
+            throw new FormatException.NoJson("the message has no JSON form: " + e.getMessage());
         }
         return HTML_ESCAPE
                 .matcher(json)
@@ -123,7 +126,7 @@ final class ProtobufCodec {
         }
     }
 
-    /** Clients that read a text do not count the entries of maps; those that have a descriptor do. */
+    /** Under an id of release 8d47a080, some clients have counted the entries of maps and some have not. */
     private Optional<Descriptor> find(int[] path, boolean countMapEntries) {
         List<Descriptor> choices = file.getMessageTypes();
         Descriptor found = null;

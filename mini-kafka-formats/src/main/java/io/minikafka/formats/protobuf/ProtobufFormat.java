@@ -6,6 +6,8 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.minikafka.common.formats.Format;
 import io.minikafka.common.formats.FormatException;
+import io.minikafka.common.formats.HeapUse;
+import io.minikafka.common.formats.ParseMode;
 import io.minikafka.common.formats.ParsedSchema;
 import io.minikafka.common.formats.SchemaType;
 import java.util.Arrays;
@@ -15,24 +17,30 @@ import java.util.Optional;
 
 /** Reads a schema that is {@code .proto} text, or a {@code FileDescriptorProto} in base64. */
 public final class ProtobufFormat implements Format {
+    private static final long ELEMENT_BYTES = 640;
+    private static final long BYTES_OF_A_NAME_CHAR = 3;
+    private static final long BYTES_OF_A_CHAR_WITH_OPTIONS = 20;
+
     @Override
     public SchemaType type() {
         return SchemaType.PROTOBUF;
     }
 
     @Override
-    public ParsedSchema parse(String text, Map<String, ParsedSchema> references) {
+    public ParsedSchema parse(String text, Map<String, ParsedSchema> references, ParseMode mode, HeapUse heap) {
         if (text.isBlank()) {
             throw new FormatException("the schema is empty");
         }
         return text.strip().matches("[A-Za-z0-9+/]++={0,2}")
-                ? parseDescriptor(text.strip(), references)
-                : parseText(text, references);
+                ? parseDescriptor(text.strip(), references, mode, heap)
+                : parseText(text, references, mode, heap);
     }
 
-    static ProtobufSchema parseText(String text, Map<String, ParsedSchema> references) {
-        ProtoParser parser = new ProtoParser(text);
+    static ProtobufSchema parseText(String text, Map<String, ParsedSchema> references, ParseMode mode, HeapUse heap) {
+        ProtoParser parser = new ProtoParser(text, mode);
         FileDescriptorProto.Builder file = parser.parse();
+        weigh(file, heap);
+        heap.add(parser.hasCustomOptions() ? BYTES_OF_A_CHAR_WITH_OPTIONS * text.length() : 0);
         Linker linker = new Linker(file, name -> find(name, references), parser::error);
         FileDescriptor linked = linker.link();
         Symbols symbols = Symbols.NONE;
@@ -42,11 +50,18 @@ public final class ProtobufFormat implements Format {
             linked = linker.link(); // features may be among them
         }
         ProtoRules.check(linked, parser::error);
-        return new ProtobufSchema(text, references, symbols.interpret(file.buildPartial()), linked);
+        return new ProtobufSchema(
+                text, references, symbols.interpret(file.buildPartial()), linked, parser.messagesAfterMap(), mode);
+    }
+
+    /** Counts what the library is going to make of a file, in which it keeps the full name of each element. */
+    private static void weigh(FileDescriptorProto.Builder file, HeapUse heap) {
+        Elements.walk(file, (element, name) -> heap.add(ELEMENT_BYTES + BYTES_OF_A_NAME_CHAR * name.length()));
     }
 
     /** What is stored is text. So the text is parsed and checked here, and must mean what the descriptor means. */
-    private static ProtobufSchema parseDescriptor(String base64, Map<String, ParsedSchema> references) {
+    private static ProtobufSchema parseDescriptor(
+            String base64, Map<String, ParsedSchema> references, ParseMode mode, HeapUse heap) {
         FileDescriptorProto.Builder file = decode(base64).clearName().clearSourceCodeInfo();
         if (file.getSyntax().isEmpty() || file.getSyntax().equals("proto2")) {
             file.clearSyntax();
@@ -56,13 +71,16 @@ public final class ProtobufFormat implements Format {
         } else if (file.getEdition() != Edition.EDITION_2023 && file.getEdition() != Edition.EDITION_2024) {
             throw new FormatException("the descriptor has " + file.getEdition() + "; allowed: 2023 and 2024");
         }
+        weigh(file, heap); // it is linked, and then its text
         Symbols symbols = Symbols.of(
                 new Linker(file, name -> find(name, references), (name, reason) -> new FormatException(reason)).link());
         FileDescriptorProto sent = symbols.interpret(file.buildPartial());
         String text = ProtoPrinter.print(sent, symbols);
         ProtobufSchema schema;
         try {
-            schema = parseText(text, references);
+            schema = parseText(text, references, mode, heap);
+        } catch (FormatException.TooLarge e) {
+            throw e;
         } catch (FormatException e) {
             throw new FormatException("the descriptor, printed as text, is invalid: " + e.getMessage());
         }

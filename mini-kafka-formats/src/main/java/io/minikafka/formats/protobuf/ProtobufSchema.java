@@ -1,30 +1,50 @@
 package io.minikafka.formats.protobuf;
 
+import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
+import io.minikafka.common.formats.FormatException;
+import io.minikafka.common.formats.ParseMode;
 import io.minikafka.common.formats.ParsedSchema;
 import io.minikafka.common.formats.SchemaType;
 import io.minikafka.common.formats.Steps;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** A valid {@code .proto} file. */
 final class ProtobufSchema extends ParsedSchema {
     private final String text;
     private final FileDescriptorProto descriptor;
     private final FileDescriptor file;
+    private final Set<String> afterMap;
+    private final ParseMode mode;
     private volatile ProtobufCodec codec; // made by the first thread that needs it; a race only makes an equal one
 
-    /** {@code descriptor} is what protoc would make of the text, and {@code file} is what the {@link Linker} made of it. */
+    /**
+     * @param descriptor what protoc would make of the text, but with each message at the place that its index names
+     * @param file what the {@link Linker} made of it
+     * @param afterMap as {@link ProtoParser#messagesAfterMap} returns them
+     */
     ProtobufSchema(
-            String text, Map<String, ParsedSchema> references, FileDescriptorProto descriptor, FileDescriptor file) {
+            String text,
+            Map<String, ParsedSchema> references,
+            FileDescriptorProto descriptor,
+            FileDescriptor file,
+            Set<String> afterMap,
+            ParseMode mode) {
         super(SchemaType.PROTOBUF, references);
         this.text = text;
         this.descriptor = descriptor;
         this.file = file;
+        this.afterMap = afterMap;
+        this.mode = mode;
     }
 
     FileDescriptor file() {
@@ -59,7 +79,48 @@ final class ProtobufSchema extends ParsedSchema {
     }
 
     @Override
+    public List<Integer> messagePositions() {
+        return Elements.messages(file).stream()
+                .filter(type -> !type.getOptions().getMapEntry())
+                .map(Descriptor::getIndex)
+                .toList();
+    }
+
+    @Override
+    public Optional<String> textWithoutCountedMapEntries() {
+        FileDescriptorProto.Builder moved = descriptor.toBuilder();
+        moved.getMessageTypeBuilderList().forEach(ProtobufSchema::moveEntriesToTheEnd);
+        FileDescriptorProto result = moved.buildPartial();
+        return result.equals(descriptor) ? Optional.empty() : Optional.of(ProtoPrinter.print(result, Symbols.of(file)));
+    }
+
+    private static void moveEntriesToTheEnd(DescriptorProto.Builder message) {
+        message.getNestedTypeBuilderList().forEach(ProtobufSchema::moveEntriesToTheEnd);
+        List<DescriptorProto> nested = new ArrayList<>(message.getNestedTypeList());
+        nested.sort(Comparator.comparing(type -> type.getOptions().getMapEntry()));
+        message.clearNestedType().addAllNestedType(nested);
+    }
+
+    @Override
+    public boolean hasMessageAfterMap() {
+        return !afterMap.isEmpty();
+    }
+
+    @Override
+    public boolean isAfterMap(String message) {
+        String inPackage = file.getPackage();
+        return afterMap.contains(message)
+                || (message.startsWith(inPackage + ".")
+                        && afterMap.contains(message.substring(inPackage.length() + 1)));
+    }
+
+    @Override
     public byte[] encode(String json, String message) {
+        if (mode == ParseMode.OLD_RECORDS && isAfterMap(message)) {
+            throw new FormatException(
+                    "this id is from an earlier release, which counted map fields in message indexes, so Confluent's deserializers would take a "
+                            + message + " for another message; register the schema again, which gives it a new id");
+        }
         return codec().encode(json, message);
     }
 
@@ -75,7 +136,7 @@ final class ProtobufSchema extends ParsedSchema {
 
     private ProtobufCodec codec() {
         if (codec == null) {
-            codec = new ProtobufCodec(file);
+            codec = new ProtobufCodec(file, mode);
         }
         return codec;
     }

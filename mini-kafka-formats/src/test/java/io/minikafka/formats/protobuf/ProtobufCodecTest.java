@@ -132,15 +132,14 @@ final class ProtobufCodecTest {
     void aMessageIsChosenByNameWithOrWithoutThePackage() {
         assertThat(ORDERS.encode("{\"count\":1}", "Order.Line"))
                 .isEqualTo(ORDERS.encode("{\"count\":1}", "shop.v1.Order.Line"))
-                .isEqualTo(hex("04 00 02 08 02").array());
-        assertThat(ORDERS.messageName(hex("04 00 02 08 02"))).contains("shop.v1.Order.Line");
+                .isEqualTo(hex("04 00 00 08 02").array());
+        assertThat(ORDERS.messageName(hex("04 00 00 08 02"))).contains("shop.v1.Order.Line");
         assertThatThrownBy(() -> ORDERS.encode("{}", "Bill"))
                 .hasMessageContaining("no message Bill; it has [shop.v1.Order, shop.v1.Order.Line]");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            04 00 02 08 02 | {"count":"1"}
             04 00 00 08 02 | {"count":"1"}
             02 00 18 07 | {"rank":7}
             18 07 | {"rank":7}
@@ -148,7 +147,7 @@ final class ProtobufCodecTest {
             '' | {}
             00 18 07 f8 01 01 | {"rank":7}
             """)
-    void indexesMayCountMapEntriesOrNotOrBeMissing(String payload, String json) {
+    void indexesMayBeMissing(String payload, String json) {
         assertThat(decodeOrder(hex(payload))).isEqualTo(json);
     }
 

@@ -48,11 +48,13 @@ final class ProtobufFormatTest {
 
     @Test
     void fingerprintsNeverChange() {
-        assertThat(Protos.ALL.stream().map(text -> parse(text).fingerprint(false)))
+        assertThat(Protos.ALL.stream().map(text -> Protos.parseOld(text).fingerprint(false)))
                 .containsExactly(
                         "6c7d293eaabc71fd73a242a4f3240d68f7af76b72d79e9ebc74b807169ed1d29",
                         "6d7ad3ab83ae427105399d4761a4c97613dedaa5aca592086db5631fdf49d06b",
                         "baeab5ec3f7f674c196ddf38f7eef75a27ce3ba0c34836d698934d2f7090c215");
+        assertThat(parse(Protos.PROTO3).fingerprint(false))
+                .isEqualTo("12d665ab0a4c1b07bf8bffe5ff03b74227781d4957175a5b5fc88fa0725772fd");
         assertThat(parse(Protos.PROTO3).fingerprint(true))
                 .isEqualTo("773b7e3cd2def39104989f9c5fb83e0f36736f9f48c1b2f21f183324c04bf0de");
     }
@@ -121,9 +123,10 @@ final class ProtobufFormatTest {
     }
 
     @Test
-    void thePlaceOfMapEntriesCountsUnlessTheSchemaIsNormalized() {
-        ProtobufSchema before = proto3("message M { map<string, bool> a = 1; message N {} }");
-        ProtobufSchema after = proto3("message M { message N {} map<string, bool> a = 1; }");
+    void thePlaceOfADeclaredMapEntryCountsUnlessTheSchemaIsNormalized() {
+        ProtobufSchema before = proto3(
+                "message M { repeated AEntry a = 1; message AEntry { option map_entry = true; string key = 1; bool value = 2; } message N {} }");
+        ProtobufSchema after = proto3("message M { map<string, bool> a = 1; message N {} }");
 
         assertThat(before.fingerprint(false)).isNotEqualTo(after.fingerprint(false));
         assertThat(before.fingerprint(true)).isEqualTo(after.fingerprint(true));

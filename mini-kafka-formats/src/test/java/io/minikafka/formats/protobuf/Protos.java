@@ -2,6 +2,8 @@ package io.minikafka.formats.protobuf;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.minikafka.common.formats.HeapUse;
+import io.minikafka.common.formats.ParseMode;
 import io.minikafka.common.formats.ParsedSchema;
 import java.util.Base64;
 import java.util.List;
@@ -75,7 +77,12 @@ final class Protos {
     }
 
     static ProtobufSchema parse(String text, Map<String, ParsedSchema> references) {
-        return (ProtobufSchema) new ProtobufFormat().parse(text, references);
+        return (ProtobufSchema) new ProtobufFormat().parse(text, references, ParseMode.RECORDS, HeapUse.unlimited());
+    }
+
+    /** As release 8d47a080 has parsed it. The descriptor is that of protoc. */
+    static ProtobufSchema parseOld(String text) {
+        return (ProtobufSchema) new ProtobufFormat().parse(text, Map.of(), ParseMode.OLD_RECORDS, HeapUse.unlimited());
     }
 
     static ProtobufSchema proto3(String declarations) {

@@ -140,13 +140,18 @@ final class ForwardedSchemasTest {
                     .asInt();
         }
 
+        int last = at(1).send("POST", "/subjects/last/versions", RegistryScript.TYPE, "{\"schema\":\"\\\"null\\\"\"}")
+                .json()
+                .get("id")
+                .asInt();
+
         cluster.stop(leader);
 
         int other = leader % 3 + 1;
         awaitLeader(other);
         at(other).run("""
                 GET /schemas/ids/1 => {subject:'s1'}
-                POST /subjects/later/versions {$DOUBLE} => {id:501}
-                """);
+                POST /subjects/later/versions {$DOUBLE} => {id:%d}
+                """.formatted(last + 1));
     }
 }

@@ -371,6 +371,41 @@ final class SerializersTest {
     }
 
     @Test
+    void theLatestVersionMayUseAnEnumOfABuiltInFile() {
+        register(
+                "days-value",
+                SchemaType.PROTOBUF,
+                "syntax = 'proto3'; package google.protobuf; import 'google/type/dayofweek.proto'; message Duration { google.type.DayOfWeek day = 1; }");
+
+        byte[] written = writing(new ProtobufSerializer<>(), "use.latest.version", "true")
+                .serialize("days", Duration.newBuilder().setSeconds(2).build());
+
+        assertThat(reading(new ProtobufDeserializer<>()).deserialize("days", written))
+                .hasToString("day: 2\n");
+    }
+
+    @Test
+    void noNumberIsWrittenAsAnother() {
+        String at = "{'name':'at','type':{'type':'long','logicalType':'timestamp-%s'},'default':0},";
+        register("units-value", SchemaType.AVRO, avro(at.formatted("micros") + NAME));
+        register(
+                "spans-value",
+                SchemaType.PROTOBUF,
+                "syntax = 'proto3'; package google.protobuf; message Duration { sint64 seconds = 1; }");
+        GenericRecord large = order(NAME + "," + COUNT);
+        large.put("count", 3_000_000_000L);
+
+        assertThatThrownBy(() -> writing(new AvroSerializer<>()).serialize("large", large))
+                .hasMessageContaining("3000000000 is no int");
+        assertThatThrownBy(() -> writing(new AvroSerializer<>(), "use.latest.version", "true")
+                        .serialize("units", order(at.formatted("millis") + NAME)))
+                .hasMessageContaining("would be misread as a timestamp-micros");
+        assertThatThrownBy(() -> writing(new ProtobufSerializer<>(), "use.latest.version", "true")
+                        .serialize("spans", Duration.getDefaultInstance()))
+                .hasMessageContaining("would misread google.protobuf.Duration.seconds");
+    }
+
+    @Test
     void jsonMustSatisfyTheSchemaOfTheSettings() {
         Serializer<Order> writer =
                 writing(new JsonSchemaSerializer<>(), "json.schema", json("{'properties':{'count':{'minimum':1}}}"));

@@ -1,0 +1,102 @@
+package io.minikafka.it.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import io.minikafka.cli.terminal.Terminals;
+import io.minikafka.common.formats.WireFormat;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.util.Base64;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The commands do not give a record another meaning. */
+@Tag("slow")
+final class SchemaMeaningsTest extends CliTestBase {
+    private static int add(String subject, String name, String text) throws IOException {
+        String file = Files.writeString(folder.resolve(name), text).toString();
+        return ok(run("schemas", "add", subject, file, "--json"))
+                .json()
+                .get(0)
+                .get("id")
+                .asInt();
+    }
+
+    private static void produceBytes(String topic, byte[] value) {
+        produce(topic, "{\"value\":{\"base64\":\"" + Base64.getEncoder().encodeToString(value) + "\"}}\n", "--json");
+    }
+
+    @Test
+    void aPipeGetsAPrimitiveValueDecodedOnlyIfItsSchemaBelongsToTheTopic() throws IOException {
+        int id = add("blobs-value", "bytes.avsc", "\"bytes\"");
+        for (String topic : new String[] {"blobs", "counts"}) {
+            create(topic, 1);
+            produceBytes(topic, WireFormat.write(id, "abc".getBytes(UTF_8)));
+        }
+
+        assertThat(ok(run("consume", "counts")).out()).startsWith("\0").endsWith("abc\n");
+        assertThat(ok(run("consume", "blobs")).out()).isEqualTo("\"YWJj\"\n");
+        assertThat(ok(run("", PERSON, "consume", "counts")).out()).contains("\"YWJj\"");
+    }
+
+    @Test
+    void anExportOfTheEarlierReleaseKeepsItsIndexesAndProduceGetsANewId() {
+        String export =
+                "{\"subject\":\"events-value\",\"version\":1,\"id\":700,\"schemaType\":\"PROTOBUF\",\"schema\":\"syntax = 'proto3';"
+                        + " message Events { map<string, string> labels = 1; message Paid { bool paid = 1; } message Refunded { bool back = 1; } }\"}\n";
+        ok(run(export, Terminals.NONE, "schemas", "import", "-"));
+        create("events", 1);
+        produceBytes("events", WireFormat.write(700, new byte[] {4, 0, 2, 8, 1}));
+
+        Ran produced = run(
+                "{\"back\":true}\n", Terminals.NONE, "produce", "events", "--schema", "--message", "Events.Refunded");
+
+        assertThat(produced.status()).isZero();
+        assertThat(produced.err()).contains("the same schema is now version 2");
+        assertThat(ok(run("consume", "events")).out()).isEqualTo("{\"paid\":true}\n{\"back\":true}\n");
+        assertThat(ok(run("schemas", "export")).json())
+                .filteredOn(line -> line.path("subject").asText().equals("events-value"))
+                .extracting(line -> line.get("declaredIndexes").asBoolean())
+                .containsExactly(false, true);
+    }
+
+    @Test
+    void aSearchFailsAtARecordThatItCannotTest() {
+        create("deep", 1);
+        produce("deep", "[".repeat(200) + "\n{\"a\":1}\n");
+
+        Ran failed = run("consume", "deep", "--where", "value.a == 1");
+
+        assertThat(failed.status()).isEqualTo(1);
+        assertThat(failed.err()).contains("offset 0 of deep-0", "--skip-untestable");
+        assertThat(ok(run("consume", "deep", "--where", "value.a == 1", "--skip-untestable"))
+                        .out())
+                .isEqualTo("{\"a\":1}\n");
+    }
+
+    @Test
+    void anImportLeavesOutAContextOnlyOnRequest() throws IOException {
+        HttpServer other = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        other.createContext("/", exchange -> {
+            try (exchange) {
+                exchange.sendResponseHeaders(exchange.getRequestURI().getPath().equals("/subjects") ? 200 : 404, 0);
+                exchange.getResponseBody().write("[\":.team:a\"]".getBytes(UTF_8));
+            }
+        });
+        other.start();
+        try {
+            String url = "http://127.0.0.1:" + other.getAddress().getPort();
+
+            assertFails(run("schemas", "import", "--from", url), 1, "schemas import: subject :.team:a is in a context");
+            Ran skipped = run("schemas", "import", "--from", url, "--skip-contexts");
+            assertThat(skipped.status()).isZero();
+            assertThat(skipped.err()).contains("skipping :.team:a");
+        } finally {
+            other.stop(0);
+        }
+    }
+}
