@@ -24,7 +24,7 @@
             RequestHeader,ConsumerProtocolSubscription,ConsumerProtocolAssignment
         </wire.messages>
         <!-- The keys of the APIs that the broker calls at the source of a mirror. -->
-        <wire.client.apis>1,2,3,9,16,17,18,29,32,36</wire.client.apis>
+        <wire.client.apis>1,2,3,9,16,17,18,23,29,32,36,74,90</wire.client.apis>
     </properties>
 
     <dependencies>

@@ -115,6 +115,10 @@ public final class WireWriter {
         }
     }
 
+    public void int8s(String field, byte[] values, boolean flexible, boolean nullable) {
+        bytes(field, values, flexible, nullable);
+    }
+
     public void int32s(String field, int[] values, boolean flexible, boolean nullable) {
         length(values == null ? nullLength(field, nullable) : values.length, flexible);
         if (values != null) {
