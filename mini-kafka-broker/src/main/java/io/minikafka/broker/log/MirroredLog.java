@@ -26,6 +26,8 @@ public final class MirroredLog {
     private final FlushScheduler scheduler;
     private final LogTrim trim;
     private final int leaderEpoch;
+    private long appendedFrom = Long.MAX_VALUE; // all later batches came through this object
+    private boolean hasAppendedProducerId;
 
     interface Change<E extends Exception> {
         void run() throws E;
@@ -45,6 +47,7 @@ public final class MirroredLog {
         int records = 0;
         for (RecordBatch batch : RecordBatches.in(batches)) {
             batch.assign(batch.baseOffset(), leaderEpoch);
+            hasAppendedProducerId |= batch.hasProducerId();
             if (!batch.isControl()) {
                 records += batch.recordCount();
             } else if (batch.recordCount() > 0 && batch.isCrcValid()) {
@@ -52,6 +55,7 @@ public final class MirroredLog {
             }
         }
         ReplicaBatches checked = check(batches);
+        appendedFrom = Math.min(appendedFrom, checked.startOffset());
         if (checked.endOffset() - checked.startOffset() <= Integer.MAX_VALUE) {
             append(checked);
         } else {
@@ -155,8 +159,8 @@ public final class MirroredLog {
     }
 
     /**
-     * Aborts the open transactions, and with {@code reset} appends a producer reset, unless the log ends with one or has nothing
-     * to forget. Completes when all of the log is on the disk.
+     * Aborts the open transactions, and with {@code reset} appends a producer reset, unless the log ends with one or has no
+     * producer ids. Completes when all of the log is on the disk.
      */
     public CompletableFuture<Void> seal(boolean reset) {
         for (ActiveProducer producer : log.transactions().producers()) {
@@ -180,6 +184,35 @@ public final class MirroredLog {
     /** A replica may find producers in the batches that this log has forgotten by now. */
     private boolean mayKnowProducers() {
         return !log.transactions().producers().isEmpty()
-                || lastBatch().filter(last -> !ProducerStates.isReset(last)).isPresent();
+                || (lastBatch().filter(last -> !ProducerStates.isReset(last)).isPresent()
+                        && (hasAppendedProducerId || hasEarlierProducerId()));
+    }
+
+    /** Reads the headers of the batches that were in the log before this object appended any. */
+    private boolean hasEarlierProducerId() {
+        LogView view = log.view();
+        try {
+            for (int index = view.segmentCount() - 1; index >= 0; index--) {
+                Segment segment = view.segment(index);
+                int bytes = view.bytesOf(index);
+                if (segment.baseOffset() < appendedFrom && segment.whileUsed(() -> hasProducerId(segment, bytes))) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (IOException e) {
+            throw PartitionLog.storageError("searching " + partition + " for producer ids", e);
+        }
+    }
+
+    /** A damaged segment may have one, too. */
+    private static boolean hasProducerId(Segment segment, int bytes) throws IOException {
+        BatchWalker walker = new BatchWalker(segment.channel(), 0, bytes, BatchWalker.FAR_BYTES);
+        while (walker.advance()) {
+            if (walker.producerId() != RecordBatch.NO_PRODUCER_ID) {
+                return true;
+            }
+        }
+        return !walker.atLimit();
     }
 }

@@ -269,6 +269,31 @@ final class MirroredLogTest {
         assertThat(committed()).isEmpty();
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void aLogWithoutProducerIdsGetsNoReset(Stop how) throws IOException {
+        mirror().append(together(at(0, "a"), at(1, "b".repeat(9_000))));
+        mirror().append(at(2, "c"));
+        stop(how);
+
+        seal(true);
+
+        assertThat(test.log.logEndOffset()).isEqualTo(3);
+    }
+
+    @Test
+    void producerIdsThatTheLogHasForgottenGetAResetToo() throws IOException {
+        mirror().append(at(0, Batches.batch(6, (short) 0, 0, 5, "theirs")));
+        test.clock.advanceMs(2 * test.producerIdExpiration.toMillis());
+        mirror().append(at(1, "in the next segment"));
+        test.log.flush();
+        assertThat(test.log.transactions().producers()).isEmpty();
+
+        seal(true);
+
+        assertThat(test.log.logEndOffset()).isEqualTo(3);
+    }
+
     @Test
     void aMirrorOfAPromotedMirrorForgetsTheProducersToo() throws IOException {
         mirror().append(together(at(0, Batches.batch(6, (short) 0, 0, 5, "theirs")), marker(1, 7, 9, true)));
