@@ -3,7 +3,9 @@ package io.minikafka.broker;
 import io.minikafka.broker.coordinator.NotYetException;
 import io.minikafka.broker.group.LiveSettings;
 import io.minikafka.broker.metadata.MetadataFormat;
+import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataStore;
+import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.topic.GroupSettings;
 import io.minikafka.broker.topic.ShareSettings;
 import java.util.OptionalInt;
@@ -25,6 +27,13 @@ record MetadataGroupSettings(MetadataStore metadata, GroupSettings settings, int
     public ShareMembership share(String groupId) {
         ShareSettings share = settings.share(groupId);
         return new ShareMembership(share.sessionTimeoutMs(), share.heartbeatIntervalMs(), maxShareMembers);
+    }
+
+    @Override
+    public boolean isMirrored(String topic) {
+        MetadataImage image = metadata.image();
+        return !image.mirrors().isEmpty()
+                && image.topic(topic).flatMap(TopicImage::mirror).isPresent();
     }
 
     @Override

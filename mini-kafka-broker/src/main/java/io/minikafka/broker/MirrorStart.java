@@ -5,6 +5,7 @@ import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metrics.MirrorMetrics;
 import io.minikafka.broker.mirror.AclCopy;
 import io.minikafka.broker.mirror.Copier;
+import io.minikafka.broker.mirror.GroupConfigCopy;
 import io.minikafka.broker.mirror.MirrorParts;
 import io.minikafka.broker.mirror.Mirrors;
 import io.minikafka.broker.mirror.OwnCluster;
@@ -12,12 +13,15 @@ import io.minikafka.broker.mirror.SchemaCopy;
 import io.minikafka.broker.mirror.TopicCopy;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Handler;
+import io.minikafka.broker.topic.GroupChanges;
+import io.minikafka.broker.topic.GroupSettings;
 import io.minikafka.broker.topic.TopicChanges;
 import io.minikafka.broker.topic.TopicDefaults;
 import io.minikafka.common.api.AlterMirror;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.CreateMirror;
 import io.minikafka.common.api.DescribeMirrors;
+import io.minikafka.common.api.MirrorOffsets;
 import io.minikafka.common.client.ClientThread;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -55,7 +59,11 @@ final class MirrorStart {
     void serve(EventExecutor metadataThread) {
         context.teardown.onClose("mirrors", this::close);
         context.dispatcher.withOnDemand(
-                () -> this::addHandlers, ApiMethod.CREATE_MIRROR, ApiMethod.DESCRIBE_MIRRORS, ApiMethod.ALTER_MIRROR);
+                () -> this::addHandlers,
+                ApiMethod.CREATE_MIRROR,
+                ApiMethod.DESCRIBE_MIRRORS,
+                ApiMethod.ALTER_MIRROR,
+                ApiMethod.MIRROR_OFFSETS);
         metadata.onChange((before, after) -> apply(after));
         if (!metadata.image().mirrors().isEmpty()) {
             metadataThread.execute(() -> apply(metadata.image()));
@@ -74,7 +82,10 @@ final class MirrorStart {
                 exchange.replyWith(mirrors().describe(request));
             }
         };
+        Handler<MirrorOffsets.Request, MirrorOffsets.Result> offsets =
+                (request, exchange) -> exchange.replyWith(mirrors().offsets(request));
         dispatcher
+                .with(ApiMethod.MIRROR_OFFSETS, offsets)
                 .with(ApiMethod.CREATE_MIRROR, create)
                 .with(ApiMethod.ALTER_MIRROR, alter)
                 .with(ApiMethod.DESCRIBE_MIRRORS, describe);
@@ -132,8 +143,12 @@ final class MirrorStart {
                             own,
                             copier,
                             new TopicCopy(own, state.topics(), local.changes(), local.defaults()),
+                            new GroupConfigCopy(
+                                    own,
+                                    new GroupChanges(metadata, context.config.settings()),
+                                    new GroupSettings(metadata, context.config.settings())),
                             new SchemaCopy(local.schemas()::leader),
-                            new AclCopy(context.config.security().hasAcls(), metadata),
+                            new AclCopy(context.config.security().hasAcls(), own),
                             context.clock),
                     local.clusterId());
         }

@@ -15,7 +15,7 @@ import { link } from '../router.js';
  *
  * @typedef {{name: string, state: string, partitions: number, lagRecords?: number, lagMs?: number, lastError?: string}} Topic
  * @typedef {{name: string, source: string, state: string, waitingFor?: string, lastError?: string, warnings?: string[],
- *   lastContactMs?: number, offsetsCopiedMs?: number, topics?: Topic[]}} Mirror
+ *   obstacles?: string[], missing?: string[], lastContactMs?: number, offsetsCopiedMs?: number, topics?: Topic[]}} Mirror
  */
 
 const DESCRIBE = { method: 'describeMirrors', params: {} };
@@ -99,13 +99,14 @@ function mirrorPage({ root, path: [name], signal, title }) {
     const facts = h('p', { id: 'facts', class: 'note' });
     const problems = h('div', { id: 'problems' });
     const all = panel('Topics', { calls: () => DESCRIBE }, facts, problems, topics.root);
+    let wouldMiss = /** @type {string[]} */ ([]);
     const outcome = h('div', { id: 'outcome' }); // of the last order
     const order = (/** @type {string} */ action) => () => call('alterMirror', { name, action })
         .then(() => fill(outcome), (e) => fill(outcome, errorBox(e))).then(() => again());
     const pause = h('button', { type: 'button', id: 'pause', hidden: true, onclick: order('PAUSE') }, 'Pause');
     const resume = h('button', { type: 'button', id: 'resume', hidden: true, onclick: order('RESUME') }, 'Resume');
     const promote = h('button', {
-        type: 'button', id: 'promote', class: 'primary', hidden: true, onclick: () => promoteDialog(name, (warnings) => {
+        type: 'button', id: 'promote', class: 'primary', hidden: true, onclick: () => promoteDialog(name, wouldMiss, (warnings) => {
             fill(outcome, warnings.map((text) => remark('warn', 'warning', text)));
             again();
         }),
@@ -126,27 +127,35 @@ function mirrorPage({ root, path: [name], signal, title }) {
         if (!mirror) throw new Error(`There is no mirror ${name}.`);
         all.works();
         setText(facts, factsOf(mirror));
-        const { lastError, waitingFor, warnings = [] } = mirror;
-        const now = JSON.stringify([lastError, waitingFor, warnings]);
+        const { lastError, waitingFor, warnings = [], obstacles = [], missing = [] } = mirror;
+        const left = promote.hidden ? missing : [];
+        wouldMiss = missing;
+        if (left.length > 0) fill(outcome); // this list replaces the one in the response
+        const now = JSON.stringify([lastError, waitingFor, warnings, obstacles, left]);
         if (now === shown) return; // or a selection in them would be lost
         shown = now;
         fill(problems, Boolean(lastError) && h('p', { class: 'error' }, lastError),
-            Boolean(waitingFor) && remark('set', 'waits for', waitingFor ?? ''), warnings.map((text) => remark('warn', 'warning', text)));
+            Boolean(waitingFor) && remark('set', 'waits for', waitingFor ?? ''),
+            warnings.map((text) => obstacles.includes(text) ? remark('bad', 'obstacle', text) : remark('warn', 'warning', text)),
+            left.map((text) => remark('warn', 'left behind', text)));
     }, { everyMs: 1000, signal, onError: all.fail });
 }
 
 /**
  * @param {string} name
+ * @param {string[]} missing what stays behind with force
  * @param {(warnings: string[]) => void} done
  */
-function promoteDialog(name, done) {
-    const force = h('input', { type: 'checkbox', name: 'force' });
+function promoteDialog(name, missing, done) {
+    const left = h('ul', { id: 'missing', hidden: true }, missing.map((text) => h('li', {}, text)));
+    const force = h('input', { type: 'checkbox', name: 'force', onchange: () => { left.hidden = !force.checked; } });
     formDialog({
         title: `Promote ${name}`,
         fields: [
-            h('p', {}, 'Stop the producers and consumers at the source first. When nothing is behind, the copying ends for good, '
-                + 'open transactions are aborted, and the topics can be written here.'),
+            h('p', {}, 'Stop the producers and consumers at the source first. When nothing would stay behind, the copying ends for good, '
+                + 'and the topics can be written here.'),
             h('label', { class: 'check' }, force, 'Do not wait for the source: what is not copied yet will be missing'),
+            left,
         ],
         submit: 'Promote',
         danger: true,

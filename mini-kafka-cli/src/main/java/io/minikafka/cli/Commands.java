@@ -34,6 +34,7 @@ import io.minikafka.cli.groups.GroupsResetOffsets;
 import io.minikafka.cli.groups.QueuesReset;
 import io.minikafka.cli.mirror.MirrorCommand;
 import io.minikafka.cli.mirror.MirrorCreate;
+import io.minikafka.cli.mirror.MirrorPromote;
 import io.minikafka.cli.perf.PerfCommand;
 import io.minikafka.cli.perf.PerfConsume;
 import io.minikafka.cli.perf.PerfLatency;
@@ -186,6 +187,7 @@ final class Commands {
                 CommandLine mirror =
                         new CommandLine(new MirrorCommand(streams)).addSubcommand(new MirrorCreate(streams));
                 mirror.getCommandSpec().addMethodSubcommands(); // after create, which comes first in the help
+                mirror.addSubcommand(new MirrorPromote(streams));
                 yield mirror;
             }
             case "configs" ->

@@ -6,134 +6,16 @@ import static io.minikafka.it.BrokerTestBase.latestOffset;
 import static io.minikafka.it.BrokerTestBase.produceJson;
 import static io.minikafka.it.BrokerTestBase.values;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.minikafka.broker.Broker;
 import io.minikafka.broker.TestCluster;
-import io.minikafka.doubles.RawClient;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import org.awaitility.core.ThrowingRunnable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What the broker that steers does with topics, configs and offsets, and how a mirror ends. The source is one of ours. */
-@Timeout(120)
-final class MirrorSteeringTest {
-    private static final String SMALL = "offsets.topic.num.partitions=1";
-    private static final String ORDERS = "topic:'orders',partition:0";
-
-    @TempDir
-    private Path folder;
-
-    private Broker source;
-    private Broker target;
-    private RawClient there;
-    private RawClient here;
-
-    @BeforeEach
-    void start() throws IOException {
-        source = TestBroker.start(folder.resolve("source"), SMALL, "log.retention.ms=999999999");
-        there = connect(source);
-        startTarget();
-        createTopic(there, "orders", 1, "{'max.message.bytes':'5000','flush.ms':'10'}");
-        for (String value : List.of("a", "b", "c")) {
-            produceJson(there, "orders", 0, value);
-        }
-    }
-
-    private void startTarget() throws IOException {
-        target = TestBroker.start(folder.resolve("target"), SMALL);
-        here = connect(target);
-    }
-
-    private static RawClient connect(Broker broker) throws IOException {
-        RawClient client = new RawClient(broker.address());
-        BrokerTestBase.awaitGroups(client);
-        return client;
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        here.close();
-        there.close();
-        target.close();
-        source.close();
-    }
-
-    private RawClient.Answer create(String name, Broker from, String more) throws IOException {
-        return here.call(
-                "createMirror",
-                "{name:'" + name + "',source:'127.0.0.1:" + from.address().getPort() + "'" + more + "}");
-    }
-
-    private JsonNode create() throws IOException {
-        return create("move", source, "").result();
-    }
-
-    private JsonNode alter(String action, String more) throws IOException {
-        return here.call("alterMirror", "{name:'move',action:'" + action + "'" + more + "}")
-                .result();
-    }
-
-    private JsonNode mirror() throws IOException {
-        return here.call("describeMirrors", "{}").result().at("/mirrors/0");
-    }
-
-    private void eventually(ThrowingRunnable assertion) {
-        await().atMost(Duration.ofSeconds(40)).pollInSameThread().untilAsserted(assertion);
-    }
-
-    private void awaitMirror(String field, String part) {
-        eventually(() ->
-                assertThat(mirror().at(field).toString()).as("%s", mirror()).contains(part));
-    }
-
-    private void awaitOrders() {
-        awaitMirror("/topics", "\"name\":\"orders\",\"state\":\"COPYING\",\"partitions\":1,\"lagRecords\":0");
-    }
-
-    /** Begins a round now. */
-    private void nudge() throws IOException {
-        alter("pause", "");
-        alter("resume", "");
-    }
-
-    private static void commit(RawClient client, String group, long offset) throws IOException {
-        String params = "{groupId:'" + group + "',partitions:[{" + ORDERS + ",offset:" + offset
-                + ",leaderEpoch:7,metadata:'m'}]}";
-        assertThat(client.call("offsetCommit", params).result().toString()).doesNotContain("error");
-    }
-
-    private JsonNode committed(String group) throws IOException {
-        return here.call("offsetFetch", "{groupId:'" + group + "',partitions:[{" + ORDERS + "}]}")
-                .result()
-                .at("/partitions/0");
-    }
-
-    private void awaitOffset(String group, long offset) {
-        eventually(() -> assertThat(committed(group).path("offset").asLong(-1)).isEqualTo(offset));
-    }
-
-    private String config(String name) throws IOException {
-        return here.call("describeConfigs", "{topics:['orders']}").result().findParents("value").stream()
-                .filter(config -> config.path("name").asText().equals(name))
-                .map(config -> config.get("value").asText())
-                .findAny()
-                .orElse("");
-    }
-
-    private static String error(RawClient.Answer answer) {
-        return answer.envelope().path("error").toString();
-    }
-
+final class MirrorSteeringTest extends MirrorTestBase {
     @Test
     void aPromotionCopiesTheLastRecordsAndOffsetsAndMakesTheTopicsWritable() throws IOException {
         assertThat(create().get("topics").toString()).isEqualTo("[\"orders\"]");
@@ -182,7 +64,8 @@ final class MirrorSteeringTest {
         awaitMirror("/topics", "\"name\":\"fresh\",\"state\":\"COPYING\"");
         awaitMirror("/topics", "\"name\":\"orders\",\"state\":\"COPYING\",\"partitions\":2");
         awaitMirror("/topics", "\"name\":\"old\",\"state\":\"DELETED_AT_SOURCE\"");
-        assertThat(mirror().get("topics").findValuesAsText("name")).containsExactly("fresh", "old", "orders");
+        assertThat(mirror().get("topics").findValuesAsText("name"))
+                .containsExactly("__private", "fresh", "old", "orders");
         alter("promote", "");
         awaitMirror("/state", "PROMOTED");
     }
@@ -243,8 +126,7 @@ final class MirrorSteeringTest {
         awaitOffset("active", -1);
         assertThat(mirror().get("offsetsCopiedMs").asLong()).isPositive();
         long written = latestOffset(here, "__consumer_offsets", 0);
-        alter("promote", "");
-        awaitMirror("/state", "PROMOTED");
+        awaitRound();
         assertThat(latestOffset(here, "__consumer_offsets", 0))
                 .as("nothing changed, so nothing is written")
                 .isEqualTo(written);
@@ -346,10 +228,17 @@ final class MirrorSteeringTest {
             awaitOrders();
             awaitMirror("/topics", "\"name\":\"empty\",\"state\":\"COPYING\"");
 
+            for (String group : List.of("a", "b", "c", "deleted")) {
+                commit(there, group, 3);
+            }
+            awaitRound();
+
+            alter("pause", "");
             cluster.stop(1);
             for (String group : List.of("a", "b", "c")) {
                 commit(there, group, 2);
             }
+            deleteGroup(there, "deleted");
             alter("promote", "");
             awaitMirror("/state", "PROMOTED");
 
@@ -360,30 +249,11 @@ final class MirrorSteeringTest {
                                 .asLong())
                         .isEqualTo(2);
             }
+            assertThat(here.call("offsetFetch", "{forward:true,groupId:'deleted'}")
+                            .result()
+                            .get("partitions"))
+                    .isEmpty();
             produceJson(here, "orders", 0, "d");
-            assertThat(warningsAboutALogin())
-                    .contains("this cluster has no logins", "shows no group")
-                    .doesNotContain("hunter2");
-        }
-    }
-
-    private String warningsAboutALogin() throws IOException {
-        try (Broker locked = TestBroker.start(
-                        folder.resolve("locked"), SMALL, "authentication=required", "admin.password=hunter2hunter2");
-                RawClient admin = new RawClient(locked.address())) {
-            admin.call("authenticate", "{user:'admin',password:'hunter2hunter2'}")
-                    .result();
-            createTopic(admin, "payments", 1);
-            String login =
-                    "org.apache.kafka.common.security.plain.PlainLoginModule required username=admin password=hunter2hunter2;";
-            return create(
-                            "locked",
-                            locked,
-                            ",sourceConfig:{'security.protocol':'SASL_PLAINTEXT','sasl.mechanism':'PLAIN','sasl.jaas.config':'"
-                                    + login + "'}")
-                    .result()
-                    .get("warnings")
-                    .toString();
         }
     }
 }

@@ -162,6 +162,7 @@ public final class Forwarder implements Forwarding {
                     ENCODE_RECORDS,
                     CREATE_MIRROR,
                     DESCRIBE_MIRRORS,
+                    MIRROR_OFFSETS,
                     ALTER_MIRROR -> Optional.empty();
         };
     }

@@ -8,13 +8,14 @@ package io.minikafka.broker.group;
  * @param leaderEpoch of the last record that was read; -1 if the client did not say
  * @param metadata any text of the application
  */
-record CommittedOffset(String topicId, long offset, int leaderEpoch, String metadata, long commitTimeMs) {
+record CommittedOffset(
+        String topicId, long offset, int leaderEpoch, String metadata, long commitTimeMs, OffsetOrigin origin) {
     /** The epoch of the record before that offset is not known. */
     CommittedOffset movedTo(long newOffset) {
-        return new CommittedOffset(topicId, newOffset, -1, metadata, commitTimeMs);
+        return new CommittedOffset(topicId, newOffset, -1, metadata, commitTimeMs, origin);
     }
 
     CommittedOffset at(long timeMs) {
-        return new CommittedOffset(topicId, offset, leaderEpoch, metadata, timeMs);
+        return new CommittedOffset(topicId, offset, leaderEpoch, metadata, timeMs, origin);
     }
 }

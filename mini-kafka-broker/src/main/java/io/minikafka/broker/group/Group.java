@@ -79,6 +79,10 @@ final class Group {
         return id;
     }
 
+    GroupContext context() {
+        return context;
+    }
+
     Members members() {
         return members;
     }
@@ -181,7 +185,11 @@ final class Group {
     }
 
     OffsetCommit.Result commit(OffsetCommit.Request request) {
-        OffsetCommit.Result result = offsets.commit(request, members, journal.first());
+        return commit(request, OffsetOrigin.LOCAL);
+    }
+
+    OffsetCommit.Result commit(OffsetCommit.Request request, OffsetOrigin origin) {
+        OffsetCommit.Result result = offsets.commit(request, members, journal.first(), origin);
         if (offsets.size() > 0) {
             journal.committed();
         }

@@ -104,7 +104,8 @@ final class GroupLoader {
                 in.int64("offset"),
                 in.int32("leaderEpoch", -1, Integer.MAX_VALUE, -1),
                 in.string("metadata", ""),
-                commitTimeMs);
+                commitTimeMs,
+                in.has("origin") ? in.oneOf("origin", OffsetOrigin.class) : OffsetOrigin.UNKNOWN);
     }
 
     /** The id of the topic that had the name at that time, as far as is known. -1 is before every known time. */

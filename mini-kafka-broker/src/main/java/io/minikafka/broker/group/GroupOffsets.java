@@ -136,10 +136,13 @@ final class GroupOffsets {
      * Commits all offsets that pass the checks, or none if they cannot be written.
      *
      * @param first records that have to be there with the first commit
+     * @param origin is stored only for mirrored topics
      */
-    OffsetCommit.Result commit(OffsetCommit.Request request, Members members, List<StateRecord> first) {
+    OffsetCommit.Result commit(
+            OffsetCommit.Request request, Members members, List<StateRecord> first, OffsetOrigin origin) {
         return commit(
                 request,
+                origin,
                 members,
                 element -> members.checkCommit(request, element),
                 first,
@@ -164,6 +167,7 @@ final class GroupOffsets {
         boolean isAnonymous = request.memberId.isEmpty() && request.memberEpoch < 0 && request.instanceId.isEmpty();
         OffsetCommit.Result result = commit(
                 request,
+                OffsetOrigin.LOCAL,
                 members,
                 element -> isAnonymous ? Optional.empty() : members.checkCommit(request, element),
                 first,
@@ -245,6 +249,7 @@ final class GroupOffsets {
 
     private OffsetCommit.Result commit(
             OffsetCommit.Request request,
+            OffsetOrigin origin,
             Members members,
             Function<OffsetCommit.Partition, Optional<String>> memberCheck,
             List<StateRecord> first,
@@ -260,8 +265,14 @@ final class GroupOffsets {
             try {
                 String topicId = checkedTopicId(element, memberCheck.apply(element));
                 checkValues(element);
-                CommittedOffset committed =
-                        new CommittedOffset(topicId, element.offset, element.leaderEpoch, element.metadata, now);
+                boolean isMirrored = context.config().live().isMirrored(element.partition.topic());
+                CommittedOffset committed = new CommittedOffset(
+                        topicId,
+                        element.offset,
+                        element.leaderEpoch,
+                        element.metadata,
+                        now,
+                        isMirrored ? origin : OffsetOrigin.UNKNOWN);
                 CommittedOffset before = accepted.getOrDefault(element.partition, known.get(element.partition));
                 long grown =
                         newBytes + GroupMemory.bytesOf(committed) - (before == null ? 0 : GroupMemory.bytesOf(before));

@@ -181,6 +181,24 @@ final class GroupQueues {
         changes.keySet().forEach(queue -> queue.report = Optional.empty());
     }
 
+    /** Takes the positions of a mirror's source. */
+    void copy(Map<TopicIdPartition, Position> positions, String host) {
+        Map<GroupQueue, StoredQueue.Change> changes = new LinkedHashMap<>();
+        positions.forEach((id, position) -> {
+            GroupQueue queue = findOrAdd(id, host);
+            changes.put(queue, queue.state.copy(position));
+        });
+        store(changes);
+    }
+
+    /** The partitions of existing topics in which the group has begun. */
+    List<GroupQueue> begun() {
+        return queues.values().stream()
+                .filter(queue -> queue.existsIn(topics.get())
+                        && queue.state.head().position().hasBegun())
+                .toList();
+    }
+
     private void store(Map<GroupQueue, StoredQueue.Change> changes) {
         List<StateRecord> records = new ArrayList<>();
         changes.forEach((queue, change) -> QueueRecords.addChange(groupId, queue, change, records));

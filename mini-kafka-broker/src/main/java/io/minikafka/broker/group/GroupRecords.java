@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -52,6 +53,9 @@ final class GroupRecords {
         out.writeStringField("metadata", committed.metadata());
         out.writeNumberField("commitTimeMs", committed.commitTimeMs());
         writeTopicId(out, committed.topicId());
+        if (committed.origin() != OffsetOrigin.UNKNOWN) {
+            out.writeStringField("origin", committed.origin().name().toLowerCase(Locale.ROOT));
+        }
     }
 
     /** An offset that the producer's transaction commits when it ends. */

@@ -23,6 +23,11 @@ public interface LiveSettings {
         return new ShareMembership(45_000, 5_000, 1_000);
     }
 
+    /** Whether a mirror copies the topic. */
+    default boolean isMirrored(String topic) {
+        return false;
+    }
+
     /** Throws UNSUPPORTED_VERSION while a broker that knows no share groups could become their coordinator */
     default void requireShareGroups() {}
 }

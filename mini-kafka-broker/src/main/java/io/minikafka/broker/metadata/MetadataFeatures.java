@@ -26,8 +26,8 @@ public final class MetadataFeatures {
         if (!image.groupConfigs().isEmpty()) {
             features.add(FolderFeature.GROUP_CONFIGS);
         }
-        if (!image.mirrors().isEmpty()) {
-            features.add(FolderFeature.MIRRORS);
+        for (MirrorImage mirror : image.mirrors().values()) {
+            add(mirror, features);
         }
         for (BrokerImage broker : image.brokers().values()) {
             add(broker, features);
@@ -54,8 +54,8 @@ public final class MetadataFeatures {
                 features.add(FolderFeature.BROKER_CONFIGS);
             } else if (change instanceof MetadataChange.PutGroupConfigs) {
                 features.add(FolderFeature.GROUP_CONFIGS);
-            } else if (change instanceof MetadataChange.PutMirror) {
-                features.add(FolderFeature.MIRRORS);
+            } else if (change instanceof MetadataChange.PutMirror put) {
+                add(put.mirror(), features);
             } else if (change instanceof MetadataChange.PutFormat put) {
                 addFormat(put.format(), features);
             }
@@ -121,10 +121,20 @@ public final class MetadataFeatures {
         }
     }
 
+    private static void add(MirrorImage mirror, Set<FolderFeature> features) {
+        features.add(FolderFeature.MIRRORS);
+        if (!mirror.history().equals(MirrorHistory.EMPTY)) {
+            features.add(FolderFeature.MIRROR_HISTORY);
+        }
+    }
+
     /** The topic of the transaction coordinator exists before the first transaction begins. */
     private static void add(TopicImage topic, Set<FolderFeature> features) {
         if (topic.name().equals(TopicNames.TRANSACTION_STATE)) {
             features.add(FolderFeature.TRANSACTIONS);
+        }
+        if (topic.mirror().isPresent() && !topic.mirror().get().progress().isEmpty()) {
+            features.add(FolderFeature.MIRROR_HISTORY);
         }
         if (topic.keepsSchemas()) {
             features.add(FolderFeature.SCHEMAS);

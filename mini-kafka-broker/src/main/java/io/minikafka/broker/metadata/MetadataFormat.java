@@ -44,6 +44,9 @@ public final class MetadataFormat {
     /** The metadata has the highest format in use, and the controller knows {@link MetadataCommand.UseFormat}. */
     public static final int STORED_FORMAT = 9;
 
+    /** Mirrors store their {@link MirrorHistory} and the progress of partitions, and leaders report all that a promotion checks. */
+    public static final int MIRROR_HISTORY = 9;
+
     public static final int NEWEST = STORED_FORMAT;
 
     /** For each format of a data folder, from 1 on: the format that a broker needs for whatever such a folder may have. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
@@ -171,6 +172,40 @@ public sealed interface MirrorCommand extends MetadataCommand {
         }
     }
 
+    /** Replaces the fingerprints of what a mirror has copied. */
+    record Remember(String mirror, MirrorHistory.Kind kind, Set<Long> fingerprints) implements MirrorCommand {
+        @Override
+        public int format() {
+            return MetadataFormat.MIRROR_HISTORY;
+        }
+
+        @Override
+        public MetadataImage applyTo(MetadataImage image) {
+            MirrorImage now = image.openMirror(mirror);
+            return image.with(now.with(now.history().withCopied(kind, fingerprints)));
+        }
+    }
+
+    /**
+     * Adds to the list of what a mirror that has ended leaves behind.
+     *
+     * @param createdMs of that mirror; a later one of this name is left alone
+     */
+    record Leave(String mirror, long createdMs, List<String> sentences) implements MirrorCommand {
+        @Override
+        public int format() {
+            return MetadataFormat.MIRROR_HISTORY;
+        }
+
+        @Override
+        public MetadataImage applyTo(MetadataImage image) {
+            MirrorImage now = image.mirrors().get(mirror);
+            return now == null || now.createdMs() != createdMs
+                    ? image
+                    : image.with(now.with(now.history().withLeft(sentences)));
+        }
+    }
+
     /** Removes a mirror that is PROMOTED. */
     record Remove(String mirror) implements MirrorCommand {
         @Override
@@ -226,7 +261,8 @@ public sealed interface MirrorCommand extends MetadataCommand {
         @Override
         public TopicImage applyTo(TopicImage topic) {
             TopicMirror now = mirrorOf(topic);
-            return topic.withMirror(Optional.of(new TopicMirror(mirror, now.sourceTopicId(), true, now.stopped())));
+            return topic.withMirror(
+                    Optional.of(new TopicMirror(mirror, now.sourceTopicId(), true, now.stopped(), now.progress())));
         }
     }
 
@@ -260,6 +296,24 @@ public sealed interface MirrorCommand extends MetadataCommand {
         }
     }
 
+    /** Stores the progress of partitions. It takes nothing back. */
+    record Advance(String mirror, String name, String topicId, Map<Integer, TopicMirror.Progress> progress)
+            implements OfTopic {
+        @Override
+        public int format() {
+            return MetadataFormat.MIRROR_HISTORY;
+        }
+
+        @Override
+        public TopicImage applyTo(TopicImage topic) {
+            TopicMirror now = mirrorOf(topic);
+            Map<Integer, TopicMirror.Progress> all = new TreeMap<>(now.progress());
+            progress.forEach((partition, next) -> all.merge(partition, next, TopicMirror.Progress::max));
+            return topic.withMirror(
+                    Optional.of(new TopicMirror(mirror, now.sourceTopicId(), now.confirmed(), now.stopped(), all)));
+        }
+    }
+
     /** Stops the copying of partitions for good. One that is stopped already keeps its first reason. */
     record Stop(String mirror, String name, String topicId, Map<Integer, String> reasons) implements OfTopic {
         /** A topic has to fit into one entry of the metadata log. */
@@ -277,8 +331,8 @@ public sealed interface MirrorCommand extends MetadataCommand {
                             stopped.size() < MAX_REASONS
                                     ? reason.substring(0, Math.min(reason.length(), MAX_REASON_CHARS))
                                     : "see the other partitions"));
-            return topic.withMirror(
-                    Optional.of(new TopicMirror(mirror, now.sourceTopicId(), now.confirmed(), stopped)));
+            return topic.withMirror(Optional.of(
+                    new TopicMirror(mirror, now.sourceTopicId(), now.confirmed(), stopped, now.progress())));
         }
     }
 }

@@ -32,11 +32,22 @@ public record MirrorImage(
         boolean deleteWhenDone,
         boolean sharesProducerIds,
         long createdMs,
-        long changedMs) {
+        long changedMs,
+        MirrorHistory history) {
     static final int MAX_CHARS = 256 << 10;
 
     public MirrorImage {
         sourceConfig = state == MirrorState.PROMOTED ? Map.of() : Map.copyOf(sourceConfig);
+        history = state == MirrorState.PROMOTED ? new MirrorHistory(Map.of(), history.left()) : history;
+    }
+
+    /** Whether the two differ at most in their history, which the mirror writes itself. */
+    public boolean hasSameOrders(MirrorImage other) {
+        return with(MirrorHistory.EMPTY).equals(other.with(MirrorHistory.EMPTY));
+    }
+
+    MirrorImage with(MirrorHistory next) {
+        return with(sourceConfig, bytesPerSecond, sharesProducerIds, next);
     }
 
     MirrorImage withSourceConfig(Map<String, String> config) {
@@ -44,6 +55,10 @@ public record MirrorImage(
     }
 
     MirrorImage with(Map<String, String> config, long rate, boolean sharesIds) {
+        return with(config, rate, sharesIds, history);
+    }
+
+    private MirrorImage with(Map<String, String> config, long rate, boolean sharesIds, MirrorHistory next) {
         return new MirrorImage(
                 name,
                 source,
@@ -59,7 +74,8 @@ public record MirrorImage(
                 deleteWhenDone,
                 sharesIds,
                 createdMs,
-                changedMs);
+                changedMs,
+                next);
     }
 
     MirrorImage in(MirrorState next, boolean force, boolean delete, long nowMs) {
@@ -78,7 +94,8 @@ public record MirrorImage(
                 delete,
                 sharesProducerIds,
                 createdMs,
-                Math.max(nowMs, changedMs + 1));
+                Math.max(nowMs, changedMs + 1),
+                history);
     }
 
     @Override

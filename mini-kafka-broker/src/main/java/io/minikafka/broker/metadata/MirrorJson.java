@@ -5,10 +5,15 @@ import io.minikafka.common.mirror.MirrorState;
 import io.minikafka.common.rpc.JsonObject;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Mirrors, what their topics say about them, and their commands as JSON. */
 final class MirrorJson {
@@ -32,7 +37,51 @@ final class MirrorJson {
                 in.bool("deleteWhenDone", false),
                 in.bool("sharesProducerIds", true),
                 in.int64("createdMs"),
-                in.int64("changedMs"));
+                in.int64("changedMs"),
+                readHistory(in));
+    }
+
+    private static MirrorHistory readHistory(JsonObject in) {
+        MirrorHistory history = new MirrorHistory(Map.of(), List.copyOf(in.stringsOrEmpty("left")));
+        for (JsonObject copied : in.listOrEmpty("copied", object -> object)) {
+            history = history.withCopied(copied.oneOf("kind", MirrorHistory.Kind.class), readFingerprints(copied));
+        }
+        return history;
+    }
+
+    private static Set<Long> readFingerprints(JsonObject in) {
+        return in.strings("fingerprints").stream()
+                .map(HexFormat::fromHexDigitsToLong)
+                .collect(Collectors.toSet());
+    }
+
+    private static void writeHistory(JsonGenerator out, MirrorHistory history) throws IOException {
+        if (!history.copied().isEmpty()) {
+            out.writeArrayFieldStart("copied");
+            for (MirrorHistory.Kind kind : new TreeSet<>(history.copied().keySet())) {
+                out.writeStartObject();
+                writeFingerprints(out, kind, history.copied(kind));
+                out.writeEndObject();
+            }
+            out.writeEndArray();
+        }
+        if (!history.left().isEmpty()) {
+            writeStrings(out, "left", history.left());
+        }
+    }
+
+    private static void writeFingerprints(JsonGenerator out, MirrorHistory.Kind kind, Set<Long> fingerprints)
+            throws IOException {
+        out.writeStringField("kind", kind.name().toLowerCase(Locale.ROOT));
+        writeStrings(
+                out,
+                "fingerprints",
+                fingerprints.stream().map(HexFormat.of()::toHexDigits).sorted().toList());
+    }
+
+    private static void writeStrings(JsonGenerator out, String name, List<String> strings) throws IOException {
+        out.writeFieldName(name);
+        out.writeArray(strings.toArray(String[]::new), 0, strings.size());
     }
 
     private static Optional<Map<String, String>> readSourceConfig(JsonObject in) {
@@ -56,6 +105,7 @@ final class MirrorJson {
         out.writeBooleanField("sharesProducerIds", mirror.sharesProducerIds());
         out.writeNumberField("createdMs", mirror.createdMs());
         out.writeNumberField("changedMs", mirror.changedMs());
+        writeHistory(out, mirror.history());
         out.writeEndObject();
     }
 
@@ -68,7 +118,11 @@ final class MirrorJson {
 
     static TopicMirror readOfTopic(JsonObject in) {
         return new TopicMirror(
-                in.string("name"), in.string("sourceTopicId"), in.bool("confirmed", false), readStopped(in));
+                in.string("name"),
+                in.string("sourceTopicId"),
+                in.bool("confirmed", false),
+                readStopped(in),
+                readProgress(in));
     }
 
     static void write(JsonGenerator out, TopicMirror mirror) throws IOException {
@@ -77,7 +131,33 @@ final class MirrorJson {
         out.writeStringField("sourceTopicId", mirror.sourceTopicId());
         out.writeBooleanField("confirmed", mirror.confirmed());
         writeStopped(out, mirror.stopped());
+        writeProgress(out, mirror.progress());
         out.writeEndObject();
+    }
+
+    private static Map<Integer, TopicMirror.Progress> readProgress(JsonObject in) {
+        Map<Integer, TopicMirror.Progress> progress = new HashMap<>();
+        for (JsonObject one : in.listOrEmpty("progress", object -> object)) {
+            progress.put(
+                    one.int32("partition"),
+                    new TopicMirror.Progress(one.int32("sourceEpoch"), one.int64("missedOffsets")));
+        }
+        return progress;
+    }
+
+    private static void writeProgress(JsonGenerator out, Map<Integer, TopicMirror.Progress> progress)
+            throws IOException {
+        if (!progress.isEmpty()) {
+            out.writeArrayFieldStart("progress");
+            for (Map.Entry<Integer, TopicMirror.Progress> one : progress.entrySet()) {
+                out.writeStartObject();
+                out.writeNumberField("partition", one.getKey());
+                out.writeNumberField("sourceEpoch", one.getValue().sourceEpoch());
+                out.writeNumberField("missedOffsets", one.getValue().missedOffsets());
+                out.writeEndObject();
+            }
+            out.writeEndArray();
+        }
     }
 
     private static Map<Integer, String> readStopped(JsonObject in) {
@@ -119,6 +199,10 @@ final class MirrorJson {
                         readSourceConfig(in),
                         in.has("bytesPerSecond") ? OptionalLong.of(in.int64("bytesPerSecond")) : OptionalLong.empty());
             case "finish" -> new MirrorCommand.Finish(mirror, in.int64("createdMs"), in.int64("nowMs"));
+            case "remember" ->
+                new MirrorCommand.Remember(mirror, in.oneOf("kind", MirrorHistory.Kind.class), readFingerprints(in));
+            case "leave" -> new MirrorCommand.Leave(mirror, in.int64("createdMs"), in.strings("left"));
+            case "advance" -> new MirrorCommand.Advance(mirror, topic, topicId, readProgress(in));
             case "remove" -> new MirrorCommand.Remove(mirror);
             case "mark" -> new MirrorCommand.Mark(mirror, topic, topicId, in.string("sourceTopicId"));
             case "confirm" -> new MirrorCommand.Confirm(mirror, topic, topicId);
@@ -157,6 +241,13 @@ final class MirrorJson {
             out.writeStringField("action", "finish");
             out.writeNumberField("createdMs", finish.createdMs());
             out.writeNumberField("nowMs", finish.nowMs());
+        } else if (command instanceof MirrorCommand.Remember remember) {
+            out.writeStringField("action", "remember");
+            writeFingerprints(out, remember.kind(), remember.fingerprints());
+        } else if (command instanceof MirrorCommand.Leave leave) {
+            out.writeStringField("action", "leave");
+            out.writeNumberField("createdMs", leave.createdMs());
+            writeStrings(out, "left", leave.sentences());
         } else if (command instanceof MirrorCommand.Remove) {
             out.writeStringField("action", "remove");
         }
@@ -176,6 +267,9 @@ final class MirrorJson {
             out.writeStringField("action", "follow");
             out.writeNumberField("partitions", follow.partitions());
             TopicJson.writeConfigs(out, "configs", follow.configs());
+        } else if (command instanceof MirrorCommand.Advance advance) {
+            out.writeStringField("action", "advance");
+            writeProgress(out, advance.progress());
         } else if (command instanceof MirrorCommand.Stop stop) {
             out.writeStringField("action", "stop");
             writeStopped(out, stop.reasons());

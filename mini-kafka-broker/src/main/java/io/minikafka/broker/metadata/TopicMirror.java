@@ -11,8 +11,14 @@ import java.util.TreeMap;
  * @param sourceTopicId empty if the source has no topic ids
  * @param confirmed false for a topic that was here before, until all its leaders have said that it is empty
  * @param stopped why partitions are copied no more, with the remedy. Stored, because the source may later hide the cause
+ * @param progress of the partitions that have something to remember
  */
-public record TopicMirror(String mirror, String sourceTopicId, boolean confirmed, Map<Integer, String> stopped) {
+public record TopicMirror(
+        String mirror,
+        String sourceTopicId,
+        boolean confirmed,
+        Map<Integer, String> stopped,
+        Map<Integer, Progress> progress) {
     /**
      * The configs that follow the source: those that say what a topic keeps and takes. All others, such as those of
      * replication, flushing and throttles, stay the operator's.
@@ -36,8 +42,31 @@ public record TopicMirror(String mirror, String sourceTopicId, boolean confirmed
             "segment.bytes",
             "segment.ms");
 
+    /**
+     * What the next leader of a partition cannot read from its log. Both numbers only grow.
+     *
+     * @param sourceEpoch the source's leader epoch of the last copied batch; -1 unless the topic is compacted
+     * @param missedOffsets how many offsets the source has deleted before they were copied
+     */
+    public record Progress(int sourceEpoch, long missedOffsets) {
+        public static final Progress NONE = new Progress(-1, 0);
+
+        public Progress max(Progress other) {
+            return new Progress(Math.max(sourceEpoch, other.sourceEpoch), Math.max(missedOffsets, other.missedOffsets));
+        }
+    }
+
     public TopicMirror {
         stopped = Collections.unmodifiableMap(new TreeMap<>(stopped));
+        progress = Collections.unmodifiableMap(new TreeMap<>(progress));
+    }
+
+    public TopicMirror(String mirror, String sourceTopicId, boolean confirmed, Map<Integer, String> stopped) {
+        this(mirror, sourceTopicId, confirmed, stopped, Map.of());
+    }
+
+    public Progress progressOf(int partition) {
+        return progress.getOrDefault(partition, Progress.NONE);
     }
 
     /** Those of a topic's configs that follow the source. */

@@ -1,9 +1,11 @@
 package io.minikafka.broker.mirror;
 
 import io.minikafka.broker.metadata.MetadataCommand;
-import io.minikafka.broker.metadata.MetadataStore;
+import io.minikafka.broker.metadata.MirrorHistory;
+import io.minikafka.broker.metadata.MirrorImage;
 import io.minikafka.broker.security.AclCheck;
 import io.minikafka.broker.security.SecurityChange;
+import io.minikafka.broker.source.Source;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.AclPermission;
@@ -12,22 +14,25 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
- * Adds the ACLs of a source to ours. It removes none, because an ACL does not say who added it; it names those that the source lacks.
- * Permissions on the cluster stay out, so that the source's operators cannot make themselves ours. Threads: any.
+ * Adds the ACLs of a source to ours, and removes those again that the source revokes. One that an operator has added or removed here
+ * stays so. Permissions on the cluster stay out, so that the source's operators cannot make themselves ours. On the mirror thread.
  */
-public record AclCopy(boolean hasAcls, MetadataStore metadata) {
+public record AclCopy(boolean hasAcls, OwnCluster cluster) {
     private static final int ACLS_PER_CHANGE = 500;
     private static final int MAX_NAMED = 3;
 
-    /** Throws a {@link BrokerException} if this broker has no ACLs. */
-    public void check() {
+    /** Throws a {@link BrokerException} if this broker has no ACLs. May be called on any thread. */
+    void check() {
         if (!hasAcls) {
             throw BrokerException.ofElement(
                     ErrorCode.SECURITY_DISABLED,
@@ -35,58 +40,107 @@ public record AclCopy(boolean hasAcls, MetadataStore metadata) {
         }
     }
 
-    /** Writes only what is missing. The result names what is not copied, and what is only here. */
-    public CompletableFuture<List<String>> copy(List<Acl> fromSource) {
+    /** Writes only what differs. */
+    CompletableFuture<?> copy(MirrorImage mirror, Source.Acls fromSource, Findings findings) {
         if (!hasAcls) {
-            return CompletableFuture.completedFuture(
-                    List.of("ACLs are not copied while this broker has authorization=off"));
+            findings.obstacle(
+                    "ACLs are not copied while this broker has authorization=off", "start it with authorization=acl");
+            return CompletableFuture.completedFuture(null);
         }
-        Set<Acl> wanted = new HashSet<>();
+        Set<Acl> ours = cluster.metadata().image().security().acls();
+        Set<Acl> wanted = wanted(fromSource, ours, findings);
+        Fingerprints fingerprints = new Fingerprints(cluster, mirror, MirrorHistory.Kind.ACLS);
+        Set<Long> copied = fingerprints.stored();
+        Set<Long> ofOtherSources = cluster.metadata().image().mirrors().values().stream()
+                .filter(other -> !other.sourceClusterId().equals(mirror.sourceClusterId()))
+                .flatMap(other -> other.history().copied(MirrorHistory.Kind.ACLS).stream())
+                .collect(Collectors.toSet());
+        Predicate<Acl> wasCopied = acl -> copied.contains(fingerprint(acl));
+        List<Acl> onlyThere = those(wanted, acl -> !ours.contains(acl));
+        List<Acl> onlyHere = those(
+                ours, acl -> isCopied(acl) && !wanted.contains(acl) && !ofOtherSources.contains(fingerprint(acl)));
+        name(
+                findings.warnings::add,
+                "ACLs of the source that were removed here; acls add restores them",
+                those(onlyThere, wasCopied));
+        name(
+                findings.warnings::add,
+                "ACLs that the source lacks; if it has revoked them, acls remove does so here",
+                those(onlyHere, wasCopied.negate()));
+        List<Acl> missing = those(onlyThere, wasCopied.negate());
+        List<Acl> revoked = those(onlyHere, wasCopied);
+        // In this order, nobody may do more in between than before or afterwards.
+        return change(those(revoked, acl -> !isDenial(acl)), SecurityChange.RemoveAcls::new)
+                .thenCompose(done -> change(those(missing, AclCopy::isDenial), SecurityChange.PutAcls::new))
+                .thenCompose(done -> change(those(missing, acl -> !isDenial(acl)), SecurityChange.PutAcls::new))
+                .thenCompose(done -> change(those(revoked, AclCopy::isDenial), SecurityChange.RemoveAcls::new))
+                .thenCompose(done -> fingerprints.store(
+                        wanted.stream().map(AclCopy::fingerprint).collect(Collectors.toSet())));
+    }
+
+    /** Those of the source's ACLs that are copied. Names the others. */
+    private static Set<Acl> wanted(Source.Acls fromSource, Set<Acl> ours, Findings findings) {
+        Set<Acl> valid = new HashSet<>();
         List<Acl> invalid = new ArrayList<>();
-        for (Acl acl : fromSource) {
+        for (Acl acl : fromSource.acls()) {
             try {
-                wanted.add(AclCheck.checked(acl));
+                valid.add(AclCheck.checked(acl));
             } catch (BrokerException e) {
                 invalid.add(acl);
             }
         }
-        Set<Acl> ours = metadata.image().security().acls();
-        List<Acl> lacking = wanted.stream().filter(acl -> !ours.contains(acl)).toList();
-        List<String> warnings = new ArrayList<>();
-        name(warnings, "ACLs that are not copied, because only User:NAME and IP addresses can match here", invalid);
+        fromSource.unknown().forEach(acl -> findings.warnings.add("an ACL is not copied: " + acl));
+        String unmatchable = " that are not copied, because only User:NAME and IP addresses can match here";
+        name(findings.warnings::add, "ACLs" + unmatchable, those(invalid, acl -> !isDenial(acl)));
         name(
-                warnings,
+                fact -> findings.obstacle(fact, "replace them at the source"),
+                "denials" + unmatchable,
+                those(invalid, AclCopy::isDenial));
+        name(
+                findings.warnings::add,
                 "ACLs on the cluster are not copied; acls add grants them",
-                lacking.stream().filter(acl -> !isCopied(acl)).toList());
-        name(
-                warnings,
-                "ACLs that the source lacks; if it has revoked them, acls remove does so here",
-                ours.stream()
-                        .filter(acl -> isCopied(acl) && !wanted.contains(acl))
-                        .toList());
-        List<Acl> missing = lacking.stream()
-                .filter(AclCopy::isCopied)
-                .sorted(Comparator.comparing(
-                        acl -> acl.permission != AclPermission.DENY)) // no permission comes before its exceptions
-                .toList();
+                those(valid, acl -> !isCopied(acl) && !ours.contains(acl)));
+        valid.removeIf(acl -> !isCopied(acl));
+        return valid;
+    }
+
+    private CompletableFuture<?> change(List<Acl> acls, Function<List<Acl>, SecurityChange> change) {
         CompletableFuture<?> stored = CompletableFuture.completedFuture(null);
-        for (int i = 0; i < missing.size(); i += ACLS_PER_CHANGE) {
-            List<Acl> part = List.copyOf(missing.subList(i, Math.min(missing.size(), i + ACLS_PER_CHANGE)));
-            stored = stored.thenCompose(
-                    done -> metadata.submit(new MetadataCommand.ChangeSecurity(new SecurityChange.PutAcls(part))));
+        for (int i = 0; i < acls.size(); i += ACLS_PER_CHANGE) {
+            List<Acl> part = List.copyOf(acls.subList(i, Math.min(acls.size(), i + ACLS_PER_CHANGE)));
+            stored = stored.thenCompose(done -> cluster.submit(new MetadataCommand.ChangeSecurity(change.apply(part))));
         }
-        return stored.thenApply(done -> warnings);
+        return stored;
+    }
+
+    private static long fingerprint(Acl acl) {
+        return Fingerprints.of(List.of(
+                acl.type.name(),
+                acl.pattern.name(),
+                acl.name,
+                acl.principal,
+                acl.host,
+                acl.operation.name(),
+                acl.permission.name()));
+    }
+
+    private static List<Acl> those(Collection<Acl> acls, Predicate<Acl> test) {
+        return acls.stream().filter(test).toList();
+    }
+
+    private static boolean isDenial(Acl acl) {
+        return acl.permission == AclPermission.DENY;
     }
 
     private static boolean isCopied(Acl acl) {
         return acl.type != ResourceType.CLUSTER || acl.operation == AclOperation.IDEMPOTENT_WRITE;
     }
 
-    private static void name(List<String> warnings, String what, Collection<Acl> acls) {
+    private static void name(Consumer<String> finding, String what, Collection<Acl> acls) {
         if (!acls.isEmpty()) {
             List<String> named =
                     acls.stream().map(Acl::toString).sorted().limit(MAX_NAMED).toList();
-            warnings.add(what + ": " + String.join(", ", named)
+            finding.accept(what + ": " + String.join(", ", named)
                     + (acls.size() > MAX_NAMED ? " and " + (acls.size() - MAX_NAMED) + " more" : ""));
         }
     }

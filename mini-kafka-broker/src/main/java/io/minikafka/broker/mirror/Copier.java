@@ -3,7 +3,6 @@ package io.minikafka.broker.mirror;
 import io.minikafka.broker.health.PeriodicTasks;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataStore;
-import io.minikafka.broker.metadata.MirrorCommand;
 import io.minikafka.broker.metadata.MirrorImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.security.Access;
@@ -14,7 +13,6 @@ import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
-import io.minikafka.common.mirror.MirrorState;
 import io.netty.channel.EventLoop;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,8 +23,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Copies the mirrored partitions that this broker leads, stores why one has stopped, and seals them in the end.
@@ -34,17 +30,15 @@ import org.slf4j.LoggerFactory;
  * <p>Threads: {@code loop} owns the state, and may wait for the disk. The metadata thread tells it what to copy.
  */
 public final class Copier implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Copier.class);
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final EventLoop loop;
     private final TopicRegistry registry;
-    private final MetadataStore metadata;
+    private final Bookkeeping bookkeeping;
     private final Function<MirrorImage, Source> sources;
     private final FetchBudget budget = new FetchBudget();
     private final Map<Settings, SourceFetcher> fetchers = new HashMap<>();
     private Map<TopicPartition, PartitionCopy> copies = new LinkedHashMap<>();
-    private boolean isStoringStops;
     private boolean isRetryDue;
     private volatile boolean isClosed;
     private MetadataImage applied; // of the metadata thread; null before the first one
@@ -68,7 +62,7 @@ public final class Copier implements AutoCloseable {
     Copier(EventLoop loop, TopicRegistry registry, MetadataStore metadata, Function<MirrorImage, Source> sources) {
         this.loop = loop;
         this.registry = registry;
-        this.metadata = metadata;
+        this.bookkeeping = new Bookkeeping(metadata, loop, this::finishSoon);
         this.sources = sources;
     }
 
@@ -95,9 +89,7 @@ public final class Copier implements AutoCloseable {
 
     private PartitionCopy copyOf(Partition partition, TopicImage topic) {
         return new PartitionCopy(
-                partition,
-                applied.existingMirror(topic.mirror().orElseThrow().mirror()),
-                topic.mirror().orElseThrow());
+                partition, applied.existingMirror(topic.mirror().orElseThrow().mirror()), topic);
     }
 
     /** A replica that had to wait for its disk begins to lead after the image that says so. */
@@ -163,40 +155,9 @@ public final class Copier implements AutoCloseable {
         finish();
     }
 
-    /** Seals, and stores stops: those of one topic at a time. */
     private void finish() {
-        Map<Integer, String> reasons = new HashMap<>();
-        PartitionCopy stopped = null;
-        for (PartitionCopy copy : isClosed ? List.<PartitionCopy>of() : copies.values()) {
-            if (copy.mirror.state() == MirrorState.SEALING) {
-                copy.seal(loop, this::finishSoon);
-            } else if (!copy.stopReason.isEmpty()
-                    && !copy.isStopStored()
-                    && (stopped == null || stopped.partition.topicId().equals(copy.partition.topicId()))) {
-                stopped = copy;
-                reasons.put(copy.partition.id().partition(), copy.stopReason);
-            }
-        }
-        if (stopped != null && !isStoringStops) {
-            isStoringStops = true;
-            MirrorCommand.Stop stop = new MirrorCommand.Stop(
-                    stopped.mirror.name(), stopped.partition.id().topic(), stopped.partition.topicId(), reasons);
-            String reason = stopped.stopReason;
-            metadata.submit(stop)
-                    .whenCompleteAsync(
-                            (image, failure) -> {
-                                if (failure == null) {
-                                    LOG.error(
-                                            "Mirror {} stops the partitions {} of topic {}: {}",
-                                            stop.mirror(),
-                                            reasons.keySet(),
-                                            stop.name(),
-                                            reason);
-                                }
-                                isStoringStops = false;
-                                finishSoon();
-                            },
-                            loop);
+        if (!isClosed) {
+            bookkeeping.run(copies.values());
         }
     }
 

@@ -19,7 +19,7 @@ final class CopyRules {
     /** For so long the source may end before us: a broker that has lost the leadership may not know that yet. */
     static final long PATIENCE_MS = 5_000;
 
-    private static final String REMEDY = ". Nothing was deleted here. To copy the topic anew, delete it here;"
+    static final String REMEDY = ". Nothing was deleted here. To copy the topic anew, delete it here;"
             + " to keep it as it is, promote the mirror with --force";
 
     private final long sinceMs;
@@ -27,6 +27,8 @@ final class CopyRules {
     private Header last; // null if the log has no batch
     private long floor = UNKNOWN; // nothing before it is fetched
     private boolean isChecked;
+    private int sourceEpoch; // the source's leader epoch of our last batch, or an earlier one; -1 if it is not known
+    private boolean isWithinEpoch; // whether the source has kept all of that epoch up to our end
     private long sourceEnd = UNKNOWN;
     private boolean wasShort; // the source has ended before us, and our last batch was not seen there since
     private long shortSinceMs;
@@ -71,8 +73,12 @@ final class CopyRules {
         }
     }
 
-    /** @param sinceMs where a log begins that never had records; -1 for the source's start */
-    CopyRules(long logEnd, Optional<RecordBatch> lastBatch, long sinceMs) {
+    /**
+     * @param sinceMs where a log begins that never had records; -1 for the source's start
+     * @param sourceEpoch what {@link #sourceEpoch} has last returned for this partition
+     */
+    CopyRules(long logEnd, Optional<RecordBatch> lastBatch, long sinceMs, int sourceEpoch) {
+        this.sourceEpoch = sourceEpoch;
         this.end = logEnd;
         this.last = lastBatch.map(Header::of).orElse(null);
         this.sinceMs = sinceMs;
@@ -103,8 +109,10 @@ final class CopyRules {
      * Takes the source's offsets. A new leader refuses to tell its end until that is as high as that of the old one.
      *
      * @param ofTime asked after {@code latest}, if {@link #needsOffsetOfTime}; -1 if no record is so late
+     * @param epochEnd where {@link #sourceEpoch} ends at the source; -1 if that is not known
      */
-    void listed(long earliest, long latest, long ofTime, long nowMs) {
+    void listed(long earliest, long latest, long ofTime, long epochEnd, long nowMs) {
+        isWithinEpoch = epochEnd >= end;
         if (latest < end) {
             shortSinceMs = wasShort ? shortSinceMs : nowMs;
             wasShort = true;
@@ -132,6 +140,7 @@ final class CopyRules {
             throw endsEarly(highWatermark); // no proof: that of a new leader may be lower for a while
         }
         boolean isMatched = false;
+        boolean isIdentified = false; // after compaction, only its offsets are left of a batch without a producer
         RecordBatch first = null;
         RecordBatch newest = null;
         for (int at = batches.position(); at < batches.limit(); ) {
@@ -149,13 +158,18 @@ final class CopyRules {
                 first = first == null ? batch : first;
                 newest = batch;
             } else {
-                isMatched |= compare(batch);
+                boolean isLast = compare(batch);
+                isMatched |= isLast;
+                isIdentified |= isLast && (batch.hasProducerId() || batch.crc() == last.crc);
             }
             at += batch.sizeInBytes();
         }
         if (batches.hasRemaining() || highWatermark == fetchOffset()) {
             if (wasShort && !isMatched) {
                 throw changed("it has ended before offset " + end + ", where the copy ends");
+            }
+            if (!isChecked && !isIdentified) {
+                requireSameEpoch();
             }
             wasShort = false;
             isChecked = true;
@@ -175,9 +189,20 @@ final class CopyRules {
             return new Write(restartAt, isLoss, batches.slice(0, 0));
         }
         last = Header.of(newest);
+        sourceEpoch = Math.max(sourceEpoch, newest.partitionLeaderEpoch());
         end = newest.nextOffset();
         int bytes = newest.position() + newest.sizeInBytes() - first.position();
         return new Write(restartAt, isLoss, batches.slice(first.position(), bytes));
+    }
+
+    /** For a source that cannot show our last batch. If it has deleted all up to there, our records go, too. */
+    private void requireSameEpoch() {
+        if (last != null && floor <= last.last && !isWithinEpoch) {
+            throw new StopException(
+                    "the source may have changed its past: it no longer has the last batch of the copy, at offset "
+                            + last.base + ", and its leader epochs do not show that it has kept the records up to there"
+                            + REMEDY);
+        }
     }
 
     /** Whether a batch that begins before our end is our last one. Compaction may have removed later ones here. */
@@ -185,6 +210,9 @@ final class CopyRules {
         boolean overlaps = last != null && batch.baseOffset() <= last.last;
         if (batch.nextOffset() > end || (overlaps && !last.isSameAs(Header.of(batch)))) {
             throw changed("it has other records than the copy at offset " + batch.baseOffset());
+        }
+        if (overlaps) {
+            sourceEpoch = Math.max(sourceEpoch, batch.partitionLeaderEpoch());
         }
         return overlaps;
     }
@@ -233,6 +261,11 @@ final class CopyRules {
 
     boolean isBehind() {
         return sourceEnd > end;
+    }
+
+    /** If compaction at the source has removed our last batch, only this epoch can show that its past is still ours. */
+    int sourceEpoch() {
+        return sourceEpoch;
     }
 
     long sourceEnd() {

@@ -4,4 +4,10 @@ import java.time.InstantSource;
 
 /** What all mirrors of a broker share. */
 public record MirrorParts(
-        OwnCluster cluster, Copier copier, TopicCopy topics, SchemaCopy schemas, AclCopy acls, InstantSource clock) {}
+        OwnCluster cluster,
+        Copier copier,
+        TopicCopy topics,
+        GroupConfigCopy groupConfigs,
+        SchemaCopy schemas,
+        AclCopy acls,
+        InstantSource clock) {}

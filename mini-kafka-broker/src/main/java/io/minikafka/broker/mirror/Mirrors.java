@@ -3,22 +3,22 @@ package io.minikafka.broker.mirror;
 import io.minikafka.broker.group.ClientRegex;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MirrorCommand;
+import io.minikafka.broker.metadata.MirrorHistory;
 import io.minikafka.broker.metadata.MirrorImage;
 import io.minikafka.common.api.AlterMirror;
 import io.minikafka.common.api.CreateMirror;
 import io.minikafka.common.api.DescribeMirrors;
+import io.minikafka.common.api.MirrorOffsets;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.mirror.CreatedMirror;
 import io.minikafka.common.mirror.MirrorChange;
 import io.minikafka.common.mirror.MirrorChange.Action;
-import io.minikafka.common.mirror.MirrorDescription;
 import io.minikafka.common.mirror.MirrorState;
 import io.minikafka.common.mirror.NewMirror;
 import io.minikafka.common.rpc.JsonObject;
 import java.security.SecureRandom;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The mirrors of a broker: it serves their three methods, and steers all of them while it is the running broker with the lowest id.
+ * The mirrors of a broker: it serves their methods, and steers all of them while it is the running broker with the lowest id.
  *
  * <p>Threads: any. The mirror thread owns the state.
  */
@@ -56,8 +56,10 @@ public final class Mirrors implements AutoCloseable {
     public void apply(MetadataImage image) {
         parts.copier().apply(image);
         cluster.loop().execute(() -> {
-            boolean steers = cluster.brokers().indexOf(cluster.brokerId()) == 0;
-            steer(steers ? cluster.metadata().image().mirrors().values() : List.of());
+            steer(
+                    cluster.steers(cluster.brokerId())
+                            ? cluster.metadata().image().mirrors().values()
+                            : List.of());
         });
     }
 
@@ -91,7 +93,8 @@ public final class Mirrors implements AutoCloseable {
                 .thenCompose(found -> cluster.submit(creation(mirror, found.clusterId()))
                         .thenApply(image -> {
                             LOG.info("Created {}", image.existingMirror(mirror.name));
-                            return new CreateMirror.Result(new CreatedMirror(found.topics(), found.warnings()));
+                            return new CreateMirror.Result(
+                                    new CreatedMirror(found.topics(), found.skipped(), found.warnings()));
                         }));
     }
 
@@ -122,7 +125,8 @@ public final class Mirrors implements AutoCloseable {
                         false,
                         false,
                         nowMs,
-                        nowMs),
+                        nowMs,
+                        MirrorHistory.EMPTY),
                 new SecureRandom());
     }
 
@@ -138,6 +142,11 @@ public final class Mirrors implements AutoCloseable {
                             .map(mirror -> reports.describe(mirror, image.topicsOf(mirror.name())))
                             .toList()));
         });
+    }
+
+    /** Serves the broker that steers. */
+    public CompletableFuture<MirrorOffsets.Result> offsets(MirrorOffsets.Request request) {
+        return new LocalGroups(cluster).serve(request);
     }
 
     private CompletableFuture<Reports> reports() {
@@ -165,24 +174,37 @@ public final class Mirrors implements AutoCloseable {
         return cluster.onLoop(cluster.metadata()
                         .check(image -> order(image.existingMirror(name), change))
                         .thenApply(image -> cluster.metadata().image()))
-                .thenCompose(image -> reconfigures
-                        ? reconfigure(image.existingMirror(name), change)
-                        : change.force || change.action == Action.DELETE
-                                ? reports().thenApply(all -> missing(all, image, name))
-                                : CompletableFuture.completedFuture(List.<String>of()))
-                .thenCompose(warnings -> cluster.metadata()
-                        .decide(image -> order(image.existingMirror(name), change))
-                        .thenApply(image -> new AlterMirror.Result(warnings)));
+                .thenCompose(image -> {
+                    MirrorImage mirror = image.existingMirror(name);
+                    if ((change.force || change.action == Action.DELETE)
+                            && !mirror.state().hasEnded()) {
+                        return reports()
+                                .thenCompose(
+                                        all -> endNow(mirror, change, all.leftovers(mirror, image.topicsOf(name))));
+                    }
+                    return (reconfigures ? reconfigure(mirror, change) : CompletableFuture.completedFuture(null))
+                            .thenCompose(
+                                    done -> cluster.metadata().decide(now -> order(now.existingMirror(name), change)))
+                            .thenApply(done -> new AlterMirror.Result(List.of()));
+                });
     }
 
-    private CompletableFuture<List<String>> reconfigure(MirrorImage mirror, MirrorChange change) {
+    /** The leaders add the transactions that they abort to the list. */
+    private CompletableFuture<AlterMirror.Result> endNow(MirrorImage mirror, MirrorChange change, Leftovers left) {
+        return cluster.metadata()
+                .decide(image -> order(image.existingMirror(mirror.name()), change))
+                .thenCompose(image -> Bookkeeping.leave(cluster.metadata(), mirror, left.sentences())
+                        .exceptionally(failure -> null)) // the mirror has ended, and the response has the list
+                .thenApply(stored -> new AlterMirror.Result(left.preview()));
+    }
+
+    private CompletableFuture<?> reconfigure(MirrorImage mirror, MirrorChange change) {
         return change.sourceConfig
                 .<CompletableFuture<?>>map(
                         config -> SourceCheck.of(parts, mirror, config).handle(Mirrors::aboutSource))
                 .orElse(CompletableFuture.completedFuture(null))
                 .thenCompose(checked -> cluster.submit(
-                        new MirrorCommand.Reconfigure(mirror.name(), change.sourceConfig, change.bytesPerSecond)))
-                .thenApply(image -> List.of());
+                        new MirrorCommand.Reconfigure(mirror.name(), change.sourceConfig, change.bytesPerSecond)));
     }
 
     private MirrorCommand order(MirrorImage mirror, MirrorChange change) {
@@ -202,22 +224,6 @@ public final class Mirrors implements AutoCloseable {
                 change.force && !mirror.state().hasEnded(),
                 deletes,
                 parts.clock().millis());
-    }
-
-    /** What may be missing if the mirror ends now. */
-    private static List<String> missing(Reports reports, MetadataImage image, String name) {
-        MirrorDescription mirror =
-                new MirrorDescription(reports.describe(image.existingMirror(name), image.topicsOf(name)));
-        if (mirror.state.hasEnded()) {
-            return List.of();
-        }
-        List<String> warnings = new ArrayList<>();
-        warnings.add("records and offsets may be missing that the source has got since it was last reached");
-        mirror.topics.stream()
-                .filter(topic -> topic.lagRecords != 0)
-                .forEach(topic -> warnings.add("topic " + topic.name + " is behind by "
-                        + (topic.lagRecords < 0 ? "an unknown number of" : topic.lagRecords) + " records"));
-        return Sentences.limited(warnings);
     }
 
     /** The caller then stops the loop. */

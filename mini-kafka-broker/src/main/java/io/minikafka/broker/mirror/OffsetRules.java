@@ -1,47 +1,83 @@
 package io.minikafka.broker.mirror;
 
+import io.minikafka.broker.group.MirroredGroups.Offset;
+import io.minikafka.broker.group.MirroredGroups.State;
+import io.minikafka.broker.group.OffsetOrigin;
 import io.minikafka.common.OffsetAndMetadata;
 import java.util.Optional;
 
-/** Which of the source's committed offsets are written here. Pure. */
+/**
+ * What becomes of one offset of a group here. An offset that the mirror has written follows the source in both directions. One that
+ * a client has written here is never changed. Pure.
+ */
 final class OffsetRules {
     enum Verdict {
-        /** Ours is the source's already. */
-        SAME,
+        /** Ours stays, and that is right. */
+        KEEP,
+        /** Ours is to become {@link Decision#offset}. */
         WRITE,
-        /** The group has gone on here, and keeps its progress. */
-        KEEP
+        /** The source has it no more. */
+        REMOVE,
+        /** The group has its own offset or members here, and would skip records that it has not read at the source. */
+        AHEAD,
+        /** The same, and it would read records again. */
+        BEHIND,
+        /** It is ahead of the source or only here, and an earlier release has not stored who wrote it. */
+        UNCLEAR
+    }
+
+    /** @param isComplete false if the offset has to wait for records of the source */
+    record Decision(Verdict verdict, OffsetAndMetadata offset, boolean isComplete) {
+        Decision(Verdict verdict) {
+            this(verdict, new OffsetAndMetadata(0), true);
+        }
     }
 
     private OffsetRules() {}
 
     /**
-     * The source's offset within our committed log. Empty while the source's log is not known to continue ours. A high watermark
-     * that is late, as that of a new leader, takes back nothing.
+     * For a partition in which the source has an offset.
+     *
+     * @param covered an offset that the source had at a time up to which all its records are here
      */
-    static Optional<OffsetAndMetadata> clamped(
-            OffsetAndMetadata theirs, CopyStatus log, Optional<OffsetAndMetadata> ours) {
-        if (log.sourceEndOffset() == CopyStatus.UNKNOWN) {
-            return Optional.empty();
+    static Decision follow(OffsetAndMetadata theirs, Optional<OffsetAndMetadata> covered, CopyStatus log, State group) {
+        Optional<Offset> ours = Optional.ofNullable(group.offsets().get(log.partition()));
+        long oursOrStart = Math.max(log.startOffset(), ours.map(Offset::offset).orElse(0L));
+        long goal = Math.max(log.startOffset(), theirs.offset());
+        if (group.isInUse()
+                || ours.filter(one -> one.origin() == OffsetOrigin.LOCAL).isPresent()) {
+            boolean isSame = ours.isPresent() && oursOrStart == goal;
+            return new Decision(isSame ? Verdict.KEEP : oursOrStart > goal ? Verdict.AHEAD : Verdict.BEHIND);
         }
-        long committed = Math.max(
-                log.highWatermark(),
-                Math.min(ours.map(OffsetAndMetadata::offset).orElse(0L), log.endOffset()));
-        return Optional.of(new OffsetAndMetadata(
-                Math.max(log.startOffset(), Math.min(theirs.offset(), committed)), theirs.metadata()));
+        if (oursOrStart > goal && ours.orElseThrow().origin() == OffsetOrigin.UNKNOWN) {
+            return new Decision(Verdict.UNCLEAR);
+        }
+        // A high watermark that is late, as that of a new leader, takes back nothing.
+        long reachable = Math.max(
+                Math.min(oursOrStart, log.endOffset()),
+                Math.min(covered.map(OffsetAndMetadata::offset).orElse(0L), log.highWatermark()));
+        long offset = Math.min(goal, reachable);
+        boolean isComplete = offset == goal || (covered.equals(Optional.of(theirs)) && offset == log.endOffset());
+        String metadata = isComplete
+                ? theirs.metadata()
+                : covered.filter(one -> one.offset() == offset)
+                        .map(OffsetAndMetadata::metadata)
+                        .or(() -> ours.map(Offset::metadata))
+                        .orElse("");
+        boolean isWritten = ours.equals(Optional.of(new Offset(offset, metadata, OffsetOrigin.SOURCE, false)));
+        return new Decision(
+                isWritten ? Verdict.KEEP : Verdict.WRITE, new OffsetAndMetadata(offset, metadata), isComplete);
     }
 
-    /**
-     * @param ours what the group has committed here
-     * @param copied what this broker has last copied; it forgets that when it stops
-     */
-    static Verdict decide(
-            OffsetAndMetadata wanted, Optional<OffsetAndMetadata> ours, Optional<OffsetAndMetadata> copied) {
-        if (ours.equals(Optional.of(wanted))) {
-            return Verdict.SAME;
+    /** For a partition in which only this cluster has an offset. A group that has moved here keeps all that it has brought along. */
+    static Verdict onlyHere(CopyStatus log, State group) {
+        Offset ours = group.offsets().get(log.partition());
+        if (group.isInUse() || group.offsets().values().stream().anyMatch(one -> one.origin() == OffsetOrigin.LOCAL)) {
+            return Verdict.KEEP;
         }
-        return ours.isEmpty() || wanted.offset() > ours.get().offset() || ours.equals(copied)
-                ? Verdict.WRITE
-                : Verdict.KEEP;
+        if (ours.origin() == OffsetOrigin.SOURCE) {
+            return Verdict.REMOVE;
+        }
+        return group.hadMembers() || ours.offset() <= log.startOffset() ? Verdict.KEEP : Verdict.UNCLEAR;
     }
 }

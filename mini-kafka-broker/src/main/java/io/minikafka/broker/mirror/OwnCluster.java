@@ -2,13 +2,13 @@ package io.minikafka.broker.mirror;
 
 import io.minikafka.broker.cluster.Peers;
 import io.minikafka.broker.group.GroupCoordinator;
-import io.minikafka.broker.handler.CoordinatorFinder;
+import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataCommand;
+import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.metadata.TopicImage;
-import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.common.IsolationLevel;
@@ -17,8 +17,6 @@ import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.ApiRequest;
 import io.minikafka.common.api.ListOffsets;
-import io.minikafka.common.api.OffsetCommit;
-import io.minikafka.common.api.OffsetFetch;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.netty.channel.EventLoop;
@@ -47,7 +45,7 @@ public record OwnCluster(
         EventLoop loop) {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     /** How many topics or groups are changed at once. */
-    private static final int AT_ONCE = 100;
+    static final int AT_ONCE = 100;
 
     /** Takes a step for each element, for at most {@link #AT_ONCE} at a time. */
     <T> CompletableFuture<Void> forEach(List<T> elements, Function<T, CompletableFuture<?>> step) {
@@ -74,9 +72,17 @@ public record OwnCluster(
         return metadata.isCluster() ? metadata.running().stream().sorted().toList() : List.of(brokerId);
     }
 
-    /** Whether it is a cluster that cannot tell its brokers from clients. */
-    boolean isOpenToAll() {
-        return peers != null && peers.tls().isEmpty();
+    /** The running broker with the lowest id steers all mirrors. */
+    boolean steers(int broker) {
+        return brokers().indexOf(broker) == 0;
+    }
+
+    /** The brokers of a release that neither stores the history of mirrors nor reports all that a promotion checks. */
+    List<Integer> outdated() {
+        return metadata.image().brokers().values().stream()
+                .filter(broker -> broker.format() < MetadataFormat.MIRROR_HISTORY)
+                .map(BrokerImage::id)
+                .toList();
     }
 
     PartitionLeaders leaders() {
@@ -110,16 +116,8 @@ public record OwnCluster(
                 }));
     }
 
-    CompletableFuture<OffsetFetch.Result> fetch(OffsetFetch.Request request) {
-        return ask(coordinator(request.groupId), request, () -> groups.fetch(Access.BROKER, request));
-    }
-
-    CompletableFuture<OffsetCommit.Result> commit(OffsetCommit.Request request) {
-        return ask(coordinator(request.groupId), request, () -> groups.commit(Access.BROKER, request));
-    }
-
-    private OptionalInt coordinator(String group) {
-        return CoordinatorFinder.coordinator(leaders(), TopicNames.CONSUMER_OFFSETS, group);
+    <R extends ApiMessage> CompletableFuture<R> askPeer(int broker, ApiRequest<R> request) {
+        return onLoop(peers.ask(broker, request, TIMEOUT));
     }
 
     /** @param own serves the request if it is for this broker */

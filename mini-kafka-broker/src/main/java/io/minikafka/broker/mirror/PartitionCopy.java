@@ -2,7 +2,9 @@ package io.minikafka.broker.mirror;
 
 import static io.minikafka.broker.mirror.CopyStatus.UNKNOWN;
 
+import io.minikafka.broker.log.CompactionConfig;
 import io.minikafka.broker.metadata.MirrorImage;
+import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.metadata.TopicMirror;
 import io.minikafka.broker.source.Source;
 import io.minikafka.broker.topic.MirroredPartition;
@@ -10,7 +12,11 @@ import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.mirror.MirrorState;
+import io.minikafka.common.record.RecordBatch;
+import io.minikafka.common.record.RecordBatches;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
@@ -26,11 +32,14 @@ final class PartitionCopy {
     private static final long MAX_RETRY_MS = 3_000;
     /** Moving the start waits for the disk. */
     private static final long START_INTERVAL_MS = 1_000;
+    /** Records that come so soon after the copy has had everything were written just now, whatever their timestamps say. */
+    private static final long LIVE_MS = 2_000;
 
     final Partition partition;
     private final int leaderEpoch;
     private final MirroredPartition log;
     private final long createdMs = System.currentTimeMillis();
+    private final long topicCreatedMs;
 
     // as the newest image says
     MirrorImage mirror;
@@ -48,19 +57,25 @@ final class PartitionCopy {
     private long lastContactMs = UNKNOWN;
     private long caughtUpMs = UNKNOWN;
     private long reportedEnd = UNKNOWN;
-    private long missed;
+    private long sourceStart = UNKNOWN;
+    private TopicMirror.Progress progress;
+    private TombstoneWatch tombstones; // null until the log is read
+    private WriteTimes writes = WriteTimes.NONE;
     private long copiedBytes;
     private long failures;
+    boolean isAbortStored;
     private boolean isSealing;
     private boolean isSealed;
 
     /** To be called on the metadata thread, so that the epoch is that of the image. */
-    PartitionCopy(Partition partition, MirrorImage mirror, TopicMirror topic) {
+    PartitionCopy(Partition partition, MirrorImage mirror, TopicImage topic) {
         this.partition = partition;
         this.leaderEpoch = partition.leaderEpoch();
         this.log = partition.mirror();
         this.mirror = mirror;
-        this.topic = topic;
+        this.topic = topic.mirror().orElseThrow();
+        this.topicCreatedMs = topic.createdMs();
+        this.progress = this.topic.progressOf(partition.id().partition());
     }
 
     /** Takes what a newer image says, unless that is about another leadership or mirror. */
@@ -82,6 +97,18 @@ final class PartitionCopy {
 
     boolean isStopStored() {
         return topic.stopped().containsKey(partition.id().partition());
+    }
+
+    /** What the next leader has to know, if the metadata lacks it. */
+    Optional<TopicMirror.Progress> unstoredProgress() {
+        TopicMirror.Progress stored = topic.progressOf(partition.id().partition());
+        int epoch = compaction().isPresent() ? progress.sourceEpoch() : stored.sourceEpoch();
+        return Optional.of(stored.max(new TopicMirror.Progress(epoch, progress.missedOffsets())))
+                .filter(next -> !next.equals(stored));
+    }
+
+    private Optional<CompactionConfig> compaction() {
+        return partition.log().config().compaction();
     }
 
     /** Finds the partition's leader at the source. */
@@ -116,7 +143,26 @@ final class PartitionCopy {
 
     private void loadRules() {
         if (rules == null) {
-            rules = new CopyRules(partition.log().logEndOffset(), log.lastBatch(), mirror.sinceMs());
+            rules = new CopyRules(
+                    partition.log().logEndOffset(), log.lastBatch(), mirror.sinceMs(), progress.sourceEpoch());
+        }
+        if (tombstones == null) {
+            long lastRecordMs = rules.lastRecordMs() > createdMs ? UNKNOWN : rules.lastRecordMs();
+            tombstones = new TombstoneWatch(Math.max(lastRecordMs, Math.max(mirror.createdMs(), topicCreatedMs)));
+            if (createdMs - lastRecordMs < WriteTimes.LONGEST_WAIT_MS) {
+                loadLastPause(lastRecordMs);
+            }
+        }
+    }
+
+    /** An earlier leader has seen the source's pauses. The timestamps in the log still show the last one. */
+    private void loadLastPause(long lastRecordMs) {
+        writes = writes.with(lastRecordMs);
+        for (long backMs = 2_000; backMs <= 64_000 && writes.longestPauseSeconds() == 0; backMs *= 2) {
+            partition
+                    .log()
+                    .offsetForTimestamp(lastRecordMs - backMs, partition.log().logEndOffset())
+                    .ifPresent(found -> writes = writes.with(Math.min(found.timestamp(), lastRecordMs)));
         }
     }
 
@@ -129,15 +175,19 @@ final class PartitionCopy {
         return windowBytes >= WINDOW_BYTES;
     }
 
-    /** Does what the rules have decided about {@code part}. */
-    void write(CopyRules.Write write, Source.Part part, long nowMs) {
+    /**
+     * Does what the rules have decided about {@code part}.
+     *
+     * @param askedMs when the fetch was sent, in milliseconds since the epoch
+     */
+    void write(CopyRules.Write write, Source.Part part, long askedMs, long nowMs) {
         CopyRules decided = rules;
         rules = null;
         if (write.restartAt() != UNKNOWN) {
             long skipped = write.restartAt() - partition.log().logEndOffset();
             log.restartAt(write.restartAt());
             if (write.isLoss()) {
-                missed += skipped;
+                progress = new TopicMirror.Progress(progress.sourceEpoch(), progress.missedOffsets() + skipped);
                 LOG.warn(
                         "{}: the source has deleted {} records before they were copied; the copy begins again at offset {}",
                         partition.id(),
@@ -147,11 +197,18 @@ final class PartitionCopy {
         }
         int bytes = write.batches().remaining();
         if (bytes > 0) {
+            checkTombstones(write.batches(), askedMs);
             log.append(write.batches());
             windowBytes += bytes;
             copiedBytes += bytes;
+            noteWrites(write.batches());
         }
         rules = decided;
+        sourceStart = part.startOffset();
+        if (rules.sourceEpoch() > progress.sourceEpoch()) {
+            progress = new TopicMirror.Progress(rules.sourceEpoch(), progress.missedOffsets());
+        }
+        tombstones.copied(partition.log().logEndOffset(), part.highWatermark(), askedMs);
         if (rules.isChecked() && part.startOffset() > partition.logStartOffset() && nowMs >= nextStartMoveMs) {
             nextStartMoveMs = nowMs + START_INTERVAL_MS;
             log.followStart(part.startOffset());
@@ -160,6 +217,27 @@ final class PartitionCopy {
         retryMs = FIRST_RETRY_MS;
         lastContactMs = System.currentTimeMillis();
         caughtUpMs = partition.log().logEndOffset() >= part.highWatermark() ? lastContactMs : caughtUpMs;
+    }
+
+    private void checkTombstones(ByteBuffer batches, long askedMs) {
+        long end = partition.log().logEndOffset();
+        if (end == partition.logStartOffset()) {
+            tombstones.wasEmpty(askedMs);
+        } else {
+            compaction()
+                    .ifPresent(config ->
+                            tombstones.check(end, batches, config.deleteRetentionMs(), System.currentTimeMillis()));
+        }
+    }
+
+    private void noteWrites(ByteBuffer batches) {
+        long now = System.currentTimeMillis();
+        boolean isLive = now - caughtUpMs < LIVE_MS;
+        for (RecordBatch batch : RecordBatches.in(batches)) {
+            if (!batch.isControl()) {
+                writes = writes.with(isLive ? now : Math.min(batch.maxTimestamp(), now));
+            }
+        }
     }
 
     /** Stops for good, or begins again after a pause. */
@@ -174,6 +252,16 @@ final class PartitionCopy {
         leader = null;
         retryAtMs = nowMs + retryMs;
         retryMs = Math.min(2 * retryMs, MAX_RETRY_MS);
+    }
+
+    /** Whether a transaction is open. Empty while a start still reads the log for that. */
+    Optional<Boolean> hasOpenTransaction() {
+        try {
+            return Optional.of(
+                    topic.confirmed() && !partition.transactions().open().isEmpty());
+        } catch (BrokerException stillLoading) {
+            return Optional.empty();
+        }
     }
 
     /** Begins to seal the log, unless that is under way or done. One that is not confirmed has nothing of the source. */
@@ -201,6 +289,7 @@ final class PartitionCopy {
     CopyStatus status() {
         long end = partition.log().logEndOffset();
         long highWatermark = partition.highWatermark();
+        long stableOffset = partition.transactions().lastStableOffset(highWatermark);
         String problem = topic.stopped().getOrDefault(partition.id().partition(), error);
         if (problem.isEmpty() && isActive() && isHeld() && System.currentTimeMillis() - lastContactMs > MAX_RETRY_MS) {
             problem = "the copy waits for the replicas here; start those that are not in sync";
@@ -224,11 +313,14 @@ final class PartitionCopy {
                 partition.logStartOffset(),
                 end,
                 highWatermark,
+                stableOffset,
+                sourceStart,
                 sourceEnd,
                 Math.max(0, lagMs),
                 lastRecordMs,
                 lastContactMs,
-                missed,
+                writes,
+                progress.missedOffsets(),
                 copiedBytes,
                 failures,
                 problem,

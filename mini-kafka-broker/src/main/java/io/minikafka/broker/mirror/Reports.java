@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -72,10 +73,15 @@ record Reports(Map<TopicPartition, CopyStatus> logs, Map<String, JsonObject> ste
                 .with("mirror", log.mirror())
                 .with("topic", log.partition().topic())
                 .with("numbers", List.of(numbers))
+                .with("stableOffset", log.stableOffset())
+                .with("sourceStartOffset", log.sourceStartOffset())
+                .with("lastWriteSecond", log.writes().lastSecond())
+                .with("writeSeconds", log.writes().seconds())
                 .with("error", log.error())
                 .with("sealed", log.sealed());
     }
 
+    /** A broker of an earlier release sends only the numbers in the row. */
     private static CopyStatus status(JsonObject in) {
         long[] n = in.int64Rows("numbers", 11).get(0);
         TopicPartition partition = new TopicPartition(in.string("topic"), (int) n[0]);
@@ -85,10 +91,15 @@ record Reports(Map<TopicPartition, CopyStatus> logs, Map<String, JsonObject> ste
                 n[1],
                 n[2],
                 n[3],
+                in.int64("stableOffset", 0, Long.MAX_VALUE, n[3]),
+                in.int64("sourceStartOffset", CopyStatus.UNKNOWN, Long.MAX_VALUE, CopyStatus.UNKNOWN),
                 n[4],
                 n[5],
                 n[6],
                 n[7],
+                new WriteTimes(
+                        in.int64("lastWriteSecond", 0, Long.MAX_VALUE, 0),
+                        in.int64("writeSeconds", Long.MIN_VALUE, Long.MAX_VALUE, 0)),
                 n[8],
                 n[9],
                 n[10],
@@ -96,18 +107,35 @@ record Reports(Map<TopicPartition, CopyStatus> logs, Map<String, JsonObject> ste
                 in.bool("sealed", false));
     }
 
-    /** The fields of a {@code MirrorDescription}. */
+    /** What stays behind if the mirror ends now. */
+    Leftovers leftovers(MirrorImage mirror, List<TopicImage> topics) {
+        Map<String, Long> lags = new TreeMap<>();
+        List<CopyStatus> all = new ArrayList<>();
+        for (TopicImage topic : topics) {
+            List<CopyStatus> known = logsOf(topic);
+            lags.put(topic.name(), describe(mirror.state(), topic, known, false).int64("lagRecords"));
+            all.addAll(known);
+        }
+        return Leftovers.of(mirror, topics, lags, all, steered.getOrDefault(mirror.name(), JsonObject.EMPTY));
+    }
+
+    private List<CopyStatus> logsOf(TopicImage topic) {
+        return topic.partitions().stream()
+                .map(logs::get)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    /** The fields of a {@code MirrorDescription}. A mirror that has ended has no warnings: their advice would only destroy records. */
     JsonObject describe(MirrorImage mirror, List<TopicImage> topics) {
+        boolean hasEnded = mirror.state().hasEnded();
         JsonObject steering = steered.getOrDefault(mirror.name(), JsonObject.EMPTY);
         List<String> warnings = new ArrayList<>();
         Set<String> deleted = Set.copyOf(steering.stringsOrEmpty("deleted"));
         long lastContactMs = steering.int64("lastContactMs", -1, Long.MAX_VALUE, -1);
         List<JsonObject> described = new ArrayList<>();
         for (TopicImage topic : topics) {
-            List<CopyStatus> known = topic.partitions().stream()
-                    .map(logs::get)
-                    .filter(Objects::nonNull)
-                    .toList();
+            List<CopyStatus> known = logsOf(topic);
             described.add(describe(mirror.state(), topic, known, deleted.contains(topic.name())));
             lastContactMs = Math.max(lastContactMs, max(known, CopyStatus::lastContactMs));
             long missed = known.stream().mapToLong(CopyStatus::missedOffsets).sum();
@@ -127,7 +155,14 @@ record Reports(Map<TopicPartition, CopyStatus> logs, Map<String, JsonObject> ste
                 .with("forced", mirror.forced())
                 .with("waitingFor", waits ? steering.string("waitingFor", "the broker that steers the mirrors") : "")
                 .with("lastError", steering.string("lastError", ""))
-                .with("warnings", Sentences.limited(warnings))
+                .with("warnings", hasEnded ? List.of() : Sentences.limited(warnings))
+                .with("obstacles", hasEnded ? List.of() : Sentences.limited(steering.stringsOrEmpty("obstacles")))
+                .with(
+                        "missing",
+                        hasEnded
+                                ? mirror.history().left()
+                                : leftovers(mirror, topics).preview())
+                .with("resetsProducers", mirror.sharesProducerIds())
                 .with("lastContactMs", lastContactMs)
                 .with("offsetsCopiedMs", steering.int64("offsetsCopiedMs", -1, Long.MAX_VALUE, -1))
                 .with("topics", described);
@@ -136,6 +171,7 @@ record Reports(Map<TopicPartition, CopyStatus> logs, Map<String, JsonObject> ste
     private static JsonObject describe(
             MirrorState mirror, TopicImage topic, List<CopyStatus> known, boolean isDeleted) {
         Collection<String> stops = topic.mirror().orElseThrow().stopped().values();
+        boolean hidesErrors = mirror.hasEnded() && !stops.isEmpty(); // their remedy is to delete the topic
         boolean isKnown = known.size() == topic.partitionCount()
                 && known.stream().allMatch(log -> log.sourceEndOffset() != CopyStatus.UNKNOWN);
         State state = mirror == MirrorState.SEALING
@@ -163,7 +199,7 @@ record Reports(Map<TopicPartition, CopyStatus> logs, Map<String, JsonObject> ste
                 .with(
                         "lastError",
                         Stream.concat(stops.stream(), known.stream().map(CopyStatus::error))
-                                .filter(error -> !error.isEmpty())
+                                .filter(error -> !error.isEmpty() && !hidesErrors)
                                 .findFirst()
                                 .orElse(""));
     }

@@ -47,6 +47,8 @@ final class SchemaImport {
     private static final int MAX_VERSIONS = 100_000;
     private static final int MAX_WARNINGS = 20;
     private static final int MAX_TRIES = 10;
+    private static final String UNKNOWN_SETTING = "the setting schema.registry.";
+    private static final String CLASHES = " is not copied, because it has other versions here";
 
     private final SchemaLeader here;
     private final Map<String, Integer> reached = new HashMap<>(); // by subject, the last version that was looked at
@@ -72,9 +74,19 @@ final class SchemaImport {
         }
     }
 
+    /** Adds a sentence of {@link #run} to the findings. Nearly all are about something that a promotion would leave behind. */
+    static void note(String sentence, Findings findings) {
+        if (sentence.startsWith(UNKNOWN_SETTING)) {
+            findings.warnings.add(sentence);
+        } else {
+            findings.obstacle(
+                    sentence, sentence.contains(CLASHES) ? "delete it permanently here to have it copied" : "");
+        }
+    }
+
     private void copyAll() {
         if (reached.putIfAbsent("", 0) == null) {
-            source.unknownSettings().forEach(name -> warn("the setting schema.registry." + name + " has no effect"));
+            source.unknownSettings().forEach(name -> warn(UNKNOWN_SETTING + name + " has no effect"));
             copyCompatibility("");
         }
         for (String subject : source.subjects()) {
@@ -118,7 +130,7 @@ final class SchemaImport {
                 Optional<JsonObject> theirs = source.version(subject, number);
                 boolean copied = attempt(
                         mine.isPresent()
-                                ? "subject " + subject + " is not copied until it is deleted permanently here"
+                                ? "subject " + subject + CLASHES
                                 : "schema " + subject + ":" + number + " is not copied",
                         () -> theirs.ifPresent(
                                 version -> copy(subject, number, version, live.contains(number), mine, depth)));

@@ -1,6 +1,7 @@
 package io.minikafka.broker.mirror;
 
 import io.minikafka.broker.metadata.MirrorImage;
+import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.source.Source;
 import io.minikafka.broker.source.SourceConfig;
 import io.minikafka.common.TopicPartition;
@@ -24,8 +25,9 @@ import java.util.function.Function;
  *
  * @param clusterId of the source
  * @param topics those that the mirror is going to copy
+ * @param skipped those that match, and that it is not going to copy
  */
-record SourceCheck(String clusterId, List<String> topics, List<String> warnings) {
+record SourceCheck(String clusterId, List<String> topics, List<String> skipped, List<String> warnings) {
     /** @throws BrokerException INVALID_CONFIG */
     static Source open(String servers, Map<String, String> config, EventLoop loop) {
         try {
@@ -46,11 +48,46 @@ record SourceCheck(String clusterId, List<String> topics, List<String> warnings)
         }
     }
 
-    static void warnOfDenied(Source.GroupOffsets offsets, Findings findings) {
-        if (!offsets.denied().isEmpty()) {
-            findings.warnings.add("the offsets of the groups " + Sentences.some(new TreeSet<>(offsets.denied()))
-                    + " are not copied; allow DESCRIBE on them at the source");
+    /** Notes the groups that the mirror's user may not see, and whether there may be more of them. */
+    static void noteHidden(Source.Groups groups, Source.Configured configured, Findings findings) {
+        if (!groups.denied().isEmpty()) {
+            findings.obstacle(
+                    "the offsets of the groups "
+                            + Sentences.some(groups.denied().stream()
+                                    .map(Sentences::shown)
+                                    .toList()) + " are not copied",
+                    "allow DESCRIBE on them at the source");
         }
+        if (!groups.listsAll()) {
+            findings.obstacle(
+                    "groups may be missing, because the source hides those that the mirror's user may not describe",
+                    "allow it DESCRIBE on the cluster there");
+        }
+        if (configured.listing() == Source.Listing.DENIED) {
+            findings.obstacle(
+                    "configs of groups may be missing, because the source does not tell the mirror's user which groups have some",
+                    "allow it DESCRIBE_CONFIGS on the cluster there");
+        }
+    }
+
+    /** For a mirror that copies no schemas. Ours would give the ids in the copied records to other schemas. */
+    static CompletableFuture<Void> noteUncopiedSchemas(
+            OwnCluster cluster, Source source, Source.Cluster theirs, Findings findings) {
+        Source.Topic registry = theirs.topics().get(TopicNames.SCHEMAS);
+        boolean isCopied = cluster.metadata().image().mirrors().values().stream()
+                .anyMatch(other -> other.sourceClusterId().equals(theirs.id())
+                        && !other.schemasFrom().isEmpty());
+        if (registry == null || !registry.internal() || isCopied) {
+            return CompletableFuture.completedFuture(null);
+        }
+        TopicPartition partition = new TopicPartition(TopicNames.SCHEMAS, 0);
+        return source.offsets(List.of(partition), Source.LATEST).thenAccept(ends -> {
+            if (ends.get(partition).offset() != 0) {
+                findings.obstacle(
+                        "the schemas in the source's registry are not copied",
+                        "if the records use them, create a further mirror of this source with --schemas-from");
+            }
+        });
     }
 
     /** Whether the source takes a new config of an existing mirror. */
@@ -85,11 +122,6 @@ record SourceCheck(String clusterId, List<String> topics, List<String> warnings)
                                         : "whose whole name matches " + mirror.topicPattern + " and ")
                                 + "that its user may describe; such topics are copied when they appear");
                     }
-                    boolean logsIn = mirror.sourceConfig.keySet().stream().anyMatch(SourceCheck::isSecret);
-                    if (logsIn && parts.cluster().isOpenToAll()) {
-                        findings.warnings.add(
-                                "this cluster has no logins, so whoever reaches its brokers can read the source's password or key");
-                    }
                     Set<String> copied = new TreeSet<>();
                     return parts.cluster()
                             .forEach(
@@ -97,30 +129,45 @@ record SourceCheck(String clusterId, List<String> topics, List<String> warnings)
                                     name -> findings.attempt(
                                             "topic " + name,
                                             parts.topics()
-                                                    .isSkipped(theirs.topics().get(name), findings)
+                                                    .isSkipped(
+                                                            theirs.id(),
+                                                            theirs.topics().get(name),
+                                                            findings)
                                                     .thenApply(skipped -> skipped || copied.add(name))))
                             .thenCompose(sorted -> CompletableFuture.allOf(
-                                    source.configs(copied)
-                                            .thenAccept(all ->
-                                                    all.values().forEach(configs -> requireAllowed(configs.error()))),
+                                    source.configs(copied).thenAccept(all -> checkConfigs(mirror, all, findings)),
                                     tryReading(
                                             source,
                                             copied.stream()
                                                     .map(theirs.topics()::get)
                                                     .toList()),
-                                    source.groupOffsets(copied, false).thenAccept(offsets -> {
-                                        warnOfDenied(offsets, findings);
-                                        if (logsIn
-                                                && !copied.isEmpty()
-                                                && offsets.groups().isEmpty()) {
-                                            findings.warnings.add(
-                                                    "the source shows no group that reads these topics; if there are any, allow DESCRIBE on them there");
-                                        }
-                                    }),
+                                    source.groups(copied, List.of(), false)
+                                            .thenAcceptBoth(
+                                                    source.configured(),
+                                                    (groups, configured) -> noteHidden(groups, configured, findings)),
+                                    mirror.schemasFrom.isEmpty()
+                                            ? noteUncopiedSchemas(parts.cluster(), source, theirs, findings)
+                                            : CompletableFuture.completedFuture(null),
                                     mirror.acls ? source.acls() : CompletableFuture.completedFuture(null)))
                             .thenApply(tried -> new SourceCheck(
-                                    theirs.id(), List.copyOf(copied), Sentences.limited(findings.all())));
+                                    theirs.id(),
+                                    List.copyOf(copied),
+                                    List.copyOf(findings.skipped),
+                                    Sentences.limited(findings.all())));
                 }));
+    }
+
+    private static void checkConfigs(NewMirror mirror, Map<String, Source.Configs> byTopic, Findings findings) {
+        byTopic.values().forEach(configs -> requireAllowed(configs.error()));
+        List<String> compacted = byTopic.keySet().stream()
+                .filter(name -> byTopic.get(name).isCompacted())
+                .sorted()
+                .toList();
+        if (mirror.sinceMs >= 0 && !compacted.isEmpty()) {
+            findings.warnings.add(
+                    "--since does not apply to compacted topics, whose old records are still their state: "
+                            + Sentences.some(compacted));
+        }
     }
 
     private static <T> CompletableFuture<T> using(
@@ -162,10 +209,6 @@ record SourceCheck(String clusterId, List<String> topics, List<String> warnings)
                             }
                         }))
                 .toArray(CompletableFuture<?>[]::new));
-    }
-
-    private static boolean isSecret(String setting) {
-        return setting.matches(".*(jaas.config|password|key|user.info)");
     }
 
     private static void requireAllowed(Optional<BrokerException> error) {

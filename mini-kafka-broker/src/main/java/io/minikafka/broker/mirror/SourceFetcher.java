@@ -37,7 +37,7 @@ final class SourceFetcher implements AutoCloseable {
     private final FetchBudget budget;
     private final long bytesPerSecond;
     private final TokenBucket rate;
-    private final Runnable onStop;
+    private final Runnable onNews;
     private final Set<PartitionCopy> copies = new LinkedHashSet<>(); // in the order of their turns
     private final Set<Integer> fetching = new HashSet<>(); // the leaders
     private Source source; // null until it is needed
@@ -54,14 +54,17 @@ final class SourceFetcher implements AutoCloseable {
         }
     }
 
-    /** @param bytesPerSecond 0 for no limit */
-    SourceFetcher(EventLoop loop, Supplier<Source> opener, FetchBudget budget, long bytesPerSecond, Runnable onStop) {
+    /**
+     * @param bytesPerSecond 0 for no limit
+     * @param onNews runs when a partition has stopped, or has progress to store
+     */
+    SourceFetcher(EventLoop loop, Supplier<Source> opener, FetchBudget budget, long bytesPerSecond, Runnable onNews) {
         this.loop = loop;
         this.opener = opener;
         this.budget = budget;
         this.bytesPerSecond = bytesPerSecond == 0 ? Long.MAX_VALUE : bytesPerSecond;
         this.rate = new TokenBucket((double) this.bytesPerSecond, System.nanoTime());
-        this.onStop = onStop;
+        this.onNews = onNews;
     }
 
     /** Copies these partitions from now on. */
@@ -125,45 +128,20 @@ final class SourceFetcher implements AutoCloseable {
 
     private void list(List<Asked> unlisted) {
         isListing = true;
-        List<TopicPartition> all =
-                unlisted.stream().map(asked -> asked.copy.partition.id()).toList();
-        List<Asked> empty = unlisted.stream()
-                .filter(asked -> asked.rules.needsOffsetOfTime())
-                .toList();
-        var earliest = ask(() -> source.offsets(all, Source.EARLIEST));
-        var latest = earliest.thenCompose(known -> source.offsets(all, Source.LATEST));
-        latest.thenCompose(known -> empty.isEmpty()
-                        ? latest
-                        : source.offsets(
-                                empty.stream()
-                                        .map(asked -> asked.copy.partition.id())
-                                        .toList(),
-                                empty.get(0).copy.mirror.sinceMs()))
+        ask(() -> SourceBounds.of(source, unlisted.stream().map(Asked::copy).toList()))
                 .whenCompleteAsync(
-                        (ofTime, failure) -> {
+                        (bounds, failure) -> {
                             isListing = false;
                             for (Asked asked : unlisted) {
                                 if (isCurrent(asked, failure)) {
                                     attempt(
                                             asked.copy,
-                                            () -> asked.rules.listed(
-                                                    offset(earliest.join(), asked),
-                                                    offset(latest.join(), asked),
-                                                    asked.rules.needsOffsetOfTime() ? offset(ofTime, asked) : -1,
-                                                    nowMs()));
+                                            () -> bounds.tell(asked.rules, asked.copy.partition.id(), nowMs()));
                                 }
                             }
                             step();
                         },
                         loop);
-    }
-
-    private static long offset(Map<TopicPartition, Source.Offset> offsets, Asked asked) {
-        Source.Offset found = offsets.get(asked.copy.partition.id());
-        if (found.error().isPresent()) {
-            throw found.error().get();
-        }
-        return found.offset();
     }
 
     private void fetch(int leader, int grantedBytes) {
@@ -184,6 +162,7 @@ final class SourceFetcher implements AutoCloseable {
             }
         }
         int maxWaitMs = waitMs;
+        long askedMs = System.currentTimeMillis();
         (wanted.isEmpty()
                         ? CompletableFuture.completedFuture(new Source.Fetched(false, List.of(), () -> {}))
                         : ask(() -> source.fetch(leader, wanted, maxBytes, maxWaitMs)))
@@ -193,7 +172,7 @@ final class SourceFetcher implements AutoCloseable {
                             try (fetched) {
                                 asked.values().removeIf(one -> !isCurrent(one, failure));
                                 if (fetched != null) {
-                                    take(leader, asked, fetched);
+                                    take(leader, asked, askedMs, fetched);
                                 }
                             } finally {
                                 budget.release(grantedBytes);
@@ -204,7 +183,7 @@ final class SourceFetcher implements AutoCloseable {
     }
 
     /** Decides, sends the next fetch, and writes while the source answers that. */
-    private void take(int leader, Map<TopicPartition, Asked> asked, Source.Fetched fetched) {
+    private void take(int leader, Map<TopicPartition, Asked> asked, long askedMs, Source.Fetched fetched) {
         if (fetched.newConnection()) {
             copies.stream()
                     .filter(copy -> copy.leader != null && copy.leader.id() == leader)
@@ -226,7 +205,12 @@ final class SourceFetcher implements AutoCloseable {
                 }
                 attempt(copy, () -> {
                     CopyRules.Write write = one.rules.fetched(part.highWatermark(), part.batches(), bytes == 0);
-                    writes.add(() -> attempt(copy, () -> copy.write(write, part, now)));
+                    writes.add(() -> attempt(copy, () -> {
+                        copy.write(write, part, askedMs, now);
+                        if (copy.unstoredProgress().isPresent()) {
+                            onNews.run();
+                        }
+                    }));
                 });
             }
         }
@@ -267,7 +251,7 @@ final class SourceFetcher implements AutoCloseable {
         copy.fail(failure, now);
         if (!copy.isActive()) {
             copies.remove(copy);
-            onStop.run();
+            onNews.run();
         } else if (now - loggedMs >= LOG_INTERVAL_MS) {
             loggedMs = now;
             BrokerException why = BrokerException.of(failure);

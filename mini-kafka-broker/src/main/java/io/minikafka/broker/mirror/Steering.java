@@ -3,21 +3,16 @@ package io.minikafka.broker.mirror;
 import io.minikafka.broker.health.PeriodicTasks;
 import io.minikafka.broker.metadata.MirrorCommand;
 import io.minikafka.broker.metadata.MirrorImage;
-import io.minikafka.broker.metadata.TopicImage;
-import io.minikafka.broker.metadata.TopicMirror;
 import io.minikafka.broker.source.Source;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.mirror.MirrorState;
 import io.minikafka.common.rpc.JsonObject;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -37,25 +32,24 @@ final class Steering {
     private final MirrorParts parts;
     private final OwnCluster cluster;
     private final Supplier<CompletableFuture<Reports>> reports;
-    private final OffsetCopy offsets;
+    private final GroupProgress groups = new GroupProgress();
     private Run run; // null before the first image, and after close
     private Findings last = new Findings();
-    private List<String> schemaWarnings = List.of();
+    private boolean hasLooked;
+    private Findings ofSchemas = new Findings();
     private String waitingFor = "";
     private String lastError = "";
     private long lastContactMs = -1;
-    private long offsetsCopiedMs = -1;
 
     Steering(MirrorParts parts, Supplier<CompletableFuture<Reports>> reports) {
         this.parts = parts;
         this.cluster = parts.cluster();
         this.reports = reports;
-        this.offsets = new OffsetCopy(cluster);
     }
 
     /** A changed mirror abandons the round under way, which may wait for a source that is gone. */
     void follow(MirrorImage mirror) {
-        if (run == null || !run.mirror.equals(mirror)) {
+        if (run == null || !run.mirror.hasSameOrders(mirror)) {
             close();
             run = new Run(mirror);
             waitingFor = mirror.state().hasEnded()
@@ -79,17 +73,35 @@ final class Steering {
                 .with("name", run.mirror.name())
                 .with("waitingFor", waitingFor)
                 .with("lastError", lastError)
-                .with(
-                        "warnings",
-                        Stream.concat(last.all().stream(), schemaWarnings.stream())
-                                .toList())
+                .with("warnings", both(Findings::all))
+                .with("obstacles", both(Findings::obstacleTexts))
+                .with("facts", both(Findings::facts))
+                .with("hasLooked", hasLooked)
                 .with("deleted", last.deleted)
                 .with("lastContactMs", lastContactMs)
-                .with("offsetsCopiedMs", offsetsCopiedMs);
+                .with("offsetsCopiedMs", groups.copiedMs());
+    }
+
+    private List<String> both(Function<Findings, List<String>> part) {
+        return run.mirror.state().hasEnded()
+                ? List.of()
+                : Stream.of(last, ofSchemas).map(part).flatMap(List::stream).toList();
     }
 
     private static long nowMs() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    /** @param problems null after a failure */
+    private static Findings schemaFindings(List<String> problems, Throwable failure) {
+        Findings findings = new Findings();
+        if (failure != null) {
+            findings.delays.add(
+                    "schemas are not copied: " + BrokerException.of(failure).getMessage());
+        } else {
+            problems.forEach(problem -> SchemaImport.note(problem, findings));
+        }
+        return findings;
     }
 
     /** The rounds for one version of the mirror. */
@@ -99,6 +111,7 @@ final class Steering {
         Source source; // null before the first round that needs it
         PromoteRules promotion = PromoteRules.START;
         boolean copiesSchemas;
+        long schemasComparedMs = Long.MIN_VALUE; // when a comparison of all schemas began that has found nothing
 
         Run(MirrorImage mirror) {
             this.mirror = mirror;
@@ -109,8 +122,8 @@ final class Steering {
             if (run != this || mirror.state() == MirrorState.PAUSED || mirror.state() == MirrorState.PROMOTED) {
                 return;
             }
-            CompletableFuture.completedFuture(new Findings())
-                    .thenCompose(findings -> mirror.state().copies() ? look(findings) : finish())
+            CompletableFuture.completedFuture(mirror.state())
+                    .thenCompose(state -> state.copies() ? look() : finish())
                     .whenCompleteAsync((done, failure) -> ended(failure), cluster.loop());
         }
 
@@ -135,140 +148,92 @@ final class Steering {
                     "steering of a mirror", this::round, cluster.loop(), TimeUnit.MILLISECONDS.toNanos(delayMs));
         }
 
-        private CompletableFuture<Void> look(Findings findings) {
+        private CompletableFuture<Void> look() {
             if (source == null) {
                 source = SourceCheck.open(mirror.source(), mirror.sourceConfig(), cluster.loop());
             }
-            return source.metadata().thenCompose(theirs -> {
-                SourceCheck.requireSameCluster(mirror, theirs);
-                lastContactMs = parts.clock().millis();
-                return parts.topics().copy(mirror, source, theirs, findings).thenCompose(copied -> {
-                    // Before the reports, so that none of them is about an earlier topic of the same name.
-                    List<TopicImage> ours = cluster.metadata().image().topicsOf(mirror.name());
-                    return reports.get().thenCompose(all -> look(theirs, ours, all.logs(), findings));
+            Round round = new Round(parts, mirror, source, groups);
+            return round.run(reports, () -> lastContactMs = parts.clock().millis())
+                    .thenCompose(done -> round.findings.attempt("ACLs are not copied", copyAcls(round.findings)))
+                    .whenComplete((done, failure) -> {
+                        if (run == this && (failure == null || !hasLooked)) { // a part must not replace the whole
+                            last = round.findings;
+                            hasLooked = failure == null;
+                        }
+                    })
+                    .thenCompose(done -> run == this && isPromoting ? promote(round) : copyNewSchemas());
+        }
+
+        private CompletableFuture<?> copyAcls(Findings findings) {
+            return mirror.acls()
+                    ? source.acls().thenCompose(theirs -> parts.acls().copy(mirror, theirs, findings))
+                    : CompletableFuture.completedFuture(null);
+        }
+
+        /** Does not wait for them: a large registry takes minutes. */
+        private CompletableFuture<Void> copyNewSchemas() {
+            if (run == this && !mirror.schemasFrom().isEmpty() && !copiesSchemas) {
+                copiesSchemas = true;
+                cluster.onLoop(parts.schemas().copy(mirror, false)).whenComplete((problems, failure) -> {
+                    copiesSchemas = false;
+                    ofSchemas = schemaFindings(problems, failure);
                 });
+            }
+            return CompletableFuture.completedFuture(null);
+        }
+
+        private CompletableFuture<Void> promote(Round round) {
+            Findings findings = round.findings;
+            if (!cluster.outdated().isEmpty()) {
+                findings.obstacle(
+                        "the brokers " + cluster.outdated()
+                                + " are of an earlier release, which cannot tell all that would stay behind",
+                        "finish the upgrade first");
+            }
+            long askedMs = nowMs();
+            long epochMs = System.currentTimeMillis();
+            return round.ends().thenCompose(ends -> {
+                if (run != this) {
+                    return CompletableFuture.completedFuture(null);
+                }
+                promotion = promotion.next(new PromoteRules.Look(
+                        round.logs, findings.holdUps(), findings.groupWaits, ends, askedMs, nowMs(), epochMs));
+                if (!promotion.waitingFor().isEmpty()) {
+                    waitingFor = promotion.waitingFor();
+                    return copyNewSchemas();
+                }
+                return mirror.schemasFrom().isEmpty() || schemasComparedMs >= promotion.sinceMs()
+                        ? seal(findings)
+                        : compareSchemas();
             });
         }
 
-        private CompletableFuture<Void> look(
-                Source.Cluster theirs, List<TopicImage> ours, Map<TopicPartition, CopyStatus> logs, Findings findings) {
-            List<TopicImage> marked = new ArrayList<>();
-            List<TopicPartition> partitions = new ArrayList<>();
-            List<String> waits = new ArrayList<>();
-            for (TopicImage topic : ours) {
-                TopicMirror copy = topic.mirror().orElseThrow();
-                Source.Topic original = theirs.topics().get(topic.name());
-                if (!copy.confirmed()) {
-                    marked.add(topic);
-                    waits.add("the leaders of topic " + topic.name() + ", which check that it is empty");
-                } else if (original != null) {
-                    copy.stopped()
-                            .forEach((partition, reason) -> waits.add(
-                                    "partition " + topic.name() + "-" + partition + " is stopped: " + reason));
-                    if (TopicCopy.isSameTopic(copy, original)) {
-                        topic.partitions().stream()
-                                .filter(one -> !copy.stopped().containsKey(one.partition()))
-                                .forEach(partitions::add);
-                    } else {
-                        waits.add("topic " + topic.name() + " was created again at the source");
-                    }
+        /** Begins after the last record was written. It can take minutes, so another round has to follow before the seal. */
+        private CompletableFuture<Void> compareSchemas() {
+            long beginMs = nowMs();
+            waitingFor = "the last comparison of the schemas";
+            return cluster.onLoop(parts.schemas().copy(mirror, true)).handle((problems, failure) -> {
+                ofSchemas = schemaFindings(problems, failure);
+                if (ofSchemas.holdUps().isEmpty()) {
+                    schemasComparedMs = beginMs;
+                } else if (run == this) {
+                    waitingFor = ofSchemas.holdUps().get(0);
                 }
-            }
-            return cluster.forEach(
-                            marked,
-                            topic -> findings.attempt(
-                                    "topic " + topic.name(), parts.topics().settle(mirror.name(), topic, logs)))
-                    .thenCompose(settled -> copyOffsets(partitions, logs, findings))
-                    .thenCompose(
-                            copied -> isPromoting ? promote(partitions, logs, waits, findings) : copyExtras(findings))
-                    .whenComplete((done, failure) -> last = run == this ? findings : last);
-        }
-
-        private CompletableFuture<Void> copyOffsets(
-                List<TopicPartition> partitions, Map<TopicPartition, CopyStatus> logs, Findings findings) {
-            Map<TopicPartition, CopyStatus> known = new HashMap<>(logs);
-            known.keySet().retainAll(Set.copyOf(partitions));
-            int obstacles = findings.obstacles.size();
-            return source.groupOffsets(
-                            partitions.stream()
-                                    .map(TopicPartition::topic)
-                                    .distinct()
-                                    .toList(),
-                            isPromoting)
-                    .thenCompose(theirs -> {
-                        SourceCheck.warnOfDenied(theirs, findings);
-                        return run == this
-                                ? offsets.copy(theirs, known, findings)
-                                : CompletableFuture.completedFuture(null);
-                    })
-                    .thenRun(() -> {
-                        boolean hasAll = known.size() == partitions.size() && findings.obstacles.size() == obstacles;
-                        if (hasAll
-                                && known.values().stream()
-                                        .allMatch(log -> log.sourceEndOffset() != CopyStatus.UNKNOWN)) {
-                            offsetsCopiedMs = parts.clock().millis();
-                        }
-                    });
-        }
-
-        /** Does not wait for the schemas: a large registry takes minutes. */
-        private CompletableFuture<Void> copyExtras(Findings findings) {
-            if (!mirror.schemasFrom().isEmpty() && !copiesSchemas) {
-                copiesSchemas = true;
-                cluster.onLoop(parts.schemas().copy(mirror, false)).whenComplete((warnings, failure) -> {
-                    copiesSchemas = false;
-                    schemaWarnings = failure == null
-                            ? warnings
-                            : List.of("schemas are not copied: "
-                                    + BrokerException.of(failure).getMessage());
-                });
-            }
-            return findings.attempt("ACLs are not copied", copyAcls(findings));
-        }
-
-        private CompletableFuture<Void> copyAcls(Findings findings) {
-            return !mirror.acls()
-                    ? CompletableFuture.completedFuture(null)
-                    : source.acls().thenCompose(theirs -> {
-                        theirs.unknown().forEach(acl -> findings.warnings.add("an ACL is not copied: " + acl));
-                        return cluster.onLoop(parts.acls().copy(theirs.acls())).thenAccept(findings.warnings::addAll);
-                    });
-        }
-
-        private CompletableFuture<Void> promote(
-                List<TopicPartition> partitions,
-                Map<TopicPartition, CopyStatus> logs,
-                List<String> waits,
-                Findings findings) {
-            long askedMs = nowMs();
-            return source.offsets(partitions, Source.LATEST).thenCompose(found -> {
-                Map<TopicPartition, Long> ends = new HashMap<>();
-                waits.addAll(findings.obstacles);
-                found.forEach((partition, end) -> end.error()
-                        .ifPresentOrElse(
-                                error -> waits.add("the source's end of " + partition + ": " + error.getMessage()),
-                                () -> ends.put(partition, end.offset())));
-                promotion = promotion.next(new PromoteRules.Look(logs, waits, ends, askedMs, nowMs()));
-                boolean isReady = promotion.waitingFor().isEmpty();
-                waitingFor = isReady ? "the last copy of schemas and ACLs" : promotion.waitingFor();
-                return isReady ? seal(findings) : copyExtras(findings);
+                return null;
             });
         }
 
         private CompletableFuture<Void> seal(Findings findings) {
-            CompletableFuture<List<String>> schemas = mirror.schemasFrom().isEmpty()
-                    ? CompletableFuture.completedFuture(List.of())
-                    : cluster.onLoop(parts.schemas().copy(mirror, true));
-            return schemas.thenAccept(warnings -> schemaWarnings = warnings)
-                    .thenCompose(copied -> copyAcls(findings))
-                    .thenRun(() -> last = findings)
-                    .thenCompose(copied -> cluster.submit(new MirrorCommand.ChangeState(
+            return cluster.submit(new MirrorCommand.ChangeState(
                             mirror,
                             MirrorState.SEALING,
                             false,
                             false,
-                            parts.clock().millis())))
-                    .thenAccept(image -> {});
+                            parts.clock().millis()))
+                    .thenCompose(image -> findings.repeats.isEmpty()
+                            ? CompletableFuture.completedFuture(null)
+                            : Bookkeeping.leave(cluster.metadata(), mirror, findings.repeats)
+                                    .thenAccept(stored -> {}));
         }
 
         private CompletableFuture<Void> finish() {

@@ -2,10 +2,14 @@ package io.minikafka.broker.mirror;
 
 import com.google.re2j.Pattern;
 import io.minikafka.broker.group.ClientRegex;
+import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MirrorCommand;
+import io.minikafka.broker.metadata.MirrorHistory;
 import io.minikafka.broker.metadata.MirrorImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.metadata.TopicMirror;
+import io.minikafka.broker.metadata.TopicNames;
+import io.minikafka.broker.security.Access;
 import io.minikafka.broker.source.Source;
 import io.minikafka.broker.topic.TopicChanges;
 import io.minikafka.broker.topic.TopicConfig;
@@ -17,14 +21,20 @@ import io.minikafka.common.error.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 
 /** Gives this cluster the topics, partitions and configs of the sources. Writes nothing if nothing differs. On the mirror thread. */
 public final class TopicCopy {
+    /** A source calls these internal, but only to a user who may describe them. */
+    private static final Set<String> INTERNAL_AT_SOURCES = Set.of(
+            TopicNames.CONSUMER_OFFSETS, TopicNames.TRANSACTION_STATE, TopicNames.SCHEMAS, "__share_group_state");
+
+    private static final Set<String> QUEUE_CONFIGS = Set.of(TopicImage.CONSUMED_BY, TopicImage.TAKES_DEAD_LETTERS);
+
     private final OwnCluster cluster;
     private final Topics topics;
     private final TopicChanges changes;
@@ -39,40 +49,96 @@ public final class TopicCopy {
 
     /** The names of the source's topics that {@code pattern} asks for, sorted. */
     static List<String> matching(String pattern, Source.Cluster source) {
-        Pattern compiled = ClientRegex.compile(pattern.isEmpty() ? ".*" : pattern);
+        Pattern compiled = compile(pattern);
         return source.topics().values().stream()
-                .filter(topic -> !topic.internal() && !topic.name().startsWith("__") && compiled.matches(topic.name()))
+                .filter(topic -> !topic.internal() && compiled.matches(topic.name()))
                 .map(Source.Topic::name)
                 .sorted()
                 .toList();
     }
 
-    CompletableFuture<Void> copy(MirrorImage mirror, Source source, Source.Cluster theirs, Findings findings) {
+    private static Pattern compile(String pattern) {
+        return ClientRegex.compile(pattern.isEmpty() ? ".*" : pattern);
+    }
+
+    /** @param configured was read before {@code theirs} */
+    CompletableFuture<Void> copy(
+            MirrorImage mirror, Source source, Source.Configured configured, Source.Cluster theirs, Findings findings) {
         Set<String> names = new TreeSet<>(matching(mirror.topics(), theirs));
+        Pattern pattern = compile(mirror.topics());
+        configured.topics().stream() // those that the user may not see, or that have just been deleted
+                .filter(name -> !theirs.topics().containsKey(name)
+                        && !INTERNAL_AT_SOURCES.contains(name)
+                        && pattern.matches(name))
+                .forEach(names::add);
         cluster.metadata().image().topicsOf(mirror.name()).forEach(topic -> names.add(topic.name()));
         return source.configs(names)
                 .thenCompose(configs -> cluster.forEach(
-                        List.copyOf(names),
-                        name -> findings.attempt(
-                                "topic " + name,
-                                CompletableFuture.completedFuture(configs.get(name))
-                                        .thenCompose(found -> copy(
-                                                mirror.name(),
-                                                name,
-                                                theirs.topics().get(name),
-                                                found,
-                                                findings)))));
+                                List.copyOf(names),
+                                name -> findings.attempt(
+                                        "topic " + name + " is not copied",
+                                        CompletableFuture.completedFuture(configs.get(name))
+                                                .thenCompose(found -> copy(
+                                                        mirror,
+                                                        name,
+                                                        theirs.topics().get(name),
+                                                        found,
+                                                        findings))))
+                        .thenCompose(copied -> findings.attempt(
+                                "the topic configs of queues are not copied",
+                                copyQueueConfigs(mirror, configs, findings))));
+    }
+
+    /** Apache Kafka has none of these, so an operator may set them here. */
+    private CompletableFuture<?> copyQueueConfigs(
+            MirrorImage mirror, Map<String, Source.Configs> theirs, Findings findings) {
+        List<String> names = cluster.metadata().image().topicsOf(mirror.name()).stream()
+                .filter(topic -> topic.mirror().orElseThrow().confirmed())
+                .map(TopicImage::name)
+                .toList();
+        ConfigFollower follower = new ConfigFollower(
+                "topic",
+                names,
+                this::queueConfigs,
+                (name, set, unset) -> changes.alterConfigs(Access.BROKER, name, set, unset, TopicChanges.Mode.APPLY),
+                new Fingerprints(cluster, mirror, MirrorHistory.Kind.QUEUE_TOPICS),
+                findings);
+        List<String> described = names.stream()
+                .filter(name ->
+                        theirs.containsKey(name) && theirs.get(name).error().isEmpty())
+                .toList();
+        return cluster.forEach(described, name -> {
+                    Map<String, String> wanted = new TreeMap<>();
+                    theirs.get(name).values().forEach((config, found) -> {
+                        if (QUEUE_CONFIGS.contains(config) && found.origin() == Source.Origin.OWN) {
+                            wanted.put(config, found.value());
+                        }
+                    });
+                    return follower.follow(name, wanted);
+                })
+                .thenCompose(done -> follower.finish());
+    }
+
+    private Map<String, String> queueConfigs(String topic) {
+        Map<String, String> configs = new TreeMap<>(
+                cluster.metadata().image().topic(topic).map(TopicImage::configs).orElse(Map.of()));
+        configs.keySet().retainAll(QUEUE_CONFIGS);
+        return configs;
     }
 
     /** @param theirs null if the source does not list it */
     private CompletableFuture<?> copy(
-            String mirror, String name, Source.Topic theirs, Source.Configs configs, Findings findings) {
+            MirrorImage image, String name, Source.Topic theirs, Source.Configs configs, Findings findings) {
+        String mirror = image.name();
+        TopicImage ours = cluster.metadata().image().topic(name).orElse(null);
         if (theirs == null
                 && configs.error()
                         .filter(error -> error.code() == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION)
                         .isPresent()) {
-            findings.deleted.add(name);
-            findings.warnings.add("topic " + name + " was deleted at the source; it stays here");
+            if (ours != null) {
+                findings.deleted.add(name);
+                findings.warnings.add("topic " + name + " was deleted at the source; it stays here");
+            }
             return CompletableFuture.completedFuture(null);
         }
         if (configs.error().isPresent()) {
@@ -81,17 +147,21 @@ public final class TopicCopy {
         if (theirs == null || theirs.leaders().isEmpty()) {
             throw new BrokerException(ErrorCode.LEADER_NOT_AVAILABLE, "the source does not serve it yet");
         }
-        TopicImage ours = cluster.metadata().image().topic(name).orElse(null);
+        if (configs.isCompacted()) {
+            findings.compacted.add(name);
+        }
         int partitions = theirs.leaders().size();
-        if (ours == null) {
+        if (ours == null && !TopicNames.isInternal(name)) {
             return cluster.onLoop(topics.createMirrored(
                     new Topics.Spec(name, partitions, -1, followed(name, configs, Map.of(), findings)),
                     new TopicMirror(mirror, theirs.id(), true, Map.of())));
         }
-        TopicMirror copy =
-                ours.mirror().filter(owner -> owner.mirror().equals(mirror)).orElse(null);
+        TopicMirror copy = Optional.ofNullable(ours)
+                .flatMap(TopicImage::mirror)
+                .filter(owner -> owner.mirror().equals(mirror))
+                .orElse(null);
         if (copy == null) {
-            return isSkipped(theirs, findings)
+            return isSkipped(image.sourceClusterId(), theirs, findings)
                     .thenCompose(skipped -> skipped
                             ? CompletableFuture.completedFuture(null)
                             : cluster.submit(new MirrorCommand.Mark(mirror, name, ours.topicId(), theirs.id())));
@@ -111,25 +181,41 @@ public final class TopicCopy {
                 || copy.sourceTopicId().equals(theirs.id());
     }
 
-    /** Whether a topic here is in the way of the source's, which the warnings then say. */
-    CompletableFuture<Boolean> isSkipped(Source.Topic theirs, Findings findings) {
-        TopicImage ours = cluster.metadata().image().topic(theirs.name()).orElse(null);
-        Function<String, Boolean> skip =
-                reason -> findings.warnings.add("topic " + theirs.name() + " is not copied: " + reason);
-        if (ours == null) {
+    /** Whether a topic here is in the way of the source's, which the findings then say. */
+    CompletableFuture<Boolean> isSkipped(String sourceClusterId, Source.Topic theirs, Findings findings) {
+        MetadataImage image = cluster.metadata().image();
+        TopicImage ours = image.topic(theirs.name()).orElse(null);
+        String skipped = "topic " + theirs.name() + " is not copied: ";
+        String remedy = "if nobody needs the topic here, delete it to have it copied";
+        if (TopicNames.isInternal(theirs.name())) {
+            findings.skip(theirs.name(), skipped + "its name is that of an internal topic here", "");
+        } else if (ours == null) {
             return CompletableFuture.completedFuture(false);
+        } else if (ours.mirror().isPresent()) {
+            MirrorImage owner = image.existingMirror(ours.mirror().get().mirror());
+            if (owner.sourceClusterId().equals(sourceClusterId)) {
+                findings.warnings.add(skipped + "it belongs to mirror " + owner.name());
+            } else {
+                findings.skip(
+                        theirs.name(),
+                        skipped + "it belongs to mirror " + owner.name() + ", which has another source",
+                        "");
+            }
+        } else if (ours.partitionCount() > theirs.leaders().size()) {
+            findings.skip(
+                    theirs.name(),
+                    skipped + "it has " + ours.partitionCount() + " partitions here and "
+                            + theirs.leaders().size() + " at the source",
+                    remedy);
+        } else {
+            return cluster.hadRecords(ours).thenApply(had -> {
+                if (had) {
+                    findings.skip(theirs.name(), skipped + "it has had records here", remedy);
+                }
+                return had;
+            });
         }
-        if (ours.mirror().isPresent()) {
-            return CompletableFuture.completedFuture(
-                    skip.apply("it belongs to mirror " + ours.mirror().get().mirror()));
-        }
-        if (ours.partitionCount() > theirs.leaders().size()) {
-            return CompletableFuture.completedFuture(
-                    skip.apply("it has " + ours.partitionCount() + " partitions here and "
-                            + theirs.leaders().size() + " at the source; delete it here to have it copied"));
-        }
-        return cluster.hadRecords(ours)
-                .thenApply(had -> had && skip.apply("it has had records here; delete it here to have it copied"));
+        return CompletableFuture.completedFuture(true);
     }
 
     /** Confirms a marked topic if all its leaders say that it is empty, and releases it if a record came before the mark. */
@@ -153,7 +239,7 @@ public final class TopicCopy {
         Map<String, String> followed = new TreeMap<>();
         new TreeMap<>(configs.values()).forEach((name, config) -> {
             if (!TopicMirror.FOLLOWED_CONFIGS.contains(name)) {
-                if (config.origin() == Source.Origin.TOPIC) {
+                if (config.origin() == Source.Origin.OWN && !QUEUE_CONFIGS.contains(name)) {
                     findings.warnings.add("config " + name + " is not copied; set it here on the topics that need it");
                 }
             } else if (config.origin() != Source.Origin.DEFAULT
@@ -165,7 +251,11 @@ public final class TopicCopy {
                     }
                 } catch (BrokerException e) {
                     followed.remove(name);
-                    findings.warnings.add("a config is not copied: " + e.getMessage());
+                    if (name.startsWith("segment.") || name.startsWith("compression.")) {
+                        findings.warnings.add("a config is not copied: " + e.getMessage());
+                    } else { // with our default, the topic would keep or take other records
+                        findings.obstacle("a config is not copied: " + e.getMessage(), "change it at the source");
+                    }
                 }
             }
         });

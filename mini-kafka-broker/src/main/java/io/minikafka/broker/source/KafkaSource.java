@@ -11,6 +11,7 @@ import io.minikafka.wire.client.FetchRequest;
 import io.minikafka.wire.client.FetchResponse;
 import io.minikafka.wire.client.ListOffsetsRequest;
 import io.minikafka.wire.client.MetadataResponse;
+import io.minikafka.wire.client.OffsetForLeaderEpochRequest;
 import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -48,9 +49,10 @@ final class KafkaSource implements Source {
     }
 
     /** The partitions come in any order. */
-    private static List<Leader> leaders(MetadataResponse.MetadataResponseTopic topic) {
+    private List<Leader> leaders(MetadataResponse.MetadataResponseTopic topic) {
         Map<Integer, Leader> leaders = new HashMap<>();
-        topic.partitions.forEach(each -> leaders.put(each.partitionIndex, new Leader(each.leaderId, each.leaderEpoch)));
+        topic.partitions.forEach(each -> leaders.put(
+                each.partitionIndex, new Leader(each.leaderId, brokers.hasLeaderEpochs() ? each.leaderEpoch : -1)));
         return IntStream.range(0, leaders.size())
                 .mapToObj(index -> leaders.getOrDefault(index, NO_LEADER))
                 .toList();
@@ -59,6 +61,25 @@ final class KafkaSource implements Source {
     @Override
     public CompletableFuture<Map<TopicPartition, Offset>> offsets(
             Collection<TopicPartition> partitions, long timestamp) {
+        return fromLeaders(partitions, (link, led) -> listOffsets(link, led, timestamp));
+    }
+
+    @Override
+    public CompletableFuture<Map<TopicPartition, Offset>> epochEnds(Map<TopicPartition, Integer> epochs) {
+        return fromLeaders(epochs.keySet(), (link, led) -> epochEnds(link, led, epochs));
+    }
+
+    /** Asks one leader for an offset of each of its partitions, which are given by topic. */
+    private interface Question {
+        CompletableFuture<Map<TopicPartition, Offset>> ask(
+                SourceLink leader, Map<String, List<TopicPartition>> partitions);
+    }
+
+    private CompletableFuture<Map<TopicPartition, Offset>> fromLeaders(
+            Collection<TopicPartition> partitions, Question question) {
+        if (partitions.isEmpty()) {
+            return CompletableFuture.completedFuture(Map.of());
+        }
         Map<String, List<TopicPartition>> byTopic =
                 partitions.stream().distinct().collect(Collectors.groupingBy(TopicPartition::topic));
         return brokers.metadata(byTopic.keySet()).thenCompose(metadata -> {
@@ -83,41 +104,78 @@ final class KafkaSource implements Source {
                 }
             }
             return CompletableFuture.allOf(byLeader.entrySet().stream()
-                            .map(led -> listOffsets(led.getKey(), led.getValue(), timestamp, offsets))
+                            .map(led -> ask(led.getKey(), led.getValue(), question, offsets))
                             .toArray(CompletableFuture[]::new))
                     .thenApply(done -> offsets);
         });
     }
 
-    private CompletableFuture<?> listOffsets(
-            int leader, List<TopicPartition> partitions, long timestamp, Map<TopicPartition, Offset> offsets) {
-        ListOffsetsRequest request = new ListOffsetsRequest();
-        request.replicaId = -1;
-        request.timeoutMs = brokers.config.requestTimeoutMs;
-        request.topics = new ArrayList<>();
-        ListOffsetsRequest.ListOffsetsTopic topic = null;
-        for (TopicPartition partition : partitions) { // those of a topic follow each other
-            if (topic == null || !topic.name.equals(partition.topic())) {
-                topic = new ListOffsetsRequest.ListOffsetsTopic();
-                topic.name = partition.topic();
-                topic.partitions = new ArrayList<>();
-                request.topics.add(topic);
-            }
-            var asked = new ListOffsetsRequest.ListOffsetsPartition();
-            asked.partitionIndex = partition.partition();
-            asked.timestamp = timestamp;
-            topic.partitions.add(asked);
-        }
-        return brokers.of(leader, link -> link.ask(ListOffsetsRequest.API, request))
-                .thenAccept(response ->
-                        response.topics.forEach(found -> found.partitions.forEach(each -> offsets.computeIfPresent(
-                                new TopicPartition(found.name, each.partitionIndex),
-                                (partition, unknown) -> offset(partition, each.errorCode, each.offset)))))
+    private CompletableFuture<?> ask(
+            int leader, List<TopicPartition> partitions, Question question, Map<TopicPartition, Offset> offsets) {
+        return brokers.of(
+                        leader,
+                        link -> question.ask(
+                                link, partitions.stream().collect(Collectors.groupingBy(TopicPartition::topic))))
+                .thenAccept(found -> found.forEach(offsets::replace))
                 .exceptionally(failure -> {
                     partitions.forEach(partition ->
                             offsets.put(partition, new Offset(-1, Optional.of(BrokerException.of(failure)))));
                     return null;
                 });
+    }
+
+    private CompletableFuture<Map<TopicPartition, Offset>> listOffsets(
+            SourceLink link, Map<String, List<TopicPartition>> byTopic, long timestamp) {
+        ListOffsetsRequest request = new ListOffsetsRequest();
+        request.replicaId = -1;
+        request.timeoutMs = brokers.config.requestTimeoutMs;
+        request.topics = new ArrayList<>();
+        byTopic.forEach((name, partitions) -> {
+            var topic = new ListOffsetsRequest.ListOffsetsTopic();
+            topic.name = name;
+            topic.partitions = new ArrayList<>();
+            request.topics.add(topic);
+            for (TopicPartition partition : partitions) {
+                var asked = new ListOffsetsRequest.ListOffsetsPartition();
+                asked.partitionIndex = partition.partition();
+                asked.timestamp = timestamp;
+                topic.partitions.add(asked);
+            }
+        });
+        return link.ask(ListOffsetsRequest.API, request).thenApply(response -> {
+            Map<TopicPartition, Offset> found = new HashMap<>();
+            response.topics.forEach(topic -> topic.partitions.forEach(each -> {
+                TopicPartition partition = new TopicPartition(topic.name, each.partitionIndex);
+                found.put(partition, offset(partition, each.errorCode, each.offset));
+            }));
+            return found;
+        });
+    }
+
+    private static CompletableFuture<Map<TopicPartition, Offset>> epochEnds(
+            SourceLink link, Map<String, List<TopicPartition>> byTopic, Map<TopicPartition, Integer> epochs) {
+        OffsetForLeaderEpochRequest request = new OffsetForLeaderEpochRequest();
+        request.topics = new ArrayList<>();
+        byTopic.forEach((name, partitions) -> {
+            var topic = new OffsetForLeaderEpochRequest.OffsetForLeaderTopic();
+            topic.topic = name;
+            topic.partitions = new ArrayList<>();
+            request.topics.add(topic);
+            for (TopicPartition partition : partitions) {
+                var asked = new OffsetForLeaderEpochRequest.OffsetForLeaderPartition();
+                asked.partition = partition.partition();
+                asked.leaderEpoch = epochs.get(partition);
+                topic.partitions.add(asked);
+            }
+        });
+        return link.ask(OffsetForLeaderEpochRequest.API, request).thenApply(response -> {
+            Map<TopicPartition, Offset> found = new HashMap<>();
+            response.topics.forEach(topic -> topic.partitions.forEach(each -> {
+                TopicPartition partition = new TopicPartition(topic.topic, each.partition);
+                found.put(partition, offset(partition, each.errorCode, each.endOffset));
+            }));
+            return found;
+        });
     }
 
     private static Offset offset(TopicPartition partition, short error, long offset) {
@@ -204,12 +262,23 @@ final class KafkaSource implements Source {
 
     @Override
     public CompletableFuture<Map<String, Configs>> configs(Collection<String> topics) {
-        return SourceSettings.configs(brokers, List.copyOf(topics));
+        return SourceSettings.configs(brokers, SourceSettings.Resource.TOPIC, List.copyOf(topics));
     }
 
     @Override
-    public CompletableFuture<GroupOffsets> groupOffsets(Collection<String> topics, boolean requireStable) {
-        return new SourceGroups(topics, requireStable).read(brokers);
+    public CompletableFuture<Groups> groups(
+            Collection<String> topics, Collection<String> expected, boolean requireStable) {
+        return new SourceGroups(topics, expected, requireStable).read(brokers);
+    }
+
+    @Override
+    public CompletableFuture<Configured> configured() {
+        return SourceSettings.configured(brokers);
+    }
+
+    @Override
+    public CompletableFuture<Map<String, Configs>> groupConfigs(Collection<String> groups) {
+        return SourceSettings.configs(brokers, SourceSettings.Resource.GROUP, List.copyOf(groups));
     }
 
     @Override

@@ -49,8 +49,25 @@ public interface Source extends AutoCloseable {
     /** Has an entry for each of {@code topics}. */
     CompletableFuture<Map<String, Configs>> configs(Collection<String> topics);
 
-    /** What the groups that the user may see have committed in {@code topics}. Kafka before 2.5 ignores {@code requireStable}. */
-    CompletableFuture<GroupOffsets> groupOffsets(Collection<String> topics, boolean requireStable);
+    /**
+     * For each partition, the offset after the last record of a leader epoch or an earlier one. Finds the leaders by itself.
+     *
+     * @param epochs by partition
+     */
+    CompletableFuture<Map<TopicPartition, Offset>> epochEnds(Map<TopicPartition, Integer> epochs);
+
+    /**
+     * How far the groups that the user may see are in {@code topics}. Kafka before 2.5 ignores {@code requireStable}.
+     *
+     * @param expected groups that are looked for even if no broker lists them, because a list does not prove that one is gone
+     */
+    CompletableFuture<Groups> groups(Collection<String> topics, Collection<String> expected, boolean requireStable);
+
+    /** The names of all that has configs, also of groups that do not exist yet, and of topics that the user may not describe. */
+    CompletableFuture<Configured> configured();
+
+    /** Has an entry for each of {@code groups}. Only for a source that {@link #configured} has found to have such configs. */
+    CompletableFuture<Map<String, Configs>> groupConfigs(Collection<String> groups);
 
     /** A source without an authorizer has none. */
     CompletableFuture<Acls> acls();
@@ -107,25 +124,64 @@ public interface Source extends AutoCloseable {
 
     /** Where the value of a config is set. */
     enum Origin {
-        TOPIC,
+        /** For this topic or group. */
+        OWN,
         BROKER,
         DEFAULT
     }
 
     record Config(String value, Origin origin) {}
 
-    /** All configs of a topic that have a value; none after an error. */
-    record Configs(Map<String, Config> values, Optional<BrokerException> error) {}
+    /** All configs of a topic or group that have a value; none after an error. */
+    record Configs(Map<String, Config> values, Optional<BrokerException> error) {
+        public boolean isCompacted() {
+            return values.containsKey("cleanup.policy")
+                    && values.get("cleanup.policy").value().contains("compact");
+        }
+    }
 
     /**
-     * The committed offsets of the source.
+     * A group, as its coordinator describes it.
      *
-     * @param groups those with offsets in the topics
-     * @param missing a sentence for each part that cannot be read now, as during a transaction; a later call may have it
-     * @param denied groups that the user may list, but not describe
+     * @param hasMembers false if the source does not say, as before Kafka 2.6
+     * @param offsets in the wanted topics. Those of a share group are its start offsets
+     * @param lags of a share group: how many records were unfinished, where the source says so
+     * @param notBegun the partitions that a share group reads, and for which it has no start offset yet
+     * @param readsOtherTopics whether it has offsets in further topics
+     * @param isComplete false if some of its offsets cannot be read now
      */
-    record GroupOffsets(
-            Map<String, Map<TopicPartition, OffsetAndMetadata>> groups, List<String> missing, Set<String> denied) {}
+    record Group(
+            boolean isShare,
+            boolean hasMembers,
+            Map<TopicPartition, OffsetAndMetadata> offsets,
+            Map<TopicPartition, Long> lags,
+            Set<TopicPartition> notBegun,
+            boolean readsOtherTopics,
+            boolean isComplete) {}
+
+    /**
+     * The groups of the source.
+     *
+     * @param byId those for which a coordinator has answered. An expected group that is gone has no offsets
+     * @param missing a sentence for each part that cannot be read now, as during a transaction; a later call may have it
+     * @param denied groups that the user may not describe
+     * @param listsAll false if the user may not describe the cluster. The source then hides the denied groups
+     */
+    record Groups(Map<String, Group> byId, List<String> missing, Set<String> denied, boolean listsAll) {}
+
+    /** Whether a source tells which groups and topics have configs. */
+    enum Listing {
+        /** Its groups have no configs, as before Kafka 4.0. */
+        NO_GROUP_CONFIGS,
+        /** Its groups have configs, but it has no list, as Kafka 4.0. */
+        NOT_OFFERED,
+        /** The user lacks DESCRIBE_CONFIGS on the cluster. */
+        DENIED,
+        LISTED
+    }
+
+    /** The names are empty unless they are {@link Listing#LISTED}. */
+    record Configured(Listing listing, Set<String> groups, Set<String> topics) {}
 
     /** {@code unknown} describes each ACL whose resource type or operation does not exist here. */
     record Acls(List<Acl> acls, List<String> unknown) {}

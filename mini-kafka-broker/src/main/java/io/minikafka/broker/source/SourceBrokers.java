@@ -18,18 +18,27 @@ import java.util.stream.Stream;
 
 /** The brokers that the source has last named, and the links to them. On their event loop. */
 final class SourceBrokers {
+    /** Before Kafka 2.4, the leader epochs in the metadata can be stale during a reassignment. */
+    private static final int FIRST_METADATA_WITH_VALID_EPOCHS = 9;
+
     final SourceConfig config;
     private final EventLoop loop;
     private final Map<InetSocketAddress, SourceLink> links = new HashMap<>();
     private final Map<InetSocketAddress, SourceLink> fetchLinks = new HashMap<>();
     private final Map<Integer, InetSocketAddress> addresses = new HashMap<>();
     private InetSocketAddress answering; // the last one that did
+    private boolean hasLeaderEpochs;
     private boolean closed;
 
     SourceBrokers(SourceConfig config, EventLoop loop) {
         this.config = config;
         this.loop = loop;
         this.answering = config.servers.get(0);
+    }
+
+    /** Whether the leader epochs of the last metadata can be used in a fetch. */
+    boolean hasLeaderEpochs() {
+        return hasLeaderEpochs;
     }
 
     CompletableFuture<MetadataResponse> allMetadata() {
@@ -50,14 +59,20 @@ final class SourceBrokers {
         MetadataRequest request = new MetadataRequest();
         request.topics = topics;
         request.allowAutoTopicCreation = false;
-        return any(link -> link.ask(MetadataRequest.API, request).thenApply(response -> {
-                    SourceErrors.check(response.errorCode, "describe", "its topics", "DESCRIBE on the topics");
-                    if (response.brokers.isEmpty()) { // then it lacks topics, too
-                        throw BrokerException.ofElement(
-                                ErrorCode.NETWORK_EXCEPTION, "the source names no brokers; wait until it has started");
-                    }
-                    return response;
-                }))
+        return any(link -> link.call(MetadataRequest.API, MetadataRequest.API.highestVersion(), 0, version -> {
+                            hasLeaderEpochs = version >= FIRST_METADATA_WITH_VALID_EPOCHS;
+                            return request;
+                        })
+                        .thenApply(reply -> {
+                            MetadataResponse response = reply.withoutFrame();
+                            SourceErrors.check(response.errorCode, "describe", "its topics", "DESCRIBE on the topics");
+                            if (response.brokers.isEmpty()) { // then it lacks topics, too
+                                throw BrokerException.ofElement(
+                                        ErrorCode.NETWORK_EXCEPTION,
+                                        "the source names no brokers; wait until it has started");
+                            }
+                            return response;
+                        }))
                 .thenApply(this::learn);
     }
 

@@ -84,6 +84,16 @@ final class SourceLink {
         return reply;
     }
 
+    /** Whether the broker has this version of an API, or a later one. */
+    CompletableFuture<Boolean> offers(int apiKey, int version) {
+        CompletableFuture<Boolean> offers = last.handle((done, failure) -> done)
+                .thenCompose(turn -> ready(0))
+                .thenApply(
+                        ready -> versions.stream().anyMatch(one -> one.apiKey == apiKey && one.maxVersion >= version));
+        last = offers;
+        return offers;
+    }
+
     /** A source that throttles reads nothing for the time that it has named, so the timeout begins after that. */
     private <R> CompletableFuture<Reply<R>> send(ApiSpec api, int version, ClientRequest<R> request, int waitMs) {
         long timeoutMs = mutedMs() + waitMs + config.requestTimeoutMs;

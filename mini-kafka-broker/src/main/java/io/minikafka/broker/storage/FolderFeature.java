@@ -23,6 +23,7 @@ public enum FolderFeature {
     SHARE_GROUPS(3, "a share group"),
     SCHEMAS(3, "schemas, or a topic config for their validation"),
     MIRRORS(3, "a mirror"),
+    MIRROR_HISTORY(4, "the history of a mirror"),
     METADATA_FORMAT_9(4, "metadata of format 9");
 
     private final int format;

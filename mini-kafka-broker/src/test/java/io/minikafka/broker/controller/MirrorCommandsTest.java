@@ -22,6 +22,7 @@ import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MirrorCommand;
 import io.minikafka.broker.metadata.MirrorCommand.ChangeState;
+import io.minikafka.broker.metadata.MirrorHistory;
 import io.minikafka.broker.metadata.MirrorImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.metadata.TopicMirror;
@@ -262,6 +263,41 @@ final class MirrorCommandsTest {
                 .containsEntry(0, "first")
                 .containsEntry(1, "x".repeat(1_000))
                 .containsEntry(1_000, "see the other partitions");
+    }
+
+    @Test
+    void theHistoryIsBoundedRaisesTheFormatAndKeepsOnlyWhatWasLeftAfterTheEnd() {
+        apply(createMirror("move"), createTopic("move", "orders", 1));
+        assertThat(MetadataFeatures.of(image)).doesNotContain(FolderFeature.MIRROR_HISTORY);
+
+        apply(
+                new MirrorCommand.Remember("move", MirrorHistory.Kind.ACLS, Set.of(7L)),
+                new MirrorCommand.Advance("move", "orders", "orders-id", Map.of(0, new TopicMirror.Progress(4, 1))),
+                new MirrorCommand.Advance("move", "orders", "orders-id", Map.of(0, new TopicMirror.Progress(3, 9))));
+
+        assertThat(MetadataFeatures.of(image)).contains(FolderFeature.MIRROR_HISTORY);
+        assertThat(image.format()).isEqualTo(MetadataFormat.MIRROR_HISTORY);
+        assertThat(image.existing("orders").mirror().orElseThrow().progressOf(0))
+                .isEqualTo(new TopicMirror.Progress(4, 9));
+
+        apply(new MirrorCommand.ChangeState(move(), MirrorState.SEALING, true, false, 5));
+        apply(
+                new MirrorCommand.Leave(
+                        "move",
+                        1,
+                        IntStream.range(0, 300)
+                                .mapToObj(i -> i + "x".repeat(5_000))
+                                .toList()),
+                new MirrorCommand.Leave("move", 0, List.of("of an earlier mirror")),
+                FINISH);
+
+        assertThat(move().history().copied()).isEmpty();
+        assertThat(move().history().left())
+                .hasSize(201)
+                .allMatch(text -> text.length() <= 1_000)
+                .last()
+                .asString()
+                .contains("logs");
     }
 
     @Test

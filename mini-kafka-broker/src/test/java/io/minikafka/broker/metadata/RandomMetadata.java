@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -73,7 +74,20 @@ final class RandomMetadata {
                 random.nextBoolean(),
                 random.nextBoolean(),
                 number(),
-                number());
+                number(),
+                MirrorHistory.EMPTY
+                        .withCopied(one(MirrorHistory.Kind.class), fingerprints())
+                        .withLeft(some(this::text).toList()));
+    }
+
+    private Set<Long> fingerprints() {
+        return some(random::nextLong).collect(Collectors.toSet());
+    }
+
+    private Map<Integer, TopicMirror.Progress> progress() {
+        return some(this::id)
+                .collect(Collectors.toMap(
+                        Function.identity(), id -> new TopicMirror.Progress(id() - 1, number()), (a, b) -> a));
     }
 
     private Map<Integer, String> stopped() {
@@ -81,7 +95,7 @@ final class RandomMetadata {
     }
 
     MetadataCommand mirrorCommand() {
-        return switch (random.nextInt(11)) {
+        return switch (random.nextInt(14)) {
             case 0 -> new MirrorCommand.Create(mirror(), number());
             case 1 ->
                 new MirrorCommand.ChangeState(
@@ -98,6 +112,10 @@ final class RandomMetadata {
             case 7 -> new MirrorCommand.Release(text(), text(), text());
             case 8 -> new MirrorCommand.Follow(text(), text(), text(), id(), configs());
             case 9 -> new MirrorCommand.Stop(text(), text(), text(), stopped());
+            case 10 -> new MirrorCommand.Remember(text(), one(MirrorHistory.Kind.class), fingerprints());
+            case 11 ->
+                new MirrorCommand.Leave(text(), number(), some(this::text).toList());
+            case 12 -> new MirrorCommand.Advance(text(), text(), text(), progress());
             default -> new MetadataCommand.CreateTopic(topic());
         };
     }
@@ -205,7 +223,8 @@ final class RandomMetadata {
         Map<String, String> configs =
                 some(this::text).collect(Collectors.toMap(name -> name, name -> text(), (a, b) -> a));
         long createdMs = random.nextBoolean() ? TopicImage.UNKNOWN : number();
-        Optional<TopicMirror> mirror = Optional.of(new TopicMirror(text(), text(), random.nextBoolean(), stopped()))
+        Optional<TopicMirror> mirror = Optional.of(
+                        new TopicMirror(text(), text(), random.nextBoolean(), stopped(), progress()))
                 .filter(set -> random.nextBoolean());
         return new TopicImage(text(), text(), partitions, random.nextInt(5) - 1, configs, createdMs, mirror);
     }

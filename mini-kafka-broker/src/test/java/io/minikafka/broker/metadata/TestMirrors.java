@@ -29,7 +29,8 @@ public final class TestMirrors {
                 false,
                 false,
                 createdMs,
-                createdMs);
+                createdMs,
+                MirrorHistory.EMPTY);
     }
 
     public static MetadataCommand createMirror(String name) {

@@ -2,8 +2,10 @@ package io.minikafka.broker.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.metadata.MirrorHistory;
 import io.minikafka.broker.metadata.MirrorImage;
 import io.minikafka.broker.mirror.CopyStatus;
+import io.minikafka.broker.mirror.WriteTimes;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.mirror.MirrorState;
 import java.util.List;
@@ -15,7 +17,22 @@ final class MirrorMetricsTest {
     @Test
     void thePartitionsOfATopicAreAddedUpAndAnUnknownLagIsLeftOut() {
         MirrorImage mirror = new MirrorImage(
-                "m", "", Map.of(), "", "", -1, 0, "", false, MirrorState.PAUSED, false, false, false, 1, 1);
+                "m",
+                "",
+                Map.of(),
+                "",
+                "",
+                -1,
+                0,
+                "",
+                false,
+                MirrorState.PAUSED,
+                false,
+                false,
+                false,
+                1,
+                1,
+                MirrorHistory.EMPTY);
         List<CopyStatus> status = List.of(
                 status("a", 0, 13, 1500, ""),
                 status("a", 1, 14, 500, "a bad CRC"),
@@ -42,6 +59,22 @@ final class MirrorMetricsTest {
 
     private static CopyStatus status(String topic, int partition, long sourceEnd, long lagMs, String error) {
         return new CopyStatus(
-                "m", new TopicPartition(topic, partition), 0, 10, 10, sourceEnd, lagMs, 1, 1, 0, 100, 2, error, false);
+                "m",
+                new TopicPartition(topic, partition),
+                0,
+                10,
+                10,
+                10,
+                0,
+                sourceEnd,
+                lagMs,
+                1,
+                1,
+                WriteTimes.NONE,
+                0,
+                100,
+                2,
+                error,
+                false);
     }
 }

@@ -1,112 +1,26 @@
 package io.minikafka.broker.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import io.minikafka.broker.clock.BrokerClock;
-import io.minikafka.broker.log.FlushThreads;
-import io.minikafka.broker.log.LogContext;
-import io.minikafka.broker.log.LogManager;
-import io.minikafka.broker.metadata.LocalMetadata;
-import io.minikafka.broker.metadata.MetadataCommand;
-import io.minikafka.broker.metadata.MetadataImage;
-import io.minikafka.broker.metadata.MirrorCommand;
-import io.minikafka.broker.metadata.MirrorImage;
-import io.minikafka.broker.metadata.PartitionImage;
-import io.minikafka.broker.metadata.TopicIds;
-import io.minikafka.broker.metadata.TopicImage;
-import io.minikafka.broker.metadata.TopicMirror;
 import io.minikafka.broker.source.Source;
-import io.minikafka.broker.storage.DataFolder;
-import io.minikafka.broker.storage.FileSystem;
-import io.minikafka.broker.topic.InternalConfigs;
-import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.PartitionRole;
-import io.minikafka.broker.topic.ReplicaRoles;
-import io.minikafka.broker.topic.TopicConfig;
-import io.minikafka.broker.topic.TopicDefaults;
-import io.minikafka.broker.topic.TopicRegistry;
-import io.minikafka.common.TopicPartition;
-import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.mirror.MirrorState;
 import io.minikafka.common.record.Compression;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordBatchBuilder;
-import io.netty.channel.DefaultEventLoop;
-import io.netty.channel.EventLoop;
-import io.netty.util.concurrent.DefaultEventExecutor;
-import io.netty.util.concurrent.EventExecutor;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Real logs and metadata, and a source whose answers the test gives. */
-@Timeout(60)
-final class CopierTest {
-    @TempDir
-    Path path;
-
-    private final EventExecutor owner = new DefaultEventExecutor();
-    private final EventLoop loop = new DefaultEventLoop();
-    private final FakeSource source = new FakeSource();
-    private final Roles roles = new Roles();
-    private DataFolder folder;
-    private LogManager logs;
-    private TopicRegistry registry;
-    private LocalMetadata metadata;
-    private Copier copier;
-
-    @BeforeEach
-    void open() {
-        FileSystem files = FileSystem.local();
-        folder = DataFolder.open(path, 1, files);
-        logs = LogManager.open(
-                folder,
-                new LogContext(files, BrokerClock.system(), Runnable::run, Duration.ofDays(1), FlushThreads.of(owner)));
-        registry = new TopicRegistry(
-                logs,
-                new TopicDefaults(1, TopicConfig.defaults(Map.of())),
-                new InternalConfigs(Map.of()),
-                owner,
-                roles);
-        registry.open(MetadataImage.EMPTY);
-        metadata = new LocalMetadata(files, path.resolve("topics.json"), feature -> {}, owner);
-        copier = new Copier(loop, registry, metadata, mirror -> source);
-        metadata.onChange(registry::apply);
-        metadata.onChange((before, after) -> copier.apply(after));
-    }
-
-    @AfterEach
-    void close() {
-        copier.close();
-        owner.shutdownGracefully(0, 10, TimeUnit.SECONDS).syncUninterruptibly();
-        loop.shutdownGracefully(0, 10, TimeUnit.SECONDS).syncUninterruptibly();
-        logs.closeAll();
-        folder.close();
-        assertThat(source.unreleased).hasValue(0);
-    }
-
+/** How the leader of a partition fetches, appends, stops and seals. */
+final class CopierTest extends CopierTestBase {
     @Test
     void partitionsTakeTurnsAndABacklogGetsLargeFetches() throws Exception {
         mirror(2, 0, -1);
@@ -310,6 +224,15 @@ final class CopierTest {
         assertThat(status(0))
                 .extracting(CopyStatus::startOffset, CopyStatus::missedOffsets)
                 .containsExactly(500L, 397L);
+        until(() -> metadata.image()
+                        .existing("orders")
+                        .mirror()
+                        .orElseThrow()
+                        .progressOf(0)
+                        .missedOffsets()
+                > 0);
+        restartCopier();
+        assertThat(status(0).missedOffsets()).isEqualTo(397);
     }
 
     @Test
@@ -343,6 +266,29 @@ final class CopierTest {
         until(() -> status(0).sealed());
         assertThat(status(0).endOffset()).isEqualTo(2);
         assertThat(partition(0).lastStableOffset()).isEqualTo(2);
+        assertThat(metadata.image().existingMirror("move").history().left())
+                .singleElement()
+                .asString()
+                .startsWith("an open transaction was aborted in orders-0;");
+    }
+
+    @Test
+    void thePausesOfTheSourceAreKnownFromItsBacklogAndAfterARestart() throws Exception {
+        mirror(1, 0, -1);
+        long now = System.currentTimeMillis();
+        source.next().answer(Map.of(0, join(batchAt(0, now - 9_000), batchAt(1, now - 2_000))));
+        until(() -> status(0).endOffset() == 2);
+        assertThat(status(0).writes().longestPauseSeconds()).isEqualTo(7);
+
+        restartCopier();
+
+        assertThat(status(0).writes().longestPauseSeconds()).isEqualTo(7);
+    }
+
+    private static ByteBuffer batchAt(long offset, long timeMs) {
+        RecordBatchBuilder builder = new RecordBatchBuilder(new byte[256], Compression.NONE);
+        builder.append(timeMs, null, new byte[1], List.of());
+        return builder.build(-1, (short) -1, -1).putLong(RecordBatch.BASE_OFFSET_AT, offset);
     }
 
     @Test
@@ -355,121 +301,6 @@ final class CopierTest {
         roles.onDelayed.accept("orders");
 
         assertThat(source.next().positions()).containsExactly("0@0");
-    }
-
-    private void mirror(int partitions, long bytesPerSecond, long sinceMs) {
-        MirrorImage mirror = new MirrorImage(
-                "move",
-                "source:9092",
-                Map.of(),
-                "there",
-                "",
-                sinceMs,
-                bytesPerSecond,
-                "",
-                false,
-                MirrorState.RUNNING,
-                false,
-                false,
-                false,
-                1,
-                1);
-        metadata.submit(new MirrorCommand.Create(mirror, 1L << 40)).join();
-        TopicImage topic = new TopicImage("orders", TopicIds.text(new UUID(1, 1)), partitions, 1, Map.of(), 0)
-                .withMirror(Optional.of(new TopicMirror("move", "first", true, Map.of())));
-        metadata.submit(new MetadataCommand.CreateTopic(topic)).join();
-    }
-
-    private void change(MirrorState next) {
-        metadata.decide(image -> new MirrorCommand.ChangeState(image.existingMirror("move"), next, false, false, 2))
-                .join();
-    }
-
-    private Partition partition(int number) {
-        return registry.replica(new TopicPartition("orders", number)).orElseThrow();
-    }
-
-    private CopyStatus status(int partition) {
-        return copier.status().join().get(partition);
-    }
-
-    private String storedStop(int partition) {
-        until(() -> stops().containsKey(partition));
-        return stops().get(partition);
-    }
-
-    private Map<Integer, String> stops() {
-        return metadata.image().existing("orders").mirror().orElseThrow().stopped();
-    }
-
-    private static void until(BooleanSupplier condition) {
-        await().atMost(Duration.ofSeconds(30))
-                .pollInterval(Duration.ofMillis(5))
-                .until(condition::getAsBoolean);
-    }
-
-    private static void fail(FakeSource.Fetch fetch) {
-        fetch.result.completeExceptionally(new BrokerException(ErrorCode.NOT_LEADER_OR_FOLLOWER, "another one leads"));
-    }
-
-    private static RecordBatchBuilder builder(String... values) {
-        RecordBatchBuilder builder = new RecordBatchBuilder(new byte[values[0].length() + 256], Compression.NONE);
-        for (String value : values) {
-            builder.append(1_000, null, value.getBytes(StandardCharsets.UTF_8), List.of());
-        }
-        return builder;
-    }
-
-    private static ByteBuffer batch(long offset, String... values) {
-        return builder(values).build(-1, (short) -1, -1).putLong(RecordBatch.BASE_OFFSET_AT, offset);
-    }
-
-    private static ByteBuffer join(ByteBuffer first, ByteBuffer second) {
-        return ByteBuffer.allocate(first.remaining() + second.remaining())
-                .put(first.duplicate())
-                .put(second.duplicate())
-                .flip();
-    }
-
-    private static final class Roles implements ReplicaRoles {
-        volatile boolean leads = true;
-        volatile Consumer<String> onDelayed;
-
-        @Override
-        public void apply(MetadataImage image) {}
-
-        @Override
-        public boolean isReplica(PartitionImage partition) {
-            return true;
-        }
-
-        @Override
-        public boolean assign(Partition replica, TopicImage topic) {
-            return leads;
-        }
-
-        @Override
-        public boolean leads(Partition replica) {
-            return leads;
-        }
-
-        @Override
-        public void onDelayed(Consumer<String> listener) {
-            onDelayed = listener;
-        }
-
-        @Override
-        public void remove(Partition replica) {}
-
-        @Override
-        public OptionalInt replicaIn(String rack, PartitionImage partition) {
-            return OptionalInt.empty();
-        }
-
-        @Override
-        public BrokerException refusal(TopicPartition id, PartitionImage partition) {
-            return ALONE.refusal(id, partition);
-        }
     }
 
     private record SlowFollowers(AtomicLong committed) implements PartitionRole {

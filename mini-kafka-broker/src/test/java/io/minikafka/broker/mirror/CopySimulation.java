@@ -14,13 +14,16 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.TreeMap;
 
 /**
  * Runs {@link CopyRules} between two logs in memory, with seeded faults on both sides. An answer is made in one step and arrives in a
- * later one. No rule can notice a changed past whose traces are gone, so the source keeps them until the copy has stopped.
+ * later one. No rule can notice a changed past whose traces are gone, so the source keeps them until the copy has stopped. Only an
+ * election leaves a trace that compaction cannot remove: its leader epoch.
  */
 final class CopySimulation {
     enum Mutant {
@@ -33,7 +36,8 @@ final class CopySimulation {
         HAS_NO_PATIENCE,
         NEVER_STOPS_WAITING,
         BEGINS_AT_THE_END,
-        SEARCHES_THE_TIME_FIRST
+        SEARCHES_THE_TIME_FIRST,
+        IGNORES_THE_EPOCHS
     }
 
     enum Invariant {
@@ -58,6 +62,7 @@ final class CopySimulation {
     private final boolean compacts;
     private final boolean deletes;
     private final boolean changesPast;
+    private final boolean changesByElectionsOnly;
     private final long sinceMs;
     private long nowMs;
     private int lastId;
@@ -69,6 +74,7 @@ final class CopySimulation {
     private long sourceEnd;
     private long hiddenOffsets; // by which a new leader's high watermark is too low
     private int epoch;
+    private final NavigableMap<Integer, Long> epochStarts = new TreeMap<>();
     private boolean isNewConnection;
     private boolean hasChangedPast;
     private boolean mayBeStale;
@@ -80,6 +86,7 @@ final class CopySimulation {
     private int syncedBatches;
     private CopyRules rules;
     private int knownEpoch;
+    private int storedEpoch = -1;
     private Runnable answer; // null unless one is on its way
     private boolean isStopped;
     private int copied;
@@ -89,7 +96,8 @@ final class CopySimulation {
         this.mutant = mutant;
         hasProducers = random.nextBoolean();
         changesPast = random.nextBoolean();
-        compacts = random.nextBoolean() && (hasProducers || !changesPast);
+        changesByElectionsOnly = !changesPast || random.nextBoolean();
+        compacts = random.nextBoolean() && (hasProducers || changesByElectionsOnly);
         deletes = random.nextBoolean();
         sinceMs = random.nextInt(4) == 0 ? random.nextInt(12) : -1;
         mayBeStale = !compacts && !deletes && sinceMs < 0;
@@ -132,14 +140,14 @@ final class CopySimulation {
         } else if (event < 166) {
             hiddenOffsets = 0;
         } else if (event < 170) {
-            epoch++;
+            elect();
             hiddenOffsets = random.nextInt(2) * random.nextLong(sourceEnd - sourceStart + 1);
         } else if (event < 173) {
             isNewConnection = true;
         } else if (event < 178 && deletes && keepsNoTraces()) {
             sourceStart += random.nextLong(sourceEnd - hiddenOffsets - sourceStart + 1);
             source.removeIf(batch -> batch.bytes.nextOffset() <= sourceStart);
-        } else if (event >= 178 && event < 186 && compacts && keepsNoTraces()) {
+        } else if (event >= 178 && event < 186 && compacts && (changesByElectionsOnly || keepsNoTraces())) {
             compact(source, true);
         } else if (event >= 186 && event < 190 && compacts) {
             compact(copy, false);
@@ -148,12 +156,23 @@ final class CopySimulation {
         } else if (event == 191 && mayBeStale) {
             mayBeStale = false;
             staleUntilMs = nowMs + CopyRules.PATIENCE_MS / 2;
-            epoch++;
+            elect();
         } else if (event >= 192 && event < 196) {
             syncedBatches = copy.size();
         } else if (event >= 196) {
             restart();
         }
+    }
+
+    private void elect() {
+        epochStarts.put(++epoch, sourceEnd);
+    }
+
+    private long endOfEpoch(int asked) {
+        Map.Entry<Integer, Long> next = epochStarts.higherEntry(asked);
+        return mutant == Mutant.IGNORES_THE_EPOCHS
+                ? Long.MAX_VALUE
+                : asked < 0 ? -1 : next == null ? sourceEnd : next.getValue();
     }
 
     private boolean keepsNoTraces() {
@@ -172,7 +191,7 @@ final class CopySimulation {
             }
             bytes = hasProducers ? builder.buildTransactional(7, (short) 0, id) : builder.build(-1, (short) -1, -1);
         }
-        RecordBatch.at(bytes, 0).assign(sourceEnd, 0);
+        RecordBatch.at(bytes, 0).assign(sourceEnd, epoch);
         Batch batch = batch(id, bytes);
         source.add(batch);
         lineage.set(id);
@@ -193,7 +212,7 @@ final class CopySimulation {
         }
         int index = Math.max(0, log.size() - 1 - random.nextInt(4));
         Batch old = log.get(index);
-        if (mayRemove && !changesPast && index < log.size() - 1 && random.nextBoolean()) {
+        if (mayRemove && changesByElectionsOnly && index < log.size() - 1 && random.nextBoolean()) {
             log.remove(index);
         } else if (old.bytes.recordCount() == 0 || random.nextInt(3) == 0) {
             log.set(index, batch(old.id, BatchRewriter.emptied(old.bytes)));
@@ -209,7 +228,7 @@ final class CopySimulation {
 
     /** An unclean election, a lost tail of a single broker, or a topic that is created again at a source without topic ids. */
     private void changePast() {
-        int kind = random.nextInt(3);
+        int kind = changesByElectionsOnly ? 0 : random.nextInt(3);
         int kept = kind == 2 ? 0 : Math.max(0, source.size() - 1 - random.nextInt(5));
         if (kind == 2) {
             lineage.clear();
@@ -218,15 +237,22 @@ final class CopySimulation {
         }
         while (source.size() > kept) {
             Batch lost = source.remove(source.size() - 1);
-            lineage.clear(lost.id);
+            lineage.clear(lost.id, lastId + 1); // also the later ones that compaction has removed
             sourceEnd = Math.min(sourceEnd, lost.bytes.baseOffset());
         }
         sourceStart = Math.min(sourceStart, sourceEnd);
         hiddenOffsets = 0;
         hasChangedPast = true;
-        epoch += kind == 1 ? 0 : 1;
+        epochStarts.replaceAll((number, start) -> Math.min(start, sourceEnd));
+        if (kind != 1) {
+            elect();
+        }
         isNewConnection |= kind == 1;
-        for (int i = random.nextInt(8); i > 0; i--) {
+        boolean endsWithAGap = sourceEnd
+                > (source.isEmpty()
+                        ? sourceStart
+                        : source.get(source.size() - 1).bytes.nextOffset());
+        for (int i = random.nextInt(endsWithAGap ? 1 : 0, 8); i > 0; i--) {
             produce();
         }
     }
@@ -240,7 +266,10 @@ final class CopySimulation {
         }
         boolean knowsLast = !copy.isEmpty() && mutant != Mutant.FORGETS_THE_LAST_BATCH;
         rules = new CopyRules(
-                copyEnd, knowsLast ? Optional.of(copy.get(copy.size() - 1).bytes) : Optional.empty(), sinceMs);
+                copyEnd,
+                knowsLast ? Optional.of(copy.get(copy.size() - 1).bytes) : Optional.empty(),
+                sinceMs,
+                storedEpoch);
         answer = null;
         isStopped &= mutant != Mutant.STOP_IS_NOT_STORED;
     }
@@ -279,10 +308,12 @@ final class CopySimulation {
     }
 
     private Runnable listed(long earliest, long latest, long ofTime) {
+        long epochEnd = endOfEpoch(rules.sourceEpoch());
         return () -> rules.listed(
                 earliest,
                 latest,
                 ofTime,
+                epochEnd,
                 switch (mutant) {
                     case HAS_NO_PATIENCE -> nowMs * 1_000;
                     case NEVER_STOPS_WAITING -> 0;
@@ -339,6 +370,7 @@ final class CopySimulation {
             copyBegin = write.restartAt();
             copyEnd = copyBegin;
         }
+        storedEpoch = rules.sourceEpoch();
         if (happens(50)) {
             restart();
             return;

@@ -25,6 +25,8 @@ final class FakeSource implements Source {
     volatile List<Leader> leaders = Collections.nCopies(2, new Leader(1, 0));
     volatile long start;
     volatile long end = 1_000;
+    volatile long epochEnd = -1;
+    volatile String cleanupPolicy = "delete";
     volatile boolean isClosed;
 
     final class Fetch {
@@ -95,11 +97,30 @@ final class FakeSource implements Source {
 
     @Override
     public CompletableFuture<Map<String, Configs>> configs(Collection<String> topics) {
-        throw new AssertionError("copying needs no configs");
+        return CompletableFuture.completedFuture(Map.of(
+                "orders",
+                new Configs(Map.of("cleanup.policy", new Config(cleanupPolicy, Origin.OWN)), Optional.empty())));
     }
 
     @Override
-    public CompletableFuture<GroupOffsets> groupOffsets(Collection<String> topics, boolean requireStable) {
+    public CompletableFuture<Map<TopicPartition, Offset>> epochEnds(Map<TopicPartition, Integer> epochs) {
+        return CompletableFuture.completedFuture(epochs.keySet().stream()
+                .collect(Collectors.toMap(id -> id, id -> new Offset(epochEnd, Optional.empty()))));
+    }
+
+    @Override
+    public CompletableFuture<Groups> groups(
+            Collection<String> topics, Collection<String> expected, boolean requireStable) {
+        throw new AssertionError("copying needs no groups");
+    }
+
+    @Override
+    public CompletableFuture<Configured> configured() {
+        throw new AssertionError("copying needs no groups");
+    }
+
+    @Override
+    public CompletableFuture<Map<String, Configs>> groupConfigs(Collection<String> groups) {
         throw new AssertionError("copying needs no groups");
     }
 

@@ -2,6 +2,10 @@ package io.minikafka.broker.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.group.MirroredGroups.Offset;
+import io.minikafka.broker.group.MirroredGroups.State;
+import io.minikafka.broker.group.OffsetOrigin;
+import io.minikafka.broker.source.Source;
 import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.mirror.MirrorState;
@@ -11,6 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -19,7 +26,7 @@ import org.junit.jupiter.api.Test;
  */
 final class PromoteSimulationTest {
     @Test
-    void nothingIsLostAndNoGroupGoesBack() {
+    void nothingIsLostAndNoGroupIsAheadOfTheRecords() {
         Long given = Long.getLong("promote.simulation.seed");
         long first = given == null ? new Random().nextInt(Integer.MAX_VALUE) : given;
         long last = first + (given == null ? Long.getLong("promote.simulation.seeds", 500) : 1) - 1;
@@ -49,8 +56,26 @@ final class PromoteSimulationTest {
         assertThat(second.next(look(log, 6, 3_000)).waitingFor()).isEmpty();
     }
 
+    @Test
+    void aPromotionWaitsForAnOpenTransactionAndForASlowProducer() {
+        Log log = new Log(0);
+        log.isChecked = true;
+        log.end = 6;
+        log.highWatermark = 6;
+        log.openFrom = 5;
+        log.writes = WriteTimes.NONE.with(1_000).with(5_000);
+        PromoteRules rules = PromoteRules.START.next(look(log, 6, 6_000));
+
+        assertThat(rules.next(look(log, 6, 60_000)).waitingFor())
+                .startsWith("a transaction is open at the source in orders-0");
+        log.openFrom = Long.MAX_VALUE;
+        assertThat(rules.next(look(log, 6, 10_000)).waitingFor()).contains("pauses of up to 4 s", "3 s more");
+        assertThat(rules.next(look(log, 6, 13_000)).waitingFor()).isEmpty();
+    }
+
     private static PromoteRules.Look look(Log log, long sourceEnd, long nowMs) {
-        return new PromoteRules.Look(Map.of(log.id, log.status()), List.of(), Map.of(log.id, sourceEnd), nowMs, nowMs);
+        return new PromoteRules.Look(
+                Map.of(log.id, log.status()), List.of(), List.of(), Map.of(log.id, sourceEnd), nowMs, nowMs, nowMs);
     }
 
     /** One partition on both sides, with the offsets of the group. */
@@ -63,8 +88,11 @@ final class PromoteSimulationTest {
         long highWatermark;
         boolean isChecked;
         boolean isSealed;
-        Optional<OffsetAndMetadata> offset = Optional.empty();
-        long movedTo; // by a consumer here
+        long openFrom = Long.MAX_VALUE;
+        WriteTimes writes = WriteTimes.NONE;
+        Offset offset; // null while the group has none here
+        /** For each offset that the group has had at the source: the ends of all partitions when it first had it. */
+        final TreeMap<Long, List<Long>> endsAtCommit = new TreeMap<>();
 
         Log(int partition) {
             id = new TopicPartition("orders", partition);
@@ -72,7 +100,24 @@ final class PromoteSimulationTest {
 
         CopyStatus status() {
             long known = isChecked ? end : CopyStatus.UNKNOWN;
-            return new CopyStatus("move", id, 0, end, highWatermark, known, 0, 0, 0, 0, 0, 0, "", isSealed);
+            return new CopyStatus(
+                    "move",
+                    id,
+                    0,
+                    end,
+                    highWatermark,
+                    Math.min(openFrom, highWatermark),
+                    0,
+                    known,
+                    0,
+                    0,
+                    0,
+                    writes,
+                    0,
+                    0,
+                    0,
+                    "",
+                    isSealed);
         }
     }
 
@@ -114,7 +159,12 @@ final class PromoteSimulationTest {
                 log.writtenMs = nowMs;
             }
             switch (random.nextInt(60)) {
-                case 0, 1, 2, 3 -> log.sourceOffset = random.nextLong(log.sourceOffset, log.sourceEnd + 1);
+                case 0, 1, 2, 3 -> {
+                    log.sourceOffset = random.nextLong(log.sourceOffset, log.sourceEnd + 1);
+                    log.endsAtCommit.putIfAbsent(
+                            log.sourceOffset,
+                            logs.stream().map(each -> each.sourceEnd).toList());
+                }
                 case 4 -> isInTransaction = !isInTransaction;
                 case 5 -> steerers.set(random.nextInt(2), new Steerer());
                 case 6 -> { // a new leader
@@ -124,10 +174,7 @@ final class PromoteSimulationTest {
                 }
                 case 7, 8 -> change(state.hasEnded() ? state : MirrorState.PROMOTING);
                 case 9 -> change(state.hasEnded() ? state : MirrorState.RUNNING);
-                case 10 -> {
-                    log.movedTo = log.highWatermark;
-                    log.offset = Optional.of(new OffsetAndMetadata(log.movedTo, "here"));
-                }
+                case 10 -> log.sourceOffset = log.endsAtCommit.isEmpty() ? 0 : log.endsAtCommit.firstKey(); // a rewind
                 default -> {}
             }
         }
@@ -144,15 +191,20 @@ final class PromoteSimulationTest {
                 case 1 -> log.highWatermark = log.end;
                 default -> steerers.get(random.nextInt(2)).step();
             }
-            long offset = log.offset.map(OffsetAndMetadata::offset).orElse(0L);
-            assertThat(offset).as("the group's offset").isBetween(log.movedTo, log.highWatermark);
+            if (log.offset != null && log.offset.offset() > 0) {
+                assertThat(log.endsAtCommit.tailMap(log.offset.offset()).values())
+                        .as("the output of all input before the group's offset is here")
+                        .anyMatch(ends ->
+                                logs.get(0).highWatermark >= ends.get(0) && logs.get(1).highWatermark >= ends.get(1));
+            }
         }
 
         /** The steps of a round of {@link Steering}. */
         private final class Steerer {
-            final Map<TopicPartition, OffsetAndMetadata> copied = new HashMap<>();
+            final GroupProgress progress = new GroupProgress();
             final Map<TopicPartition, CopyStatus> reports = new HashMap<>();
-            final Map<TopicPartition, Long> theirs = new HashMap<>();
+            Map<TopicPartition, OffsetAndMetadata> theirs;
+            Findings findings;
             PromoteRules rules = PromoteRules.START;
             int seenVersion = -1;
             int next;
@@ -167,9 +219,11 @@ final class PromoteSimulationTest {
                     case 0 -> gather();
                     case 1 -> {
                         wasStable = !isInTransaction;
-                        logs.forEach(log -> theirs.put(log.id, log.sourceOffset));
+                        theirs = logs.stream()
+                                .collect(Collectors.toMap(
+                                        log -> log.id, log -> new OffsetAndMetadata(log.sourceOffset)));
                     }
-                    case 2 -> logs.forEach(this::copyOffset);
+                    case 2 -> copyOffsets();
                     default -> decide();
                 }
                 next = (next + 1) % 4;
@@ -187,30 +241,46 @@ final class PromoteSimulationTest {
                 }
             }
 
-            void copyOffset(Log log) {
-                Optional.ofNullable(reports.get(log.id))
-                        .flatMap(status ->
-                                OffsetRules.clamped(new OffsetAndMetadata(theirs.get(log.id)), status, log.offset))
-                        .filter(wanted ->
-                                OffsetRules.decide(wanted, log.offset, Optional.ofNullable(copied.get(log.id)))
-                                        != OffsetRules.Verdict.KEEP)
-                        .ifPresent(wanted -> {
-                            log.offset = Optional.of(wanted);
-                            copied.put(log.id, wanted);
-                        });
+            Map<TopicPartition, Long> ends() {
+                return logs.stream().collect(Collectors.toMap(log -> log.id, log -> log.sourceEnd));
+            }
+
+            void copyOffsets() {
+                findings = new Findings();
+                Source.Group group = new Source.Group(false, false, theirs, Map.of(), Set.of(), false, true);
+                GroupSnapshot now = new GroupSnapshot(
+                        new Source.Groups(Map.of("g", group), List.of(), Set.of(), true), ends(), nowMs);
+                Optional<GroupSnapshot> covered = progress.covered(now, reports, findings);
+                for (Log log : logs) {
+                    if (reports.containsKey(log.id)
+                            && steerers.get(0) == this) { // the coordinator refuses the other one
+                        State ours = new State(
+                                true, false, false, false, log.offset == null ? Map.of() : Map.of(log.id, log.offset));
+                        OffsetRules.Decision decision = OffsetRules.follow(
+                                theirs.get(log.id),
+                                covered.flatMap(then -> then.offsetOf("g", log.id)),
+                                reports.get(log.id),
+                                ours);
+                        log.offset = new Offset(decision.offset().offset(), "", OffsetOrigin.SOURCE, false);
+                        if (decision.isComplete()) {
+                            continue;
+                        }
+                    }
+                    findings.groupWaits.add("the group");
+                }
             }
 
             void decide() {
-                Map<TopicPartition, Long> ends = new HashMap<>();
-                logs.forEach(log -> ends.put(log.id, log.sourceEnd));
-                List<String> obstacles = wasStable ? List.of() : List.of("a transaction");
-                rules = rules.next(new PromoteRules.Look(reports, obstacles, ends, nowMs, nowMs));
+                List<String> holdUps = wasStable ? List.of() : List.of("a transaction");
+                rules = rules.next(
+                        new PromoteRules.Look(reports, holdUps, findings.groupWaits, ends(), nowMs, nowMs, nowMs));
                 if (rules.waitingFor().isEmpty() && state == MirrorState.PROMOTING && seenVersion == version) {
                     assertThat(wasStable).isTrue();
                     for (Log log : logs) {
                         assertThat(nowMs - log.writtenMs).isGreaterThanOrEqualTo(PromoteRules.QUIET_MS);
                         assertThat(log.highWatermark).isEqualTo(log.sourceEnd);
-                        assertThat(log.offset.orElseThrow().offset()).isGreaterThanOrEqualTo(theirs.get(log.id));
+                        assertThat(log.offset.offset())
+                                .isEqualTo(theirs.get(log.id).offset());
                     }
                     change(MirrorState.SEALING);
                 }

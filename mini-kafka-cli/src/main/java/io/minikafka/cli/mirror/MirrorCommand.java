@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The {@code mirror} commands but {@code create}. */
+/** The {@code mirror} commands but {@code create} and {@code promote}. */
 @Command(
         name = "mirror",
         addMethodSubcommands = false,
@@ -27,9 +27,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class MirrorCommand {
     static final String NO_WAIT = "Ends at once. The brokers go on, as they do after Ctrl-C.";
-    private static final String NAME = "The name of the mirror.";
-    private static final String FORCE =
-            "Fails over: does not wait for the source, and says what may be missing. Cannot be undone.";
+    static final String NAME = "The name of the mirror.";
 
     private final Streams streams;
 
@@ -99,36 +97,6 @@ public final class MirrorCommand {
     }
 
     @Command(
-            name = "promote",
-            description = "Waits until nothing is behind, and then makes the topics writable. Stop the producers and"
-                    + " consumers at the source first.")
-    void promote(
-            @Mixin CommonOptions common,
-            @Option(names = "--force", description = FORCE) boolean force,
-            @Option(names = "--no-wait", description = NO_WAIT) boolean noWait,
-            @Parameters(paramLabel = "MIRROR", description = NAME) String name) {
-        try (Mirrors mirrors = new Mirrors(streams, common, "promote")) {
-            MirrorDescription before = mirrors.get(name); // afterwards nobody knows the lags and the last contact
-            if (force && !common.json()) {
-                MirrorText.print(before, streams.out());
-                streams.out().flush();
-            } else {
-                before.warnings.forEach(mirrors::note);
-            }
-            mirrors.alter(name, new MirrorChange(Action.PROMOTE).withForce(force));
-            if (noWait) {
-                mirrors.report(name, "is being promoted; mini-kafka mirror describe " + name + " shows how far it is");
-                return;
-            }
-            List<MirrorState> underWay = List.of(MirrorState.PROMOTING, MirrorState.SEALING);
-            Mirrors.require(
-                    MirrorState.PROMOTED, name, mirrors.await(name, "promotion", now -> !underWay.contains(now.state)));
-            mirrors.report(name, "is promoted: its topics can be written; point producers and consumers here");
-            MirrorText.latelyWritten(before).ifPresent(mirrors::note);
-        }
-    }
-
-    @Command(
             name = "delete",
             description = "Stops copying for good, and removes the mirror. Its topics stay, and can be written.")
     void delete(
@@ -140,9 +108,13 @@ public final class MirrorCommand {
             if (!common.json()) {
                 MirrorText.table(List.of(mirror)).printTo(streams.out());
             }
+            List<String> expected = mirror.state.hasEnded() || common.json() ? List.of() : mirror.missing;
+            expected.forEach(sentence -> streams.out().line(SafeText.of(sentence)));
             if (!consent.isDryRun()) {
                 consent.ask(streams, "Stop copying for good, and delete mirror " + name + "?");
-                mirrors.alter(name, new MirrorChange(Action.DELETE));
+                mirrors.alter(name, new MirrorChange(Action.DELETE)).stream()
+                        .filter(sentence -> !expected.contains(sentence))
+                        .forEach(mirrors::note);
                 mirrors.await(name, "deletion", now -> now.state != MirrorState.SEALING);
             }
             if (common.json()) {

@@ -6,6 +6,7 @@ import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.mirror.CreatedMirror;
 import io.minikafka.common.mirror.MirrorDescription;
 import io.minikafka.common.mirror.MirrorState;
 import io.minikafka.common.mirror.NewMirror;
@@ -51,7 +52,10 @@ public final class MirrorCreate implements Runnable {
             description = "Copies the topics whose whole name matches. Default: all but internal ones.")
     private String topics = "";
 
-    @Option(names = "--since", paramLabel = "TIME", description = "Leaves out older records: " + TIMES + ".")
+    @Option(
+            names = "--since",
+            paramLabel = "TIME",
+            description = "Leaves out older records, except in compacted topics: " + TIMES + ".")
     private String since;
 
     @Option(names = "--schemas-from", paramLabel = "URL", description = "Also copies the schemas of this registry.")
@@ -85,13 +89,14 @@ public final class MirrorCreate implements Runnable {
                 .withSchemasFrom(schemasFrom)
                 .withAcls(acls);
         try (Mirrors mirrors = new Mirrors(streams, common, "create")) {
-            int found = mirrors.create(wanted).size();
+            CreatedMirror created = mirrors.create(wanted);
+            int found = created.topics.size();
             boolean waits = !noWait && found > 0;
             if (!waits || !common.json()) {
                 mirrors.report(name, "was created: it copies " + Amount.count(found, "topic") + " from " + from);
             }
             if (waits) {
-                awaitCopy(mirrors, new CatchUp(found, System::nanoTime));
+                awaitCopy(mirrors, new CatchUp(found, System::nanoTime), created.skippedTopics.isEmpty());
             }
         }
     }
@@ -110,10 +115,10 @@ public final class MirrorCreate implements Runnable {
         return place.number();
     }
 
-    private void awaitCopy(Mirrors mirrors, CatchUp catchUp) {
+    private void awaitCopy(Mirrors mirrors, CatchUp catchUp, boolean skipsNone) {
         MirrorDescription last =
                 Mirrors.require(MirrorState.RUNNING, name, mirrors.await(name, "mirror", catchUp::isOver));
-        if (!catchUp.hasAllTopics(last)) {
+        if (!skipsNone || !catchUp.hasAllTopics(last)) {
             String next = "mini-kafka mirror describe " + name + " says why";
             throw new CliException(ExitCode.FAILED, "mirror " + name + " runs, but does not copy all topics", next);
         }

@@ -29,6 +29,20 @@ public final class MirrorText {
     }
 
     static void print(MirrorDescription mirror, Output out) {
+        print(mirror, mirror.warnings, out);
+    }
+
+    /** For a mirror that is about to end: the advice of its obstacles would then only destroy records. */
+    static void printWithoutObstacles(MirrorDescription mirror, Output out) {
+        print(
+                mirror,
+                mirror.warnings.stream()
+                        .filter(one -> !mirror.obstacles.contains(one))
+                        .toList(),
+                out);
+    }
+
+    private static void print(MirrorDescription mirror, List<String> warnings, Output out) {
         field(out, "mirror", mirror.name);
         field(out, "source", mirror.source);
         field(out, "topics", mirror.topicPattern.isEmpty() ? "all but internal ones" : mirror.topicPattern);
@@ -41,7 +55,11 @@ public final class MirrorText {
         field(out, "last contact", age(mirror.lastContactMs));
         field(out, "offsets copied", age(mirror.offsetsCopiedMs));
         field(out, "last error", mirror.lastError);
-        mirror.warnings.forEach(warning -> field(out, "warning", warning));
+        warnings.forEach(warning -> field(out, mirror.obstacles.contains(warning) ? "obstacle" : "warning", warning));
+        if (mirror.state.hasEnded() && !mirror.missing.isEmpty()) {
+            mirror.missing.forEach(sentence -> field(out, "left behind", sentence));
+            field(out, "note", "this mirror has ended, so only a new one can copy any of that");
+        }
         TextTable table =
                 new TextTable("TOPIC", "STATE", ">PARTITIONS", ">LAG", ">BEHIND", ">LAST RECORD", "LAST ERROR");
         for (MirroredTopic topic : mirror.topics) {
@@ -67,7 +85,7 @@ public final class MirrorText {
         return mirror.waitingFor.isEmpty() ? error(mirror) : "waiting: " + mirror.waitingFor;
     }
 
-    /** A promotion cannot tell a slow producer from one that has stopped. */
+    /** A promotion cannot tell a producer that has written only once, or pauses for minutes, from one that has stopped. */
     static Optional<String> latelyWritten(MirrorDescription mirror) {
         return mirror.topics.stream()
                 .filter(topic -> topic.lastRecordMs > System.currentTimeMillis() - LATELY_MS)

@@ -50,15 +50,15 @@ final class Mirrors implements AutoCloseable {
         });
     }
 
-    /** Returns the topics that it has found. */
-    List<String> create(NewMirror mirror) {
+    CreatedMirror create(NewMirror mirror) {
         CreatedMirror created = answer(session.admin().createMirror(mirror));
         created.warnings.forEach(this::note);
-        return created.topics;
+        return created;
     }
 
-    void alter(String name, MirrorChange change) {
-        answer(session.admin().alterMirror(get(name).name, change)).forEach(this::note);
+    /** Returns what may be missing after a change that does not wait for the source. */
+    List<String> alter(String name, MirrorChange change) {
+        return answer(session.admin().alterMirror(get(name).name, change));
     }
 
     /** What is wrong at the source comes as INVALID_CONFIG, and names its own remedy. */

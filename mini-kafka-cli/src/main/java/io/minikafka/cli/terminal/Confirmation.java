@@ -35,6 +35,14 @@ public final class Confirmation {
                     "nobody can be asked here, since standard input is not a terminal; nothing was changed",
                     "--yes does not ask, --dry-run only shows the effect");
         }
+        askOnTerminal(streams, question);
+    }
+
+    /** The same question for a command that scripts may run without {@code --yes}: only a person is asked. */
+    public static void askOnTerminal(Streams streams, String question) {
+        if (!streams.terminals().in()) {
+            return;
+        }
         streams.out().flush();
         streams.err().print(SafeText.of(question) + " [y/N] ");
         streams.err().flush();

@@ -87,6 +87,7 @@ public enum ApiMethod {
     CREATE_MIRROR("createMirror"),
     DESCRIBE_MIRRORS("describeMirrors"),
     ALTER_MIRROR("alterMirror"),
+    MIRROR_OFFSETS("mirrorOffsets"),
     RESERVE_WORKER("reserveWorker"),
     WRITE_DEAD_LETTER("writeDeadLetter");
 

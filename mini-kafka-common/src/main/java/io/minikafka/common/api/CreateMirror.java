@@ -49,7 +49,8 @@ public final class CreateMirror {
 
         @Override
         public Result readResult(JsonObject result) {
-            return new Result(new CreatedMirror(result.strings("topics"), result.strings("warnings")));
+            return new Result(new CreatedMirror(
+                    result.strings("topics"), result.stringsOrEmpty("skippedTopics"), result.strings("warnings")));
         }
 
         @Override
@@ -75,6 +76,7 @@ public final class CreateMirror {
         @Override
         public void writeFields(JsonGenerator out) throws IOException {
             Lists.writeStrings(out, "topics", created.topics);
+            Lists.writeStrings(out, "skippedTopics", created.skippedTopics);
             Lists.writeStrings(out, "warnings", created.warnings);
         }
     }

@@ -166,6 +166,8 @@ final class RequestReader {
                 return DescribeMirrors.Request.read(params);
             case ALTER_MIRROR:
                 return AlterMirror.Request.read(params);
+            case MIRROR_OFFSETS:
+                return new MirrorOffsets.Request(params);
         }
         throw new IllegalStateException("no reader for " + method);
     }

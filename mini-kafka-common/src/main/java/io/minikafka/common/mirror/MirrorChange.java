@@ -12,7 +12,7 @@ public final class MirrorChange {
         PAUSE,
         /** Copies again, and calls off a promotion that still waits. */
         RESUME,
-        /** Makes the topics writable when nothing is behind. */
+        /** Makes the topics writable when nothing would stay behind. See {@link MirrorDescription#obstacles}. */
         PROMOTE,
         /** Makes the topics writable as they are, and removes the mirror. */
         DELETE

@@ -23,9 +23,17 @@ public final class MirrorDescription implements Json.Writer {
     /** Why the last look at the source has failed. */
     public final String lastError;
 
+    /** Empty once the mirror has ended. */
     public final List<String> warnings;
+    /** Those of the warnings that hold up a promotion until somebody acts. */
+    public final List<String> obstacles;
+    /** What would stay behind if the mirror ended now, without waiting. Once it has ended: what has stayed behind. */
+    public final List<String> missing;
+    /** Whether the promotion appends an empty batch, which takes one offset, to each partition that has producer ids. */
+    public final boolean resetsProducers;
+
     public final long lastContactMs;
-    /** When the offsets of groups were last copied. */
+    /** When the source had the offsets of groups that were last copied. */
     public final long offsetsCopiedMs;
     /** Sorted by name. Empty after the promotion, since they are ordinary topics then. */
     public final List<MirroredTopic> topics;
@@ -44,6 +52,9 @@ public final class MirrorDescription implements Json.Writer {
         waitingFor = fields.string("waitingFor", "");
         lastError = fields.string("lastError", "");
         warnings = List.copyOf(fields.stringsOrEmpty("warnings"));
+        obstacles = List.copyOf(fields.stringsOrEmpty("obstacles"));
+        missing = List.copyOf(fields.stringsOrEmpty("missing"));
+        resetsProducers = fields.bool("resetsProducers", false);
         lastContactMs = fields.int64("lastContactMs", -1, Long.MAX_VALUE, -1);
         offsetsCopiedMs = fields.int64("offsetsCopiedMs", -1, Long.MAX_VALUE, -1);
         topics = List.copyOf(fields.listOrEmpty("topics", MirroredTopic::new));

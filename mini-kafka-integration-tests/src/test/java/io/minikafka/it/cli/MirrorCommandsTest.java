@@ -174,20 +174,37 @@ final class MirrorCommandsTest extends CliTestBase {
     }
 
     @Test
-    void aPromotionNamesSkippedTopicsAndThoseThatMayStillBeWritten() {
+    void aSkippedTopicFailsAPromotionUntilItIsAccepted() {
         write(source, "pay", "a\n");
         write(source, "clash", "theirs\n");
         ok(run("ours\n", Terminals.NONE, "produce", "clash", "--create"));
-        succeeds(run("mirror", "create", "partly", "--from", at(source), "--topics", "pay|clash"));
-        await().atMost(LONG)
-                .untilAsserted(
-                        () -> assertThat(ok(run("mirror", "describe", "partly")).out())
-                                .contains("topic clash is not copied"));
 
-        Ran promoted = succeeds(run("mirror", "promote", "partly"));
+        Ran created = run("mirror", "create", "partly", "--from", at(source), "--topics", "pay|clash");
+        Ran refused = run("mirror", "promote", "partly");
 
-        assertThat(promoted.err())
-                .contains("topic clash is not copied", "topic pay was written within the last minute");
+        assertThat(created.status()).isEqualTo(1);
+        assertThat(created.out()).doesNotContain("caught up");
+        assertThat(refused.status()).isEqualTo(1);
+        assertThat(refused.err()).contains("topic clash is not copied", "mirror partly is not promoted", "--force");
+        assertThat(ok(run("mirror", "describe", "partly")).out()).containsPattern("obstacle +topic clash");
+
+        Ran declined = run("n\n", PERSON, "mirror", "promote", "partly", "--force");
+
+        assertThat(declined.status()).isEqualTo(5);
+        assertThat(declined.err()).containsSubsequence("topic clash is not copied", "[y/N]");
+        assertThat(state("partly")).isEqualTo("RUNNING");
+
+        Ran forced = succeeds(run("", PERSON, "mirror", "promote", "partly", "--force", "--yes"));
+
+        assertThat(forced.err())
+                .contains("topic clash is not copied", "topic pay was written within the last minute")
+                .doesNotContain("[y/N]");
+        assertThat(forced.err() + forced.out()).doesNotContain("delete it");
+        assertThat(ok(run("mirror", "describe", "partly")).out())
+                .containsPattern("left behind +topic clash")
+                .contains("only a new one can copy")
+                .doesNotContain("delete");
+        assertThat(run("doctor", "--timeout", "30").out()).doesNotContain("topic clash");
     }
 
     @Test

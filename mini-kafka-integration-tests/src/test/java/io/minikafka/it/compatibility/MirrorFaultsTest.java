@@ -136,6 +136,37 @@ final class MirrorFaultsTest {
         }
     }
 
+    /** The source removes the first record of a key, and then its tombstone, while the mirror is paused. */
+    @Test
+    void aCopyThatHasMissedATombstoneStops() throws Exception {
+        String topic = source.clients()
+                .topic(
+                        "tombstones",
+                        1,
+                        "cleanup.policy=compact",
+                        "segment.ms=100",
+                        "min.cleanable.dirty.ratio=0.01",
+                        "delete.retention.ms=100");
+        Mirror.awaitLeaders(source.clients(), List.of(topic));
+        try (KafkaProducer<String, String> producer = source.clients().producer()) {
+            producer.send(new ProducerRecord<>(topic, "deleted", "value")).get();
+            Mirror mirror = mirrorOf(topic);
+            mirror.run("pause");
+            producer.send(new ProducerRecord<>(topic, "deleted", null)).get();
+            eventually(() -> {
+                producer.send(new ProducerRecord<>(topic, "other", "value")).get();
+                assertThat(Mirror.read(source, topic, UNCOMMITTED))
+                        .noneMatch(record -> record.key().equals("deleted"));
+            });
+
+            mirror.run("resume");
+
+            awaitStop(mirror);
+            assertThat(mirror.run("describe")).contains("delete.retention.ms");
+            assertThat(mirror.tryTo("promote").status()).isEqualTo(1);
+        }
+    }
+
     /** Without force, the kill comes while it waits for the source; with force, while it seals the partitions. */
     @ParameterizedTest(name = "force: {0}")
     @CsvSource({"false", "true"})
@@ -157,6 +188,7 @@ final class MirrorFaultsTest {
                 target.kill();
             }
             target.start();
+            open.abortTransaction();
 
             eventually(() -> assertThat(mirror.tryTo("describe").text()).containsIgnoringCase("promoted"));
         }

@@ -7,13 +7,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -51,7 +54,7 @@ final class MirrorLoginTest {
         String[] login = login(TestedBroker.isApache() ? "PLAIN" : SCRAM, "admin", PASSWORD);
         try (Admin admin = source.clients().admin(login);
                 KafkaProducer<String, String> producer = source.clients().producer(login)) {
-            for (String user : List.of("reader", "looker")) {
+            for (String user : List.of("reader", "looker", "mover")) {
                 ScramCredentialInfo scram = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096);
                 admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(user, scram, PASSWORD)))
                         .all()
@@ -60,6 +63,10 @@ final class MirrorLoginTest {
             admin.createAcls(List.of(
                             allow("reader", "orders", AclOperation.READ),
                             allow("reader", "orders", AclOperation.DESCRIBE_CONFIGS),
+                            allow("mover", "orders", AclOperation.READ),
+                            allow("mover", "orders", AclOperation.DESCRIBE_CONFIGS),
+                            allow("mover", ResourceType.CLUSTER, "kafka-cluster", AclOperation.DESCRIBE),
+                            allow("mover", ResourceType.CLUSTER, "kafka-cluster", AclOperation.DESCRIBE_CONFIGS),
                             allow("looker", "payments", AclOperation.DESCRIBE),
                             allow("looker", "payments", AclOperation.DESCRIBE_CONFIGS)))
                     .all()
@@ -68,6 +75,10 @@ final class MirrorLoginTest {
                     .all()
                     .get();
             producer.send(new ProducerRecord<>("orders", "first")).get();
+            admin.alterConsumerGroupOffsets(
+                            "billing", Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(1)))
+                    .all()
+                    .get();
         }
     }
 
@@ -98,8 +109,12 @@ final class MirrorLoginTest {
     }
 
     private static AclBinding allow(String user, String topic, AclOperation operation) {
+        return allow(user, ResourceType.TOPIC, topic, operation);
+    }
+
+    private static AclBinding allow(String user, ResourceType type, String name, AclOperation operation) {
         return new AclBinding(
-                new ResourcePattern(ResourceType.TOPIC, topic, PatternType.LITERAL),
+                new ResourcePattern(type, name, PatternType.LITERAL),
                 new AccessControlEntry("User:" + user, "*", operation, AclPermissionType.ALLOW));
     }
 
@@ -153,13 +168,36 @@ final class MirrorLoginTest {
     }
 
     @Test
-    void readAndDescribeConfigsAreEnough() throws IOException {
+    void readAndDescribeConfigsAreEnoughToCopyAndAPromotionNamesWhatTheUserMayNotSee() throws Exception {
         Mirror mirror = new Mirror("allowed", source, target);
 
         mirror.create("--source-config", configOf("reader", PASSWORD));
 
         eventually(() -> assertThat(Mirror.values(target, "orders")).containsExactly("first"));
         assertThat(mirror.run("describe")).doesNotContain(PASSWORD);
-        mirror.run("promote");
+        assertThat(refusedPromotion(mirror))
+                .contains("allow it DESCRIBE on the cluster", "allow it DESCRIBE_CONFIGS on the cluster");
+
+        mirror.run("resume", "--source-config", configOf("mover", PASSWORD));
+        assertThat(refusedPromotion(mirror))
+                .contains("the groups billing are not copied", "topic payments is not copied");
+
+        try (Admin admin =
+                source.clients().admin(login(TestedBroker.isApache() ? "PLAIN" : SCRAM, "admin", PASSWORD))) {
+            admin.createAcls(List.of(
+                            allow("mover", "*", AclOperation.READ),
+                            allow("mover", "*", AclOperation.DESCRIBE_CONFIGS),
+                            allow("mover", ResourceType.GROUP, "*", AclOperation.DESCRIBE),
+                            allow("mover", ResourceType.GROUP, "*", AclOperation.DESCRIBE_CONFIGS)))
+                    .all()
+                    .get();
+        }
+        eventually(() -> mirror.run("promote"));
+    }
+
+    private static String refusedPromotion(Mirror mirror) {
+        Mirror.Said said = mirror.tryTo("promote");
+        assertThat(said.status()).as(said.text()).isEqualTo(1);
+        return said.text();
     }
 }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A whole move into Mini Kafka, from the broker that {@code -Dminikafka.broker} names, while leaders on both sides are killed. */
 @Tag("slow")
-@Timeout(400)
+@Timeout(600)
 final class MirrorMoveTest {
     private static final int COUNTED = 200;
     private static final String GROUP = "group.id=moving";
@@ -89,6 +89,10 @@ final class MirrorMoveTest {
                     .filter(value -> value.startsWith("committed"))
                     .toList();
 
+            mirror.run("promote", "--no-wait");
+            eventually(() ->
+                    assertThat(mirror.run("describe")).containsPattern("waiting +a transaction is open at the source"));
+            open.abortTransaction();
             mirror.run("promote");
             source.kill();
 
@@ -122,7 +126,7 @@ final class MirrorMoveTest {
         progress.run();
     }
 
-    /** The committed transaction after the open one is hidden from read_committed on both sides, until the mirror is promoted. */
+    /** The committed transaction after the open one is hidden from read_committed on both sides, until that one ends. */
     private void leaveOpen(KafkaProducer<String, String> open, String topic) throws Exception {
         open.initTransactions();
         open.beginTransaction();

@@ -55,6 +55,11 @@ public final class ShareGroup {
         return new ShareGroup(clients, topic);
     }
 
+    /** Leaves the configs of the group as they are. */
+    static ShareGroup asItIs(KafkaClients clients, String topic) {
+        return new ShareGroup(clients, topic);
+    }
+
     /** A consumer that has subscribed to the topic. */
     public KafkaShareConsumer<String, String> worker(String... settings) {
         Map<String, Object> config = clients.config(settings);

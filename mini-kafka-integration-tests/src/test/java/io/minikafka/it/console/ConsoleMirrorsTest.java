@@ -44,6 +44,8 @@ final class ConsoleMirrorsTest extends ConsoleTestBase {
             browser.awaitText("#state", "running");
             browser.click("#promote");
             browser.clickText("dialog", "Promote");
+            browser.awaitText("#problems", "waits for topic shop.returns is not copied");
+            rpc.call("deleteTopics", "{'topics':['shop.returns']}");
             browser.awaitText("#state", "promoted");
 
             assertThat(browser.all("#pause, #resume, #promote")).noneMatch(button -> button.isDisplayed());
@@ -67,9 +69,10 @@ final class ConsoleMirrorsTest extends ConsoleTestBase {
 
         browser.click("#promote");
         browser.click("dialog input[name=force]");
+        browser.awaitText("dialog #missing", "topic standby.log is behind");
         browser.clickText("dialog", "Promote");
 
-        browser.awaitText("#outcome", "missing");
+        browser.awaitText("#problems", "left behind topic standby.log is behind");
         browser.awaitText("#state", "promoted");
         rpc.call("alterMirror", "{'name':'standby','action':'DELETE'}");
         browser.assertNoComplaints();

@@ -104,6 +104,7 @@ final class ChangeAuditTest extends KafkaTestBase {
             ApiMethod.ALTER_PARTITIONS,
             ApiMethod.CHANGE_METADATA,
             ApiMethod.LOAD_QUEUE,
+            ApiMethod.MIRROR_OFFSETS,
             ApiMethod.WRITE_QUEUE,
             ApiMethod.RESERVE_WORKER,
             ApiMethod.WRITE_DEAD_LETTER,

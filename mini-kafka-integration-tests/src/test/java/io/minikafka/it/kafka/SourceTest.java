@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -33,6 +34,8 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.DescribeConfigsResponseData;
+import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
@@ -47,6 +50,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a mirror reads from a source without logins, and what it says about one that fails. */
@@ -155,15 +159,32 @@ final class SourceTest {
             assertThat(source.get(from -> from.configs(List.of("orders")))
                             .get("orders")
                             .values())
-                    .containsEntry("retention.ms", new Source.Config("86400000", Source.Origin.TOPIC))
+                    .containsEntry("retention.ms", new Source.Config("86400000", Source.Origin.OWN))
                     .containsEntry("max.message.bytes", new Source.Config("2000000", Source.Origin.BROKER))
                     .containsEntry("cleanup.policy", new Source.Config("delete", Source.Origin.DEFAULT));
 
-            Source.GroupOffsets offsets = source.get(from -> from.groupOffsets(List.of("orders"), true));
-            assertThat(offsets.missing()).isEmpty();
-            assertThat(offsets.groups().values())
+            assertThat(source.wanted("orders", 0).leaderEpoch())
+                    .as("it can be stale before Kafka 2.4")
+                    .isEqualTo(old ? -1 : 0);
+            assertThat(source.get(from -> from.epochEnds(Map.of(ORDERS, 0)))
+                            .get(ORDERS)
+                            .offset())
+                    .isEqualTo(3);
+
+            Source.Groups groups = source.get(from -> from.groups(List.of("orders"), List.of("g0", "gone"), true));
+            assertThat(groups.missing()).isEmpty();
+            assertThat(groups.byId().remove("gone"))
+                    .isEqualTo(new Source.Group(false, false, Map.of(), Map.of(), Set.of(), false, true));
+            assertThat(groups.byId().values())
                     .hasSize(GROUPS)
-                    .containsOnly(Map.of(ORDERS, new OffsetAndMetadata(2, "note")));
+                    .containsOnly(new Source.Group(
+                            false,
+                            false,
+                            Map.of(ORDERS, new OffsetAndMetadata(2, "note")),
+                            Map.of(),
+                            Set.of(),
+                            true,
+                            true));
             assertThat(source.get(Source::acls).acls()).isEmpty();
         }
     }
@@ -274,12 +295,61 @@ final class SourceTest {
                     }
                 });
                 TestSource source = new TestSource(relay.address())) {
-            Source.GroupOffsets offsets = source.get(from -> from.groupOffsets(List.of("orders"), true));
+            Source.Groups offsets = source.get(from -> from.groups(List.of("orders"), List.of(), true));
 
-            assertThat(offsets.groups()).containsKey("g3").doesNotContainKey("g2");
+            assertThat(offsets.byId().get("g3").isComplete()).isTrue();
+            assertThat(offsets.byId().get("g2").isComplete()).isFalse();
+            assertThat(offsets.byId()).doesNotContainKey("g1");
             assertThat(offsets.denied()).containsExactly("g1");
             assertThat(String.join("\n", offsets.missing()))
                     .contains("no coordinator", "group g2: UNSTABLE_OFFSET_COMMIT");
+        }
+    }
+
+    @Test
+    void aGroupIsNotGoneUnlessItsCoordinatorSaysSo() throws IOException {
+        try (EditingRelay relay = relay(
+                        OffsetFetchResponseData.class,
+                        response -> response.groups()
+                                .forEach(group -> group.setErrorCode(
+                                        (short) (group.groupId().equals("moving") ? 16 : 0))));
+                TestSource source = new TestSource(relay.address())) {
+            assertThat(source.get(from -> from.groups(List.of("orders"), List.of("moving", "gone"), false))
+                            .byId())
+                    .containsKey("gone")
+                    .doesNotContainKey("moving");
+        }
+    }
+
+    /** Kafka before 3.6 has only the difference, and until 3.9 it applies where the newer configs have no limit. */
+    @ParameterizedTest
+    @CsvSource({
+        ", 9223372036854775807, 9223372036854775807",
+        ", 5000, 5000",
+        "9223372036854775807, 5000, 5000",
+        "70, 5000, 70"
+    })
+    void theTimestampLimitOfOlderKafkasIsTranslated(String after, String difference, String expected)
+            throws IOException {
+        try (EditingRelay relay = relay(DescribeConfigsResponseData.class, response -> {
+                    var configs = response.results().get(0).configs();
+                    configs.removeIf(config -> config.name().endsWith(".before.max.ms")
+                            || config.name().endsWith(".after.max.ms"));
+                    configs.add(new DescribeConfigsResourceResult()
+                            .setName("message.timestamp.after.max.ms")
+                            .setValue(after));
+                    configs.add(new DescribeConfigsResourceResult()
+                            .setName("message.timestamp.difference.max.ms")
+                            .setValue(difference));
+                });
+                TestSource source = new TestSource(relay.address())) {
+            Map<String, Source.Config> configs = source.get(from -> from.configs(List.of("orders")))
+                    .get("orders")
+                    .values();
+
+            assertThat(configs.get("message.timestamp.after.max.ms").value()).isEqualTo(expected);
+            assertThat(configs.get("message.timestamp.before.max.ms").value()).isEqualTo(difference);
+            assertThat(configs).doesNotContainKey("message.timestamp.difference.max.ms");
         }
     }
 

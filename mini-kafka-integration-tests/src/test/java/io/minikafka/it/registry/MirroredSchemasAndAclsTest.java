@@ -104,8 +104,8 @@ final class MirroredSchemasAndAclsTest {
                 there.deleteAcls(List.of(AclFilter.of(READS))).get();
                 eventually(() -> assertThat(here.schemas().getSchemaById(2).get().version)
                         .isEqualTo(2));
+                eventually(() -> assertThat(here.listAcls(AclFilter.ALL).get()).isEmpty());
                 eventually(() -> assertThat(here.describeMirrors().get().get(0).warnings)
-                        .anySatisfy(one -> assertThat(one).contains("that the source lacks", READS.toString()))
                         .anySatisfy(
                                 one -> assertThat(one).contains("on the cluster are not copied", RULES.toString())));
 
@@ -118,7 +118,37 @@ final class MirroredSchemasAndAclsTest {
                 eventually(() ->
                         assertThat(here.describeMirrors().get().get(0).state).isEqualTo(MirrorState.PROMOTED));
                 assertThat(here.schemas().getSchemaById(3).get().subject).isEqualTo("b");
-                assertThat(here.listAcls(AclFilter.ALL).get()).containsExactlyInAnyOrder(READS, JOINS);
+                assertThat(here.listAcls(AclFilter.ALL).get()).containsExactly(JOINS);
+            }
+        }
+    }
+
+    @Test
+    void anAclThatIsRevokedOnEitherSideStaysRevokedAndOurOwnOnesStay() throws Exception {
+        String[] secure = {"authentication=required", "authorization=acl", "admin.password=" + PASSWORD};
+        Acl own = allowed(AclOperation.READ, ResourceType.TOPIC, "own");
+        Acl later = allowed(AclOperation.READ, ResourceType.TOPIC, "later");
+        try (Broker primary = TestBroker.start(folder.resolve("primary"), secure);
+                MiniKafkaAdmin there = admin(TestBroker.addressOf(primary))) {
+            there.createAcls(List.of(READS, JOINS)).get();
+            try (Broker standby = TestBroker.start(folder.resolve("standby"), secure);
+                    MiniKafkaAdmin here = admin(TestBroker.addressOf(standby))) {
+                here.createAcls(List.of(own)).get();
+                here.createMirror(new NewMirror("standby", TestBroker.addressOf(primary))
+                                .withSourceConfig(LOGIN)
+                                .withAcls(true))
+                        .get();
+                eventually(() -> assertThat(here.describeMirrors().get().get(0).warnings)
+                        .anySatisfy(one -> assertThat(one).contains("that the source lacks", own.toString())));
+                assertThat(here.deleteAcls(List.of(AclFilter.of(JOINS))).get()).hasSize(1);
+            }
+
+            there.deleteAcls(List.of(AclFilter.of(READS))).get();
+            there.createAcls(List.of(later)).get();
+
+            try (Broker standby = TestBroker.start(folder.resolve("standby"), secure);
+                    MiniKafkaAdmin here = admin(TestBroker.addressOf(standby))) {
+                eventually(() -> assertThat(here.listAcls(AclFilter.ALL).get()).containsExactlyInAnyOrder(own, later));
             }
         }
     }

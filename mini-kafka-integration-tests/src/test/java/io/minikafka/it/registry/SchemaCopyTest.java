@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import io.minikafka.admin.MiniKafkaAdmin;
 import io.minikafka.broker.Broker;
+import io.minikafka.broker.metadata.MirrorHistory;
 import io.minikafka.broker.metadata.MirrorImage;
 import io.minikafka.broker.mirror.SchemaCopy;
 import io.minikafka.broker.schema.SchemaLeader;
@@ -92,7 +93,8 @@ final class SchemaCopyTest implements SchemaLeader {
                                 false,
                                 false,
                                 1,
-                                1),
+                                1,
+                                MirrorHistory.EMPTY),
                         true)
                 .join();
     }
@@ -158,7 +160,7 @@ final class SchemaCopyTest implements SchemaLeader {
             assertThat(copyAll("http://" + TestBroker.addressOf(source), Map.of()))
                     .containsExactly(
                             "the compatibility of the registry is not copied: it is FULL here and BACKWARD there",
-                            "subject z/color is not copied until it is deleted permanently here: version 1 of subject z/color has the id 1, not 2",
+                            "subject z/color is not copied, because it has other versions here: version 1 of subject z/color has the id 1, not 2",
                             "schema a:1 is not copied: it refers to subject z/color, which is not copied",
                             "schema n:1 is not copied: id 1 means another schema");
             here.run("""

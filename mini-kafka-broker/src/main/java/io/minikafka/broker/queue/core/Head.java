@@ -9,4 +9,6 @@ package io.minikafka.broker.queue.core;
  */
 public record Head(Position position, int leaderEpoch, String owner, long write) {
     public static final String NO_OWNER = "";
+    /** The owner of a position that a mirror has copied, until a leader loads it or somebody resets it. */
+    public static final String MIRROR = "mirror";
 }

@@ -111,6 +111,11 @@ public final class StoredQueue {
         return new Change(new Head(position, head.leaderEpoch(), Head.NO_OWNER, 0), allFreed());
     }
 
+    /** As {@link #reset}, for the position that a mirror has found at its source. */
+    public Change copy(Position position) {
+        return new Change(new Head(position, head.leaderEpoch(), Head.MIRROR, 0), allFreed());
+    }
+
     /** Call it when the change is appended, and before the next one is made. */
     public void apply(Change change) {
         head = change.head();

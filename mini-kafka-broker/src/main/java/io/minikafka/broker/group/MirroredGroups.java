@@ -1,0 +1,222 @@
+package io.minikafka.broker.group;
+
+import io.minikafka.broker.coordinator.CoordinatorRuntime;
+import io.minikafka.broker.queue.core.Head;
+import io.minikafka.broker.queue.core.Position;
+import io.minikafka.broker.security.Access;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.OffsetCommit;
+import io.minikafka.common.api.TopicIdPartition;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The calls of a {@link GroupCoordinator} that only mirrors need. They treat the committed offsets of consumer groups and the start
+ * offsets of share groups alike. It has no state, so whoever needs one creates it.
+ *
+ * <p>Threads: as for the coordinator.
+ */
+public final class MirroredGroups {
+    /** An offset counts as old after this part of {@code offsets.retention.minutes}. */
+    private static final int OLD_AFTER_PART = 10;
+
+    private final GroupCoordinator groups;
+
+    /**
+     * The offset of a group in one partition.
+     *
+     * @param isOld whether a copy has to be written again, so that it does not expire soon after the promotion
+     */
+    public record Offset(long offset, String metadata, OffsetOrigin origin, boolean isOld) {}
+
+    /**
+     * A group of this cluster, with its offsets in the topics of one mirror.
+     *
+     * @param isInUse whether it has members, or offsets in an open transaction
+     */
+    public record State(
+            boolean exists,
+            boolean isShare,
+            boolean isInUse,
+            boolean hadMembers,
+            Map<TopicPartition, Offset> offsets) {}
+
+    /**
+     * A new offset.
+     *
+     * @param offset {@link #REMOVED} to remove it. A share group can only forget whole topics
+     * @param leaderEpoch of the partition here, in which its log had all records before {@code offset}
+     */
+    public record Change(TopicIdPartition partition, long offset, String metadata, int leaderEpoch) {
+        public static final long REMOVED = -1;
+    }
+
+    public MirroredGroups(GroupCoordinator groups) {
+        this.groups = groups;
+    }
+
+    /** The groups with offsets in these topics, for each partition of {@code __consumer_offsets} that is loaded. */
+    public CompletableFuture<Map<Integer, List<String>>> list(Predicate<String> topics) {
+        CoordinatorRuntime<GroupShard> runtime = groups.requests.runtime;
+        return runtime.callEach(
+                        () -> List.copyOf(runtime.loadedShards().entrySet()),
+                        shard -> Map.entry(
+                                shard.getKey(),
+                                shard.getValue().all().stream()
+                                        .filter(group -> partitionsOf(group).anyMatch(one -> topics.test(one.topic())))
+                                        .map(Group::id)
+                                        .toList()))
+                .thenCompose(shards -> runtime.call(() -> shards.stream()
+                        .filter(shard ->
+                                runtime.loadedShards().containsKey(shard.getKey())) // an unloaded one has seemed empty
+                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue))));
+    }
+
+    private static Stream<TopicPartition> partitionsOf(Group group) {
+        return group.isShareGroup()
+                ? group.queues().begun().stream().map(GroupQueue::partition)
+                : group.offsets().partitions().stream();
+    }
+
+    public CompletableFuture<State> read(String groupId, Predicate<String> topics) {
+        return groups.requests.change(
+                Access.BROKER, groupId, 0, group -> CompletableFuture.completedFuture(state(group, topics)), () -> {});
+    }
+
+    private static State state(Group group, Predicate<String> topics) {
+        Map<TopicPartition, Offset> offsets = new HashMap<>();
+        if (group.isShareGroup()) {
+            group.queues().begun().forEach(queue -> offsets.put(queue.partition(), offset(queue.state.head())));
+        } else {
+            GroupContext context = group.context();
+            long oldMs = context.clock().ageMillis()
+                    - context.config().expiry().retention().toMillis() / OLD_AFTER_PART;
+            group.offsets()
+                    .partitions()
+                    .forEach(partition -> offsets.put(
+                            partition, offset(group.offsets().of(partition).orElseThrow(), oldMs)));
+        }
+        offsets.keySet().removeIf(partition -> !topics.test(partition.topic()));
+        boolean isInUse =
+                group.members().size() > 0 || !group.offsets().pending().isEmpty();
+        return new State(group.exists(), group.isShareGroup(), isInUse, group.epoch() > 0, offsets);
+    }
+
+    /** No release has copied the start offset of a share group without saying so. */
+    private static Offset offset(Head head) {
+        return new Offset(
+                head.position().start(),
+                "",
+                head.owner().equals(Head.MIRROR) ? OffsetOrigin.SOURCE : OffsetOrigin.LOCAL,
+                false);
+    }
+
+    /** No release has copied the leader epoch of a commit, so one that has an epoch is a client's. */
+    private static Offset offset(CommittedOffset commit, long oldMs) {
+        OffsetOrigin origin = commit.leaderEpoch() >= 0 ? OffsetOrigin.LOCAL : commit.origin();
+        return new Offset(commit.offset(), commit.metadata(), origin, commit.commitTimeMs() < oldMs);
+    }
+
+    /**
+     * Changes offsets, unless a client has used the group since it was read: then it fails with REBALANCE_IN_PROGRESS, and the caller
+     * has to read it again. A group ends with its last offset.
+     *
+     * @param guard runs just before the change, and may throw
+     */
+    public CompletableFuture<Void> write(String groupId, boolean isShare, List<Change> changes, Runnable guard) {
+        return groups.requests.change(
+                Access.BROKER,
+                groupId,
+                changes.size(),
+                group -> {
+                    guard.run();
+                    write(group, isShare, changes);
+                    return CompletableFuture.completedFuture(null);
+                },
+                () -> {});
+    }
+
+    private static void write(Group group, boolean isShare, List<Change> changes) {
+        State before = state(group, topic -> true);
+        List<TopicPartition> removed = changes.stream()
+                .filter(change -> change.offset() == Change.REMOVED)
+                .map(change -> change.partition().partition)
+                .toList();
+        Set<String> forgotten =
+                isShare ? removed.stream().map(TopicPartition::topic).collect(Collectors.toSet()) : Set.of();
+        Set<TopicPartition> named =
+                changes.stream().map(change -> change.partition().partition).collect(Collectors.toSet());
+        boolean touchesLocal = before.offsets().entrySet().stream()
+                .anyMatch(one -> one.getValue().origin() == OffsetOrigin.LOCAL
+                        && (named.contains(one.getKey())
+                                || forgotten.contains(one.getKey().topic())));
+        if (before.isInUse() || touchesLocal || (before.exists() && before.isShare() != isShare)) {
+            throw BrokerException.ofElement(ErrorCode.REBALANCE_IN_PROGRESS, "a client has just used the group here");
+        }
+        List<Change> written = changes.stream()
+                .filter(change -> change.offset() != Change.REMOVED)
+                .toList();
+        if (isShare) {
+            writeStarts(group, written, forgotten);
+        } else {
+            writeCommits(group, written, removed);
+        }
+        if (!removed.isEmpty()
+                && group.exists()
+                && partitionsOf(group).findAny().isEmpty()) {
+            group.delete();
+        }
+        if (changes.stream().anyMatch(change -> preventsSkipping(change, before))) {
+            group.context().log().sync();
+        }
+    }
+
+    /** If a loss of power took such a change, the group would skip records. Without any other, it would only repeat some. */
+    private static boolean preventsSkipping(Change change, State before) {
+        Offset old = before.offsets().get(change.partition().partition);
+        return old == null || change.offset() < old.offset();
+    }
+
+    private static void writeStarts(Group group, List<Change> written, Set<String> forgotten) {
+        if (!written.isEmpty()) {
+            group.becomeShareGroup(Access.BROKER.host());
+            group.queues()
+                    .copy(
+                            written.stream()
+                                    .collect(Collectors.toMap(
+                                            Change::partition,
+                                            change -> Position.at(change.offset(), change.leaderEpoch()))),
+                            Access.BROKER.host());
+        }
+        if (group.isShareGroup()) {
+            group.queues().removeTopics(forgotten);
+        }
+    }
+
+    private static void writeCommits(Group group, List<Change> written, List<TopicPartition> removed) {
+        group.offsets().remove(removed, List.of());
+        group.offsets().usedBy(Access.BROKER.host());
+        List<OffsetCommit.Partition> commits = written.stream()
+                .map(change -> new OffsetCommit.Partition(
+                        change.partition().partition,
+                        Optional.of(change.partition().topicId),
+                        change.offset(),
+                        change.metadata()))
+                .toList();
+        for (OffsetCommit.Committed result :
+                group.commit(new OffsetCommit.Request(group.id(), "", -1, commits), OffsetOrigin.SOURCE).partitions) {
+            if (result.error.isPresent()) {
+                throw result.error.get().exception();
+            }
+        }
+    }
+}

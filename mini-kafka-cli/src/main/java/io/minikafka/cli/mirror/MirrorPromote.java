@@ -1,0 +1,120 @@
+package io.minikafka.cli.mirror;
+
+import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.Confirmation;
+import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.mirror.MirrorChange;
+import io.minikafka.common.mirror.MirrorChange.Action;
+import io.minikafka.common.mirror.MirrorDescription;
+import io.minikafka.common.mirror.MirrorState;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code mirror promote}. The brokers decide whether something would stay behind; this command only stops waiting for that. */
+@Command(
+        name = "promote",
+        description =
+                "Waits until nothing would stay behind, and then makes the topics writable. Fails if that needs your help."
+                        + " Stop the producers and consumers at the source first.")
+public final class MirrorPromote implements Runnable {
+    private final Streams streams;
+    private final Set<String> noted = new HashSet<>();
+
+    @Mixin
+    private CommonOptions common;
+
+    @Option(
+            names = "--force",
+            description =
+                    "Fails over: does not wait for the source, and lists what stays behind. Asks first on a terminal."
+                            + " Cannot be undone.")
+    private boolean force;
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Does not ask for confirmation.")
+    private boolean yes;
+
+    @Option(names = "--no-wait", description = MirrorCommand.NO_WAIT)
+    private boolean noWait;
+
+    @Parameters(paramLabel = "MIRROR", description = MirrorCommand.NAME)
+    private String name;
+
+    public MirrorPromote(Streams streams) {
+        this.streams = streams;
+    }
+
+    @Override
+    public void run() {
+        try (Mirrors mirrors = new Mirrors(streams, common, "promote")) {
+            MirrorDescription before = mirrors.get(name); // afterwards nobody knows the lags and the last contact
+            if (force && !common.json()) {
+                MirrorText.printWithoutObstacles(before, streams.out());
+                streams.out().flush();
+            } else {
+                note(
+                        mirrors,
+                        before.warnings.stream()
+                                .filter(one -> !before.obstacles.contains(one))
+                                .toList());
+            }
+            if (force && !before.state.hasEnded()) {
+                note(mirrors, before.missing);
+                if (!yes) {
+                    Confirmation.askOnTerminal(streams, "Leave this behind, and promote mirror " + name + " for good?");
+                }
+            }
+            note(mirrors, mirrors.alter(name, new MirrorChange(Action.PROMOTE).withForce(force)));
+            if (noWait) {
+                mirrors.report(name, "is being promoted; mini-kafka mirror describe " + name + " shows how far it is");
+            } else {
+                reportEnd(mirrors, before, await(mirrors, before.state));
+            }
+        }
+    }
+
+    private MirrorDescription await(Mirrors mirrors, MirrorState before) {
+        List<MirrorState> underWay = List.of(MirrorState.PROMOTING, MirrorState.SEALING);
+        Optional<MirrorDescription> found =
+                mirrors.await(name, "promotion", now -> !underWay.contains(now.state) || needsHelp(now));
+        if (found.filter(MirrorPromote::needsHelp).isEmpty()) {
+            return Mirrors.require(MirrorState.PROMOTED, name, found);
+        }
+        // Otherwise it would end unattended, as soon as somebody has removed the last obstacle.
+        mirrors.alter(name, new MirrorChange(before == MirrorState.PAUSED ? Action.PAUSE : Action.RESUME));
+        note(mirrors, found.get().obstacles);
+        throw new CliException(
+                ExitCode.FAILED,
+                "mirror " + name + " is not promoted, because something would stay behind",
+                "resolve what is listed above and promote it again, or accept it with --force");
+    }
+
+    private static boolean needsHelp(MirrorDescription mirror) {
+        return mirror.state == MirrorState.PROMOTING && mirror.obstacles.contains(mirror.waitingFor);
+    }
+
+    private void reportEnd(Mirrors mirrors, MirrorDescription before, MirrorDescription after) {
+        note(mirrors, after.missing);
+        mirrors.report(name, "is promoted: its topics can be written; point producers and consumers here");
+        if (after.resetsProducers) {
+            mirrors.note(
+                    "each partition with producer ids ends one offset later than at the source: an empty batch there"
+                            + " keeps those ids apart from the ones that this cluster has given out");
+        }
+        MirrorText.latelyWritten(before).ifPresent(mirrors::note);
+    }
+
+    /** Says each sentence once. */
+    private void note(Mirrors mirrors, List<String> sentences) {
+        sentences.stream().filter(noted::add).forEach(mirrors::note);
+    }
+}

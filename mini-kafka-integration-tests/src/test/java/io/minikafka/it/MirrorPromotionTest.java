@@ -1,0 +1,147 @@
+package io.minikafka.it;
+
+import static io.minikafka.it.BrokerTestBase.createTopic;
+import static io.minikafka.it.BrokerTestBase.fetchJson;
+import static io.minikafka.it.BrokerTestBase.latestOffset;
+import static io.minikafka.it.BrokerTestBase.produceJson;
+import static io.minikafka.it.BrokerTestBase.values;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minikafka.it.compatibility.KafkaClients;
+import java.io.IOException;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A promotion waits for whatever would stay behind, and one with force lists it. */
+@Tag("slow")
+final class MirrorPromotionTest extends MirrorTestBase {
+    private KafkaProducer<String, String> openTransaction() {
+        KafkaProducer<String, String> producer =
+                new KafkaClients(TestBroker.addressOf(source)).producer("transactional.id=open");
+        producer.initTransactions();
+        producer.beginTransaction();
+        producer.send(new ProducerRecord<>("orders", "d"));
+        producer.flush();
+        return producer;
+    }
+
+    @Test
+    void itWaitsForAnOpenTransaction() throws IOException {
+        try (KafkaProducer<String, String> producer = openTransaction()) {
+            create();
+            alter("promote", "");
+            awaitMirror("/waitingFor", "a transaction is open at the source in orders-0");
+
+            producer.commitTransaction();
+        }
+
+        awaitMirror("/state", "PROMOTED");
+        assertThat(mirror().get("missing")).isEmpty();
+        assertThat(new KafkaClients(TestBroker.addressOf(target)).readCommitted("orders", 4))
+                .containsExactly("a", "b", "c", "d");
+    }
+
+    @Test
+    void withForceItListsWhatItLeftAlsoAfterARestartAndGivesNoAdvice() throws Throwable {
+        createTopic(there, "used", 1);
+        createTopic(here, "used", 1);
+        produceJson(here, "used", 0, "ours");
+        KafkaProducer<String, String> producer = openTransaction();
+        try (producer) {
+            assertThat(create().get("skippedTopics").toString()).isEqualTo("[\"used\"]");
+            awaitOrders();
+            assertHoldsUpAPromotion("topic used is not copied");
+            awaitMirror("/missing", "an open transaction will be aborted in orders-0");
+
+            assertThat(alter("promote", ",force:true").get("warnings").toString())
+                    .contains("topic used is not copied", "orders-0");
+            awaitMirror("/state", "PROMOTED");
+        }
+
+        assertThat(mirror().toString()).doesNotContain("delete");
+        restartTarget(() -> {});
+        assertThat(mirror().get("missing").toString())
+                .contains(
+                        "topic used is not copied: it has had records here",
+                        "an open transaction was aborted in orders-0");
+    }
+
+    @Test
+    void itWaitsForLongerThanThePausesOfASlowProducer() throws IOException {
+        createTopic(there, "slow", 2);
+        long nowMs = System.currentTimeMillis();
+        for (int partition = 0; partition < 2; partition++) {
+            there.call(
+                            "produce",
+                            "{partitions:[{topic:'slow',partition:" + partition + ",records:[{value:'x',timestamp:"
+                                    + (nowMs - 50_000L * partition) + "}]}]}")
+                    .result();
+        }
+        create();
+
+        assertHoldsUpAPromotion("topic slow got records with pauses of up to 50 s");
+        awaitMirror("/missing", "a producer may still write to topic slow");
+    }
+
+    @Test
+    void itWaitsForConsumersThatStillHaveRecordsToReadAtTheSource() throws IOException {
+        commit(there, "billing", 1);
+        String member = "{groupId:'billing',memberId:'m1',memberEpoch:";
+        there.call("consumerGroupHeartbeat", member + "0,rebalanceTimeoutMs:60000,subscribedTopics:['orders']}")
+                .result();
+        create();
+
+        assertHoldsUpAPromotion("group billing still has members at the source");
+        there.call("consumerGroupHeartbeat", member + "-1}").result();
+        promote("");
+    }
+
+    @Test
+    void itWaitsForSchemasThatAreNotCopiedOrClash() throws IOException {
+        there.call("registerSchema", "{subject:'orders-value',schema:'\\\"int\\\"'}")
+                .result();
+        here.call("registerSchema", "{subject:'orders-value',schema:'\\\"long\\\"'}")
+                .result();
+        assertThat(create().get("warnings").toString()).contains("--schemas-from");
+        assertHoldsUpAPromotion("the schemas in the source's registry are not copied");
+        alter("delete", "");
+        eventually(() -> assertThat(mirror().isMissingNode()).isTrue());
+        here.call("deleteTopics", "{topics:['orders']}").result();
+
+        create("move", source, ",schemasFrom:'http://" + TestBroker.addressOf(source) + "'")
+                .result();
+
+        assertHoldsUpAPromotion("subject orders-value is not copied");
+        promote(",force:true");
+        assertThat(mirror().get("missing").toString())
+                .contains("subject orders-value is not copied")
+                .doesNotContain("delete it");
+    }
+
+    @Test
+    void itWaitsForATopicThatIsCompactedAfterSinceHasLeftOutItsOldRecords() throws IOException {
+        create("move", source, ",sinceMs:" + (System.currentTimeMillis() + 1)).result();
+        awaitOrders();
+
+        there.call("alterConfigs", "{topics:[{name:'orders',set:{'cleanup.policy':'compact'}}]}")
+                .result();
+
+        assertHoldsUpAPromotion("topic orders is compacted, and lacks the keys");
+        here.call("deleteTopics", "{topics:['orders']}").result();
+        promote("");
+        assertThat(values(fetchJson(here, "orders", 0, 0))).containsExactly("a", "b", "c");
+    }
+
+    @Test
+    void itAddsNoOffsetToAPartitionWithoutProducerIds() throws IOException {
+        here.call("initProducerId", "{}").result();
+        create();
+
+        promote("");
+
+        assertThat(mirror().get("resetsProducers").asBoolean()).isTrue();
+        assertThat(latestOffset(here, "orders", 0)).isEqualTo(3);
+    }
+}

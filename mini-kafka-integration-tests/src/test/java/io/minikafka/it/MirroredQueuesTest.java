@@ -1,0 +1,144 @@
+package io.minikafka.it;
+
+import static io.minikafka.it.BrokerTestBase.createTopic;
+import static io.minikafka.it.BrokerTestBase.fetchJson;
+import static io.minikafka.it.BrokerTestBase.produceJson;
+import static io.minikafka.it.BrokerTestBase.values;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minikafka.doubles.RawClient;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Queues survive a move and a failover. */
+@Tag("slow")
+final class MirroredQueuesTest extends MirrorTestBase {
+    @BeforeEach
+    void createAQueue() throws IOException {
+        createTopic(there, "jobs", 1, "{'retention.consumed.by':'mail,idle'}");
+        createTopic(there, "dlq.jobs", 1, "{'errors.deadletterqueue.group.enable':'true'}");
+        setGroupConfigs(
+                there, "mail", "set:{'share.delay.enable':'true','errors.deadletterqueue.topic.name':'dlq.jobs'}");
+        for (String job : List.of("a", "b", "c", "d")) {
+            produceJson(there, "jobs", 0, job);
+        }
+        Map<String, String> receipts = QueueCalls.receive(there, "mail", 2);
+        QueueCalls.accept(there, "mail", receipts.values().toArray(String[]::new));
+    }
+
+    private void awaitStart(String group, long offset) {
+        eventually(() -> assertThat(here.call("describeQueues", "{groups:['" + group + "']}")
+                        .result()
+                        .findPath("startOffset")
+                        .asLong(-1))
+                .isEqualTo(offset));
+    }
+
+    private void reset(RawClient client, String group, long offset) throws IOException {
+        String params = "{share:true,groupId:'" + group + "',partitions:[{topic:'jobs',partition:0,to:{offset:" + offset
+                + "}}]}";
+        assertThat(client.call("alterOffsets", params).result().findValues("error"))
+                .isEmpty();
+    }
+
+    @Test
+    void afterAFailoverWorkersGetTheUnfinishedJobsUnderTheSameRules() throws IOException {
+        setGroupConfigs(there, "never", "set:{'share.auto.offset.reset':'earliest'}");
+        create();
+        awaitStart("mail", 2);
+        source.close();
+
+        promote(",force:true");
+        target.state().deleteConsumed().get().join();
+        here.call(
+                        "produce",
+                        "{partitions:[{topic:'jobs',partition:0,records:[{value:'later',headers:[{key:'x-delay',value:'3600000'}]},{value:'e'}]}]}")
+                .result();
+
+        Map<String, String> receipts = QueueCalls.receive(here, "mail", 3);
+        assertThat(receipts).containsOnlyKeys("c", "d", "e");
+        here.call("acknowledge", "{group:'mail',reject:['" + receipts.get("c") + "']}")
+                .result();
+        eventually(() -> assertThat(values(fetchJson(here, "dlq.jobs", 0, 0))).startsWith("c"));
+        for (String withoutAWorkerSoFar : List.of("idle", "never")) {
+            assertThat(QueueCalls.receive(here, withoutAWorkerSoFar, 4)).containsOnlyKeys("a", "b", "c", "d");
+        }
+    }
+
+    @Test
+    void aPromotionSaysHowManyFinishedJobsComeAgain() throws IOException {
+        QueueCalls.accept(there, "mail", QueueCalls.receive(there, "mail", 2).get("d"));
+        create();
+
+        promote("");
+
+        awaitMirror("/missing", "queue mail repeats jobs that were finished at the source: up to 1");
+        assertThat(QueueCalls.receive(here, "mail", 2)).containsOnlyKeys("c", "d");
+    }
+
+    @Test
+    void consumedRecordsGoOnlyWhenTheyHaveGoneAtTheSource() throws IOException {
+        create();
+        awaitStart("mail", 2);
+        assertThat(config("topics:['jobs']", "retention.consumed.by")).isEqualTo("mail,idle");
+        QueueCalls.accept(
+                here, "idle", QueueCalls.receive(here, "idle", 4).values().toArray(String[]::new));
+
+        target.state().deleteConsumed().get().join();
+
+        assertThat(QueueCalls.startOffset(here)).isZero();
+    }
+
+    @Test
+    void aQueueThatIsResetOrDeletedAtTheSourceFollowsAfterARestart() throws Throwable {
+        reset(there, "gone", 3);
+        create();
+        awaitStart("mail", 2);
+        awaitStart("gone", 3);
+
+        restartTarget(() -> {
+            reset(there, "mail", 1);
+            deleteGroup(there, "gone");
+        });
+        promote("");
+
+        assertThat(QueueCalls.receive(here, "mail", 3)).containsOnlyKeys("b", "c", "d");
+        assertThat(here.call("listGroups", "{}").result().findValuesAsText("groupId"))
+                .containsExactly("mail");
+    }
+
+    @Test
+    void aQueueThatWasWorkedOnHereHoldsUpAPromotion() throws IOException {
+        create();
+        awaitStart("mail", 2);
+        QueueCalls.accept(
+                here, "mail", QueueCalls.receive(here, "mail", 2).values().toArray(String[]::new));
+
+        assertHoldsUpAPromotion("group mail is further here");
+        deleteGroup(here, "mail");
+        promote("");
+
+        assertThat(QueueCalls.receive(here, "mail", 2)).containsOnlyKeys("c", "d");
+    }
+
+    @Test
+    void aQueueWithoutItsDeadLetterTopicOrWithTheNameOfAConsumerGroupHoldsUpAPromotion() throws IOException {
+        createTopic(here, "own", 1);
+        here.call("offsetCommit", "{groupId:'mail',partitions:[{topic:'own',partition:0,offset:0}]}")
+                .result();
+        create("move", source, ",topicPattern:'jobs'").result();
+
+        assertHoldsUpAPromotion("errors.deadletterqueue.topic.name is dlq.jobs");
+        assertThat(config("groups:['mail']", "share.delay.enable")).isEqualTo("true");
+        createTopic(here, "dlq.jobs", 1, "{'errors.deadletterqueue.group.enable':'true'}");
+        assertHoldsUpAPromotion("group mail is a share group only at the source");
+        deleteGroup(here, "mail");
+        promote("");
+
+        awaitStart("mail", 2);
+    }
+}
