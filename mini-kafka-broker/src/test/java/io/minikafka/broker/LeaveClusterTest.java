@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.cluster.MemoryQuorum;
 import io.minikafka.broker.metadata.CommandJson;
+import io.minikafka.broker.metadata.MirrorCommand;
 import io.minikafka.broker.metadata.MirrorImage;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TestMirrors;
@@ -138,11 +139,14 @@ final class LeaveClusterTest {
     void aMirrorGoesWithTheBrokerAndItsLoginIsNeverShown() throws Exception {
         Path data = folder.resolve("next").resolve("broker-1");
         TopicMirror copied = new TopicMirror("move", "theirs", true, Map.of());
+        Map<String, String> login = Map.of("user", "the-mirrors-user"); // a cluster without a key refuses a password
         MirrorImage mirror;
         try (TestCluster lost = TestCluster.start(folder.resolve("lost"), 2)) {
             String clusterId =
                     call(lost.broker(2), "metadata", "{}").replaceAll("(?s).*\"clusterId\":\"([^\"]+).*", "$1");
-            String create = Json.text(json -> CommandJson.write(json, TestMirrors.createMirror("move")));
+            String create = Json.text(json -> CommandJson.write(
+                    json,
+                    new MirrorCommand.Create(TestMirrors.mirror("move", login, 1), TestMirrors.FIRST_PRODUCER_ID)));
             assertThat(call(
                             lost.broker(1),
                             "changeMetadata",
@@ -155,19 +159,19 @@ final class LeaveClusterTest {
                     .join();
             mirror = lost.quorum().image().existingMirror("move");
 
-            assertThat(mirror.sourceConfig()).isEqualTo(TestMirrors.LOGIN);
+            assertThat(mirror.sourceConfig()).isEqualTo(login);
             assertThat(call(
                             lost.broker(2),
                             "followMetadata",
                             "{\"clusterId\":\"" + clusterId + "\",\"version\":0,\"maxWaitMs\":10000}"))
                     .contains("sharesProducerIds")
-                    .doesNotContain(TestMirrors.PASSWORD);
+                    .doesNotContain(login.get("user"));
             lost.stop(1);
             assertThat(leave(lost.dataFolder(1), lost.quorum())).isZero();
             Files.createDirectories(data.getParent());
             Files.move(lost.dataFolder(1), data);
         }
-        assertThat(data.resolve("topics.json")).content().doesNotContain(TestMirrors.PASSWORD);
+        assertThat(data.resolve("topics.json")).content().doesNotContain(login.get("user"));
 
         try (TestCluster found = TestCluster.start(data.getParent(), 1)) {
             assertThat(found.quorum().image().existingMirror("move")).isEqualTo(mirror);

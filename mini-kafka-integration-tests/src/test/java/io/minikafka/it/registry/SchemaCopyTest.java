@@ -135,9 +135,20 @@ final class SchemaCopyTest implements SchemaLeader {
             assertThat(copyAll(url, Map.of())).isEmpty();
             here.run("""
                     GET /subjects => ['n']
-                    POST /subjects/own/versions {$DOUBLE} => {id:5}
+                    POST /subjects/own/versions {$DOUBLE} => {version:1}
                     """);
+            assertThat(ownId())
+                    .as("far from the ids that the source gives out next")
+                    .isGreaterThanOrEqualTo(10_000_000);
         }
+    }
+
+    private int ownId() {
+        return admin.schemas().listSchemas().join().stream()
+                .filter(one -> one.subject.equals("own"))
+                .findAny()
+                .orElseThrow()
+                .id;
     }
 
     @Test
