@@ -81,8 +81,8 @@ final class TestSchemas {
 
     private Optional<String> decode(WireFormat.Framed framed) {
         try {
-            return Answers.await(broker.schemas().get().parsed(Access.BROKER, framed.schema))
-                    .map(schema -> schema.decode(framed.payload));
+            return Answers.await(broker.schemas().get().known(Access.BROKER, framed.schema))
+                    .map(schema -> schema.parsed().decode(framed.payload));
         } catch (FormatException e) {
             return Optional.empty();
         }

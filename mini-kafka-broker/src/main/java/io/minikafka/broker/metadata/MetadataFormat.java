@@ -47,6 +47,9 @@ public final class MetadataFormat {
     /** Mirrors store their {@link MirrorHistory} and the progress of partitions, and leaders report all that a promotion checks. */
     public static final int MIRROR_HISTORY = 9;
 
+    /** The records of a Protobuf schema may have message indexes that do not count its map fields. */
+    public static final int DECLARED_INDEXES = 9;
+
     public static final int NEWEST = STORED_FORMAT;
 
     /** For each format of a data folder, from 1 on: the format that a broker needs for whatever such a folder may have. */

@@ -164,8 +164,11 @@ final class SchemaImport {
         if (same.isPresent() && same.get().deleted != isLive) {
             return;
         }
-        RegisterSchema.Request request = new RegisterSchema.Request(
-                subject, schema, OptionalInt.of(id), OptionalInt.of(number), SchemaOption.IMPORT);
+        SchemaOption[] options = version.bool("declaredIndexes", true)
+                ? new SchemaOption[] {SchemaOption.IMPORT}
+                : new SchemaOption[] {SchemaOption.IMPORT, SchemaOption.OLD_INDEXES};
+        RegisterSchema.Request request =
+                new RegisterSchema.Request(subject, schema, OptionalInt.of(id), OptionalInt.of(number), options);
         String guid = ask(request, schemas -> schemas.register(BROKER, request).thenApply(RegisterSchema::result))
                 .version
                 .guid;

@@ -52,12 +52,12 @@ public record BrokerAsHost(DataFolder folder, MetadataStore metadata, EventExecu
     @Override
     public boolean isUpgraded() {
         return metadata.image().brokers().values().stream()
-                .allMatch(broker -> broker.format() >= MetadataFormat.STORED_FORMAT);
+                .allMatch(broker -> broker.format() >= MetadataFormat.DECLARED_INDEXES);
     }
 
     @Override
     public void useDeclaredIndexes() {
-        metadata.useFormat(MetadataFormat.STORED_FORMAT).join();
-        folder.require(FolderFeature.METADATA_FORMAT_9);
+        metadata.useFormat(MetadataFormat.DECLARED_INDEXES).join();
+        folder.require(FolderFeature.DECLARED_INDEXES);
     }
 }

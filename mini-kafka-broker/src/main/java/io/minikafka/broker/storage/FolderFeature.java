@@ -24,6 +24,7 @@ public enum FolderFeature {
     SCHEMAS(3, "schemas, or a topic config for their validation"),
     MIRRORS(3, "a mirror"),
     MIRROR_HISTORY(4, "the history of a mirror"),
+    DECLARED_INDEXES(4, "a Protobuf schema with a nested message after a map field"),
     METADATA_FORMAT_9(4, "metadata of format 9");
 
     private final int format;

@@ -185,6 +185,31 @@ final class SchemaCopyTest implements SchemaLeader {
     }
 
     @Test
+    void aProtobufSchemaKeepsTheRuleForIndexesOfItsSource() throws IOException {
+        String url = serve(exchange -> {
+            String path = exchange.getRequestURI().getPath();
+            if (path.contains("/old/")) { // as release 8d47a080 responds
+                exchange.getResponseHeaders()
+                        .set(
+                                "Content-Security-Policy",
+                                "default-src 'self'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self';"
+                                        + " object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'");
+            }
+            String version = "{\"id\":" + path.length() + ",\"schemaType\":\"PROTOBUF\",\"schema\":\"message M {}\"}";
+            String body =
+                    path.equals("/subjects") ? "[\"old\",\"confluent\"]" : path.endsWith("/versions") ? "[1]" : version;
+            answer(path.startsWith("/subjects") ? 200 : 404, body).handle(exchange);
+        });
+
+        assertThat(copyAll(url, Map.of())).isEmpty();
+
+        here.run("""
+                GET /subjects/old/versions/1 => {declaredIndexes:false}
+                GET /subjects/confluent/versions/1 => {declaredIndexes:true}
+                """);
+    }
+
+    @Test
     void contractsContextsAndUnknownSettingsAreNamed() throws IOException {
         Map<String, String> bodies = Map.of(
                 "/api/subjects", "[\":.dev:a\",\"b\"]",
