@@ -8,6 +8,7 @@ import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.topic.GroupSettings;
 import io.minikafka.broker.topic.ShareSettings;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /** The configs of groups and the formats of brokers, as the group coordinator sees them. */
@@ -34,6 +35,11 @@ record MetadataGroupSettings(MetadataStore metadata, GroupSettings settings, int
         MetadataImage image = metadata.image();
         return !image.mirrors().isEmpty()
                 && image.topic(topic).flatMap(TopicImage::mirror).isPresent();
+    }
+
+    @Override
+    public Optional<String> deadLetterTopic(String groupId) {
+        return settings.share(groupId).deadLetterTopic();
     }
 
     @Override

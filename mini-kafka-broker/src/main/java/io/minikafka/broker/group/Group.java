@@ -276,9 +276,28 @@ final class Group {
             end("deleted with all that it had stored");
             return;
         }
+        requireNoRedrivePosition();
         int count = offsets.size();
         offsets.remove(offsets.all(), List.of(GroupRecords.noGroup(id)));
         end("deleted with " + count + " offsets");
+    }
+
+    /** The group of a redrive is always empty, so it looks like one that nobody needs. */
+    private void requireNoRedrivePosition() {
+        if (!id.endsWith(Redrive.SUFFIX)) {
+            return;
+        }
+        String queue = id.substring(0, id.length() - Redrive.SUFFIX.length());
+        Optional<String> topic = context.config().live().deadLetterTopic(queue);
+        if (offsets.partitions().stream().anyMatch(one -> topic.equals(Optional.of(one.topic())))) {
+            throw new BrokerException(
+                    ErrorCode.NON_EMPTY_GROUP,
+                    "group " + id + " has the position of the redrives of queue " + queue
+                            + ", without which the next one would"
+                            + " repeat all dead letters in " + topic.orElseThrow()
+                            + "; it can be deleted after that queue, and its"
+                            + " offsets can be reset");
+        }
     }
 
     void checkEmpty(String hint) {

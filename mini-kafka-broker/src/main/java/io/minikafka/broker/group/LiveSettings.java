@@ -1,5 +1,6 @@
 package io.minikafka.broker.group;
 
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /** What the metadata says about groups now. The defaults are for a broker without metadata. For any thread; never blocks. */
@@ -26,6 +27,11 @@ public interface LiveSettings {
     /** Whether a mirror copies the topic. */
     default boolean isMirrored(String topic) {
         return false;
+    }
+
+    /** The topic that gets the dead records of a share group. */
+    default Optional<String> deadLetterTopic(String groupId) {
+        return Optional.empty();
     }
 
     /** Throws UNSUPPORTED_VERSION while a broker that knows no share groups could become their coordinator */

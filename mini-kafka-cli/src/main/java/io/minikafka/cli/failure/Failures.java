@@ -74,7 +74,12 @@ public final class Failures {
             case TOPIC_ALREADY_EXISTS ->
                 as(ExitCode.FAILED, failure, "mini-kafka topics describe shows it, --if-not-exists accepts it");
             case NON_EMPTY_GROUP ->
-                as(ExitCode.FAILED, failure, "stop its members; mini-kafka groups describe shows them");
+                as(
+                        ExitCode.FAILED,
+                        failure,
+                        line(failure).contains("redrives of queue")
+                                ? "mini-kafka queues delete removes the queue"
+                                : "stop its members; mini-kafka groups describe shows them");
             case INVALID_CONFIG -> as(ExitCode.FAILED, failure, aboutSettings(line(failure)));
             case MESSAGE_TOO_LARGE -> as(ExitCode.FAILED, failure, higherLimit(line(failure)));
             case KAFKA_STORAGE_ERROR -> as(ExitCode.FAILED, failure, DOCTOR);

@@ -183,10 +183,14 @@ final class QueuesCommandsTest extends CliTestBase {
                 .containsPattern("share.isolation.level +read_committed");
         assertThat(ok(run("queues", "redrive", "coders")).out())
                 .isEqualTo("2 dead letters copied from dlq.codes to codes\n");
+        assertThat(run("groups", "delete", "coders.redrive", "--yes").err())
+                .contains("the next one would repeat all dead letters in dlq.codes", "queues delete");
         assertThat(ok(run("queues", "redrive", "coders")).out()).contains("no new dead letters");
         assertThat(ok(run("queues", "describe", "coders")).out()).doesNotContain("redrive");
         assertThat(work("coders", "codes", 2, "env | grep ^QUEUE_HEADER").err().lines())
                 .containsExactly("QUEUE_HEADER_OWN=kept", "QUEUE_HEADER_OWN=kept");
+        ok(run("queues", "delete", "coders", "--yes"));
+        ok(run("groups", "delete", "coders.redrive", "--yes"));
     }
 
     @Test
