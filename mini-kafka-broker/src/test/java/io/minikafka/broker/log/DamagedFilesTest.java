@@ -255,7 +255,7 @@ final class DamagedFilesTest {
             assertThat(broker.values("other")).containsExactly("a");
             await().ignoreExceptions()
                     .untilAsserted(() -> assertThat(said.warnings())
-                            .filteredOn(warning -> warning.contains("all requests for it are refused"))
+                            .filteredOn(warning -> warning.contains("cannot be loaded now"))
                             .hasSize(2));
         }
     }
