@@ -39,7 +39,7 @@ public record ClusterAppender(
                             + "; allowed: " + (maxRequestBytes - ENVELOPE_BYTES) + " (socket.request.max.bytes)");
         }
         BrokerImage image = metadata.image().brokers().get(leader);
-        if (image != null && image.format() < MetadataFormat.STORED_FORMAT) {
+        if (image != null && image.format() < MetadataFormat.QUEUE_PEERS) {
             return produce(leader, id, batch);
         }
         QueueState.Request request = new QueueState.Request(ApiMethod.WRITE_DEAD_LETTER, new QueueState.Fields(id));

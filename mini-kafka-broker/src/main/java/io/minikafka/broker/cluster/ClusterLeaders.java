@@ -52,6 +52,6 @@ public record ClusterLeaders(int brokerId, MetadataStore metadata, Peers peers) 
                         && broker.role().hasPartitions()
                         && broker.state() != BrokerImage.State.FENCED)
                 .toList();
-        return others.stream().allMatch(broker -> broker.format() >= MetadataFormat.STORED_FORMAT) ? others : List.of();
+        return others.stream().allMatch(broker -> broker.format() >= MetadataFormat.QUEUE_PEERS) ? others : List.of();
     }
 }

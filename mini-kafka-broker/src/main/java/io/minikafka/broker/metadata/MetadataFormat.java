@@ -50,6 +50,9 @@ public final class MetadataFormat {
     /** The records of a Protobuf schema may have message indexes that do not count its map fields. */
     public static final int DECLARED_INDEXES = 9;
 
+    /** The leaders of queues know the methods {@code reserveWorker} and {@code writeDeadLetter}. */
+    public static final int QUEUE_PEERS = 9;
+
     public static final int NEWEST = STORED_FORMAT;
 
     /** For each format of a data folder, from 1 on: the format that a broker needs for whatever such a folder may have. */
