@@ -92,7 +92,12 @@ final class KafkaMessage {
             return copyOfStruct(theirs, (Class<?>) type);
         }
         if (theirs instanceof Collection<?> numbers) {
-            return numbers.stream().mapToInt(number -> (Integer) number).toArray();
+            Object array = Array.newInstance(((Class<?>) type).getComponentType(), numbers.size());
+            int i = 0;
+            for (Object number : numbers) {
+                Array.set(array, i++, number);
+            }
+            return array;
         }
         Object plain = plain(theirs);
         if (type == Records.class) {
