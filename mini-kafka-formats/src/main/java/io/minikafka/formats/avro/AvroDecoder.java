@@ -8,13 +8,11 @@ import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.Base64;
 import java.util.List;
 import org.apache.avro.Schema;
 
 /** Turns Avro's binary encoding into plain JSON. It allocates nothing for a length that the payload does not have. */
 final class AvroDecoder {
-
     private final ByteBuffer in;
     private final JsonGenerator json;
     private final Runnable checkSize;
@@ -85,23 +83,15 @@ final class AvroDecoder {
         }
     }
 
-    /** Marks a value that would otherwise be read as that of another branch. */
+    /** Names the type of a record that would otherwise be taken for an earlier branch. */
     private void branch(Schema union, int depth) throws IOException {
         Schema branch = choose(union.getTypes(), "the index of a branch");
         steps.take(union.getTypes().size() / Unions.BRANCHES_OF_A_STEP);
-        if (branch.getType() == Schema.Type.RECORD && Unions.hasTwin(union, branch)) {
+        if (branch.getType() == Schema.Type.RECORD && Unions.hasEarlierTwin(union, branch)) {
             json.writeStartObject();
             json.writeStringField(Unions.TYPE, branch.getFullName());
             fields(branch, depth);
             json.writeEndObject();
-        } else if (LogicalValues.isBase64(branch)) {
-            byte[] content = bytes(branch.getType() == Schema.Type.FIXED ? branch.getFixedSize() : number());
-            String text = Base64.getEncoder().encodeToString(content);
-            if (Unions.meansText(union, text)) {
-                LogicalValues.writeMarked(content, json);
-            } else {
-                json.writeString(text);
-            }
         } else {
             value(branch, depth);
         }

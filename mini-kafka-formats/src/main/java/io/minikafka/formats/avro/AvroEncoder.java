@@ -22,7 +22,6 @@ import org.apache.avro.util.internal.Accessor;
 
 /** Turns plain JSON into Avro's binary encoding. {@link Unions} chooses the branch of a union, and a missing field takes its default. */
 final class AvroEncoder {
-
     private static final class Output extends ByteArrayOutputStream {
         void remove(int from, int to) {
             if (from < to) {
@@ -111,46 +110,42 @@ final class AvroEncoder {
     /** Takes the first of the branches that keep the value best. A default takes the first one that it fits, as Avro's readers do. */
     private void union(Schema union, JsonNode value, DataPath at, int depth) throws IOException, Misfit {
         steps.take(union.getTypes().size() / Unions.BRANCHES_OF_A_STEP);
+        Integer string = union.getIndexNamed("string");
+        if (string != null && value.size() == 1 && value.path(Unions.TEXT).isTextual()) {
+            out.writeLong(string);
+            value(union.getTypes().get(string), value.get(Unions.TEXT), at, depth);
+            return;
+        }
         boolean isText = value.isTextual() && Unions.meansText(union, value.textValue());
         int start = bytes.size();
-        int chosen = -1;
+        Schema chosen = null;
         Fit best = Fit.NONE;
-        Schema rival = null; // a record that the value fits as well as the chosen one
         Misfit inside = null;
-        for (int i = 0; i < union.getTypes().size(); i++) {
+        for (int i = 0; i < union.getTypes().size() && best != Fit.EXACT; i++) {
             Schema branch = union.getTypes().get(i);
             Fit fit = defaultsEntered > 0 ? Fit.EXACT : Unions.fit(branch, value, isText);
-            boolean isBetter = fit.compareTo(best) < 0;
-            boolean mayBeRival = fit == best
-                    && defaultsEntered == 0
-                    && branch.getType() == Schema.Type.RECORD
-                    && union.getTypes().get(chosen).getType() == Schema.Type.RECORD;
-            if (!isBetter && !mayBeRival) {
+            if (fit.compareTo(best) >= 0) {
                 continue;
             }
             int end = bytes.size();
             try {
                 out.writeLong(i);
                 value(branch, value, at, depth);
-                rival = isBetter ? null : branch;
-                if (isBetter) {
-                    chosen = i;
-                    best = fit;
-                    bytes.remove(start, end);
-                    continue;
-                }
+                chosen = branch;
+                best = fit;
+                bytes.remove(start, end);
             } catch (Misfit e) {
                 inside = inside == null && e.at != at ? e : inside;
+                bytes.remove(end, bytes.size());
             }
-            bytes.remove(end, bytes.size());
         }
-        if (chosen < 0) {
+        if (chosen == null) {
             throw inside == null ? misfit(union, value, at) : inside;
         }
-        if (rival != null) {
+        if (string != null && defaultsEntered == 0 && Unions.takesWordForBytes(chosen, value)) {
             throw new FormatException(at.says(
-                            "the value fits both %s and %s; name its type with a member such as \"%s\":\"%1$s\"",
-                            union.getTypes().get(chosen).getFullName(), rival.getFullName(), Unions.TYPE)
+                            "the value %s may be a string or bytes in base64; write {\"%s\":%1$s} or {\"%s\":%1$s}",
+                            value, Unions.TEXT, LogicalValues.BASE64)
                     .get());
         }
     }

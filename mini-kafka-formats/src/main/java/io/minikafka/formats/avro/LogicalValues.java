@@ -21,19 +21,21 @@ import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.apache.avro.LogicalType;
 import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
 
 /**
  * The readable forms of logical types: dates and times as in ISO 8601, a decimal as a number, a UUID as text, a duration as an
- * object. A time that has no such form is shown as its number. A decimal that has none is shown as marked bytes, because many words are
- * valid base64.
+ * object. A value that has no such form is shown as its number or as its bytes in base64. Many words are valid base64, so where a word
+ * could be meant, bytes have to be given with a mark.
  */
 final class LogicalValues {
     /** The only member of an object that stands for bytes. */
-    private static final String BASE64 = "@base64";
+    static final String BASE64 = "@base64";
 
+    private static final Pattern WORD = Pattern.compile("\\+?[A-Za-z0-9]++");
     private static final int MAX_DECIMAL_DIGITS = 400;
     private static final List<String> DURATION_PARTS = List.of("months", "days", "milliseconds");
 
@@ -79,17 +81,9 @@ final class LogicalValues {
                                 bytes.order(ByteOrder.LITTLE_ENDIAN).getInt()));
             }
             json.writeEndObject();
-        } else if (isBase64(schema)) {
-            json.writeBinary(value);
         } else {
-            writeMarked(value, json);
+            json.writeBinary(value);
         }
-    }
-
-    static void writeMarked(byte[] value, JsonGenerator json) throws IOException {
-        json.writeStartObject();
-        json.writeBinaryField(BASE64, value);
-        json.writeEndObject();
     }
 
     /** Whether it is a bytes or a fixed whose values are texts in base64. */
@@ -163,8 +157,26 @@ final class LogicalValues {
                     .putLong(uuid.getLeastSignificantBits())
                     .array();
         }
-        require(isBase64(schema));
-        return JsonText.base64(value.textValue());
+        String text = value.textValue();
+        byte[] bytes = JsonText.base64(text);
+        require(isBase64(schema)
+                || (!isDecimal(schema) && isPadded(text) && (!mayBeWord(text) || isBigDecimal(schema, bytes))));
+        return bytes;
+    }
+
+    /** Whether the text has the length of base64 as the decoder writes it. */
+    static boolean isPadded(String text) {
+        return !text.isEmpty() && text.length() % 4 == 0;
+    }
+
+    /** Whether a text in base64 may as well be a word or a number. */
+    static boolean mayBeWord(String text) {
+        return WORD.matcher(text).matches();
+    }
+
+    /** A big-decimal has the length of its digits, the digits and the scale. This knows those whose length and scale take one byte each. */
+    private static boolean isBigDecimal(Schema schema, byte[] bytes) {
+        return name(schema).equals("big-decimal") && bytes[0] == 2 * (bytes.length - 2);
     }
 
     /** What a user may give for this type. */

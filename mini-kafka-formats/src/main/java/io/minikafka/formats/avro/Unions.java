@@ -1,17 +1,22 @@
 package io.minikafka.formats.avro;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeType;
 import java.math.BigDecimal;
+import java.util.Collections;
 import java.util.Set;
 import org.apache.avro.Schema;
 
 /**
- * Decides which branch of a union a JSON value means. Our JSON has no wrapper that names the branch. So the decoder marks a value that would
- * be taken for another branch, and the encoder prefers the branch that keeps a value as it is.
+ * Decides which branch of a union a JSON value means. Our JSON has no wrapper that names the branch. So the decoder marks a record that would
+ * be taken for an earlier one, and the encoder prefers the branch that keeps a value as it is.
  */
 final class Unions {
     /** The member that names the type of a record. No valid field has this name. */
     static final String TYPE = "@type";
+
+    /** The only member of an object that stands for a string. */
+    static final String TEXT = "@text";
 
     /** The texts that stand for a float or a double. */
     static final Set<String> NOT_FINITE = Set.of("NaN", "Infinity", "-Infinity");
@@ -74,11 +79,11 @@ final class Unions {
         return value.isIntegralNumber() ? Fit.EXTENDED : Fit.EXACT;
     }
 
-    /** Whether a branch takes this text as it is. Then the text is not read as base64. */
+    /** Whether the text is not read as base64, because it evidently means another branch. */
     static boolean meansText(Schema union, String text) {
         for (Schema branch : union.getTypes()) {
             boolean takes = switch (branch.getType()) {
-                case STRING -> true;
+                case STRING -> !text.isEmpty() && !LogicalValues.isPadded(text);
                 case ENUM -> branch.hasEnumSymbol(text);
                 case FLOAT, DOUBLE -> NOT_FINITE.contains(text);
                 default -> false;
@@ -90,21 +95,54 @@ final class Unions {
         return false;
     }
 
+    /** Whether the branch would store a text as bytes although it may be a word. */
+    static boolean takesWordForBytes(Schema branch, JsonNode value) {
+        return LogicalValues.isBase64(branch) && value.isTextual() && LogicalValues.mayBeWord(value.textValue());
+    }
+
     /** Whether the value has {@link #TYPE}, and that is no field of the record. */
     static boolean namesType(Schema record, JsonNode value) {
         return value.has(TYPE) && record.getField(TYPE) == null;
     }
 
-    /** Whether another record of the union has the same field names, so that the JSON of this one needs {@link #TYPE}. */
-    static boolean hasTwin(Schema union, Schema record) {
-        for (Schema other : union.getTypes()) {
-            if (!other.getFullName().equals(record.getFullName())
-                    && other.getType() == Schema.Type.RECORD
+    /** Whether an earlier record of the union would take the JSON of this one, which therefore needs {@link #TYPE}. */
+    static boolean hasEarlierTwin(Schema union, Schema record) {
+        for (Schema other : union.getTypes().subList(0, union.getIndexNamed(record.getFullName()))) {
+            if (other.getType() == Schema.Type.RECORD
                     && other.getFields().size() == record.getFields().size()
-                    && other.getFields().stream().allMatch(field -> record.getField(field.name()) != null)) {
+                    && other.getFields().stream().allMatch(field -> looksAlike(field, record.getField(field.name())))) {
                 return record.getField(TYPE) == null;
             }
         }
         return false;
+    }
+
+    /** Whether both fields exist and may have the same JSON. It does not look into their parts. */
+    private static boolean looksAlike(Schema.Field one, Schema.Field other) {
+        if (other == null) {
+            return false;
+        }
+        if (one.schema().getType() == Schema.Type.ENUM && other.schema().getType() == Schema.Type.ENUM) {
+            return !Collections.disjoint(
+                    one.schema().getEnumSymbols(), other.schema().getEnumSymbols());
+        }
+        JsonNodeType first = jsonType(one.schema());
+        JsonNodeType second = jsonType(other.schema());
+        return first == null || second == null || first == second;
+    }
+
+    /** Null if the values of the schema have several types. */
+    private static JsonNodeType jsonType(Schema schema) {
+        return schema.getLogicalType() != null
+                ? null
+                : switch (schema.getType()) {
+                    case NULL -> JsonNodeType.NULL;
+                    case BOOLEAN -> JsonNodeType.BOOLEAN;
+                    case INT, LONG -> JsonNodeType.NUMBER;
+                    case STRING, ENUM, BYTES, FIXED -> JsonNodeType.STRING;
+                    case RECORD, MAP -> JsonNodeType.OBJECT;
+                    case ARRAY -> JsonNodeType.ARRAY;
+                    case FLOAT, DOUBLE, UNION -> null;
+                };
     }
 }

@@ -37,7 +37,9 @@ final class AvroGuessesTest {
             {'type':'bytes','logicalType':'decimal','precision':500} | '1234' | the bytes of a decimal
             {'type':'bytes','logicalType':'big-decimal'}             | 'null' | the bytes of a decimal
             'bytes'                                   | 'n/a'              | bytes in base64
-            [OPENED,CLOSED]                           | {'id':1}           | fits both a.Opened and a.Closed; name its type
+            {'type':'bytes','logicalType':'big-decimal'}             | 'N/A'  | the bytes of a decimal
+            {'type':'bytes','logicalType':'big-decimal'}             | ''     | the bytes of a decimal
+            ['bytes','string']                        | 'Anna'             | may be a string or bytes in base64
             [OPENED,CLOSED]                           | {'@type':'Lost','id':1} | an object with the @type
             {'type':'record','name':'R','fields':[{'name':'a','type':DECIMAL,'default':'0.00'}]} | {} | the default is
             {'type':'record','name':'R','fields':[{'name':'a','type':DECIMAL,'default':''}]}     | {} | the default is
@@ -52,8 +54,9 @@ final class AvroGuessesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             [DECIMAL,'string']                            | 'null'                      | 02086e756c6c
-            ['bytes','string']                            | 'abcd'                      | 020861626364
-            ['bytes','string']                            | {'@base64':'yv4='}          | 0004cafe
+            ['bytes','string']                            | 'Mac'                       | 02064d6163
+            ['bytes','string']                            | 'yv4='                      | 0004cafe
+            ['string','bytes']                            | 'abcd'                      | 000861626364
             ['bytes',{'type':'enum','name':'E','symbols':['PAID']}] | 'PAID'            | 0200
             ['bytes',{'type':'enum','name':'E','symbols':['PAID']}] | 'yv4='            | 0004cafe
             ['float','long']                              | 16777217                    | 0282808010
@@ -63,18 +66,35 @@ final class AvroGuessesTest {
             [DECIMAL,'int']                               | 5                           | 020a
             [{'type':'int','logicalType':'date'},'long']  | 5                           | 020a
             [OPENED,CLOSED]                               | {'@type':'a.Closed','id':1} | 0202
-            [OPENED,CLOSED]                               | {'@type':'a.Opened','id':1} | 0002
+            [OPENED,CLOSED]                               | {'id':1}                    | 0002
+            [{'type':'record','name':'T','fields':[{'name':'id','type':'string'}]},CLOSED] | {'id':1} | 0202
             [NOTED,CLOSED]                                | {'id':1}                    | 0202
             [NOTED,{'type':'map','values':'int'}]         | {'id':1}                    | 02020469640200
             [{'type':'map','values':'int'},CLOSED]        | {'id':1}                    | 0202
-            DECIMAL                                       | {'@base64':''}              | ``
-            {'type':'bytes','logicalType':'big-decimal'}  | {'@base64':'AgEE'}          | 020104
+            {'type':'bytes','logicalType':'big-decimal'}  | 'AgEE'                      | 020104
+            {'type':'bytes','logicalType':'decimal'}      | 'yv4='                      | cafe
             """)
     void whatIsDecodedIsEncodedToTheSameBytes(String schema, String value, String bytes) {
         assertThat(HexFormat.of().formatHex(schema(schema).encode(json(value), "")))
                 .isEqualTo(bytes);
         assertThat(schema(schema).decode(ByteBuffer.wrap(HexFormat.of().parseHex(bytes))))
                 .isEqualTo(json(value));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            ['bytes','string']                       | {'@text':'abcd'}            | 020861626364 | 'abcd'
+            ['bytes','string']                       | {'@base64':'abcd'}          | 000669b71d   | 'abcd'
+            ['string','bytes']                       | {'@base64':'yv4='}          | 0204cafe     | 'yv4='
+            {'type':'bytes','logicalType':'decimal'} | {'@base64':'abcd'}          | 69b71d       | 'abcd'
+            DECIMAL                                  | {'@base64':''}              | ``           | ''
+            [OPENED,CLOSED]                          | {'@type':'a.Opened','id':1} | 0002         | {'id':1}
+            """)
+    void aMarkChoosesTheBranchAndIsNotPrinted(String schema, String value, String bytes, String printed) {
+        byte[] encoded = schema(schema).encode(json(value), "");
+
+        assertThat(HexFormat.of().formatHex(encoded)).isEqualTo(bytes);
+        assertThat(schema(schema).decode(ByteBuffer.wrap(encoded))).isEqualTo(json(printed));
     }
 
     @Test
