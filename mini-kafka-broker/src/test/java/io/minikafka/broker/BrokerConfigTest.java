@@ -317,7 +317,7 @@ final class BrokerConfigTest {
                         + "segmentIndexBytes=1024, timestampType=LOG_APPEND_TIME, "
                         + "retention=RetentionConfig[retentionMs=19, retentionBytes=20], "
                         + "compaction=Optional[CompactionConfig[deleteRetentionMs=23, minDirtyRatio=0.25, minLagMs=24, "
-                        + "maxLagMs=26]], flush=FlushConfig[policy=INTERVAL, intervalMs=21, messages=22]], "
+                        + "maxLagMs=26]], flush=FlushConfig[policy=INTERVAL, intervalMs=21, messages=22], diskUse=RECORDS], "
                         + "maxMessageBytes=1000, compression=TopicCompression[type=Optional[LZ4], level=8], "
                         + "timestamps=TimestampBounds[beforeMaxMs=17, afterMaxMs=18], validation=Optional.empty]");
         assertThat(config.retentionCheckInterval()).isEqualTo(Duration.ofMillis(27));
