@@ -265,9 +265,6 @@ public record BrokerConfig(
         if (cluster.isPresent() && listeners.needsClusterKey()) {
             ClusterKeys.requireKey(tls, security);
         }
-        if (cluster.isPresent()) {
-            GroupKeys.requireReplicasOfQueues(s.get(OFFSETS_REPLICAS), translation.others());
-        }
         return new BrokerConfig(
                 id,
                 dataDir,
@@ -289,7 +286,7 @@ public record BrokerConfig(
                 s.get(FLUSH_THREADS),
                 s.get(OFFSETS_PARTITIONS),
                 Math.max(SMALLEST_SEGMENT_BYTES, s.get(OFFSETS_SEGMENT_BYTES)),
-                s.get(OFFSETS_REPLICAS),
+                GroupKeys.offsetsReplicas(s.get(OFFSETS_REPLICAS), translation.others()),
                 GroupKeys.of(s),
                 GroupKeys.queues(s),
                 TransactionSettings.of(s),

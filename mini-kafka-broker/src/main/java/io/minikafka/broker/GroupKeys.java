@@ -123,13 +123,8 @@ final class GroupKeys {
      *
      * @param ofKafka the settings of Kafka that are accepted without effect
      */
-    static void requireReplicasOfQueues(int offsetsReplicas, Map<String, String> ofKafka) {
-        String name = "share.coordinator.state.topic.replication.factor";
-        int wanted = Integer.parseInt(ofKafka.getOrDefault(name, "0").strip());
-        if (offsetsReplicas > 0 && wanted > offsetsReplicas) {
-            throw new ConfigException(
-                    name + " is " + wanted + "; allowed: at most offsets.topic.replication.factor, which is "
-                            + offsetsReplicas + ", because the state of queues is stored with the offsets");
-        }
+    static int offsetsReplicas(int given, Map<String, String> ofKafka) {
+        String ofQueues = ofKafka.getOrDefault("share.coordinator.state.topic.replication.factor", "0");
+        return given > 0 ? Math.max(given, Integer.parseInt(ofQueues.strip())) : given;
     }
 }

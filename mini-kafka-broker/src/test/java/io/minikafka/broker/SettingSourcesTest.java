@@ -206,10 +206,10 @@ final class SettingSourcesTest {
                 "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR", "1",
                 "KAFKA_SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR", "3");
 
-        assertThatThrownBy(() -> parse(variables, "--broker-id", "1", "--cluster", "127.0.0.1:9092")
-                        .config())
-                .hasMessageStartingWith("share.coordinator.state.topic.replication.factor is 3; allowed: at most");
-        assertThat(parse(variables, "--broker-id", "1").config().cluster()).isEmpty();
+        BrokerConfig config = parse(variables, "--broker-id", "1", "--cluster", "127.0.0.1:9092")
+                .config();
+
+        assertThat(config.offsetsReplicas()).isEqualTo(3);
     }
 
     @Test
