@@ -4,7 +4,9 @@ FROM eclipse-temurin:17-jre
 RUN useradd --uid 10001 --no-create-home mini-kafka
 # A new volume gets the owner of the directory at which it is mounted. Other images of Kafka have their volumes at these.
 RUN install -d -o mini-kafka /var/lib/kafka /bitnami /bitnami/kafka /kafka
-RUN install -d -o mini-kafka -m 700 /data /var/lib/kafka/data /bitnami/kafka/data /tmp/kraft-combined-logs /tmp/kafka-logs
+RUN install -d -o mini-kafka -m 700 /data /var/lib/kafka/data /bitnami/kafka/data
+# Each user may write to these, as to /tmp itself, because a container may run as another user.
+RUN install -d -o mini-kafka -m 1777 /tmp/kraft-combined-logs /tmp/kafka-logs
 COPY mini-kafka NOTICE config/container-start.sh config/container-health.sh /opt/mini-kafka/
 COPY config/broker-jvm.options /opt/mini-kafka/config/
 COPY lib/mini-kafka-broker.jar lib/mini-kafka-quorum.jar lib/mini-kafka-formats.jar lib/mini-kafka-cli.jar /opt/mini-kafka/lib/
