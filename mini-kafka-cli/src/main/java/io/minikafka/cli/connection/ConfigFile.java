@@ -41,11 +41,13 @@ record ConfigFile(String option, Path path, SortedMap<String, String> settings) 
             Pattern.compile("(security|ssl|sasl)\\..+|user|password|acks|enable\\.idempotence"
                     + "|transactional\\.id|isolation\\.level|partitioner\\.class");
 
-    /** The names with which other programs turn TLS on, and the protocol with a prefix or without its equals sign. */
-    private static final Pattern LIKE_PROTOCOL =
-            Pattern.compile("(?i)(use[._-]?)?(ssl|tls)([._-]?enabled?)?|protocol|.*security[._-]?protocol.*");
-
-    private static final Pattern WITHOUT_TLS = Pattern.compile("(?i)\\s*(off|false|no|0|plaintext)\\s*");
+    /**
+     * A line with which other programs turn TLS on, or the protocol with a prefix or without its equals sign. Such lines as {@code
+     * tls=off} and {@code protocol=http} ask for no security.
+     */
+    private static final Pattern ASKS_FOR_TLS = Pattern.compile(
+            "(?i)protocol=.*(ssl|tls|sasl).*"
+                    + "|((use[._-]?)?(ssl|tls)([._-]?enabled?)?|[^=]*security[._-]?protocol[^=]*)=(?!(off|false|no|0|plaintext)$).*");
 
     static ConfigFile read(Path path) {
         return read("--command-config", path);
@@ -89,8 +91,9 @@ record ConfigFile(String option, Path path, SortedMap<String, String> settings) 
     /** Files have settings of other libraries, too, such as {@code schema.registry.url}. So most unknown names are no error. */
     private void requireNoMistake(String unknown, Set<String> known) {
         String visible = unknown.replace("\uFEFF", "");
-        boolean asksForTls = LIKE_PROTOCOL.matcher(visible).matches()
-                && !WITHOUT_TLS.matcher(settings.get(unknown)).matches();
+        boolean asksForTls = ASKS_FOR_TLS
+                .matcher(visible + "=" + settings.get(unknown).strip())
+                .matches();
         Optional<String> meant = Nearest.setting(visible, known)
                 .or(() -> Optional.of(PROTOCOL).filter(name -> asksForTls))
                 .filter(name -> VITAL.matcher(name).matches() && !settings.containsKey(name));

@@ -45,6 +45,7 @@ final class CommandConfigTest extends CliTestBase {
             security.protocl=SSL                         | did you mean security.protocol?
             spring.kafka.security.protocol=SASL_SSL      | did you mean security.protocol?
             tls=on                                       | did you mean security.protocol?
+            protocol=SASL_SSL                            | did you mean security.protocol?
             ssl.enabled=true                             | did you mean security.protocol?
             pasword=a                                    | did you mean password?
             isolation.levl=read_committed                | did you mean isolation.level?
@@ -99,6 +100,7 @@ final class CommandConfigTest extends CliTestBase {
             security.protocol=PLAINTEXT;security.protocl=x  | security.protocl
             clinet.id=till                                  | clinet.id
             tls=off                                         | tls
+            protocol=http                                   | protocol
             """)
     void anyOtherUnknownNameGetsAWarning(String lines, String name) throws IOException {
         assertIgnores(runWith(lines.replace(';', '\n'), "topics", "list"), "topics list", name);
