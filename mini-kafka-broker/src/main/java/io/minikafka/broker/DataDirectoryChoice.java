@@ -53,19 +53,18 @@ final class DataDirectoryChoice {
      * A line for the user if the broker would start empty beside its data. Earlier releases did not obey all variables and
      * volumes that choose a directory now.
      *
-     * @param files the settings of the files alone
+     * @param earlier the settings that those releases would have had
      */
-    Optional<String> leftBehind(GivenSettings files) {
-        Optional<Value> value = given.get(DATA_DIR).filter(found -> !isFinal(found));
-        Optional<Path> chosen = value.flatMap(DataDirectoryChoice::path).filter(found -> !Image.hasData(found));
-        if (chosen.isEmpty()) {
+    Optional<String> leftBehind(List<GivenSettings> earlier) {
+        Optional<Value> value =
+                given.get(DATA_DIR).or(() -> given.get("broker.id")).filter(found -> !isFinal(found));
+        Path chosen = directoryOf(given);
+        if (value.isEmpty() || Image.hasData(chosen)) {
             return Optional.empty();
         }
         List<Path> former =
                 new ArrayList<>(image.map(Image::formerDataDirectories).orElse(List.of()));
-        if (value.get().isFrom(Variables.BITNAMI)) {
-            former.add(directoryOf(files));
-        }
+        earlier.forEach(settings -> former.add(directoryOf(settings)));
         String origin = value.get().origin().equals(EnvironmentSettings.IMAGE_DEFAULT)
                 ? "the mounted volumes"
                 : value.get().origin();
@@ -73,9 +72,9 @@ final class DataDirectoryChoice {
                 .filter(Image::hasData)
                 .findFirst()
                 .map(old -> old + " has the data of a broker, which would be left behind: the data directory is "
-                        + chosen.get() + " (from " + origin + "), and that is new. Move the files there, or set"
+                        + chosen + " (from " + origin + "), and that is new. Move the files there, or set"
                         + " MINI_KAFKA_DATA_DIR to the one of the two that you want")
-                .or(() -> image.flatMap(found -> found.dataOfKafkaBeside(chosen.get()))
+                .or(() -> image.flatMap(found -> found.dataOfKafkaBeside(chosen))
                         .map(old -> old
                                 + " has the data of Apache Kafka, which Mini Kafka does not read. Use a new volume or"
                                 + " set MINI_KAFKA_DATA_DIR, and copy the topics with mini-kafka mirror"));
@@ -85,10 +84,10 @@ final class DataDirectoryChoice {
         return value.source() == ConfigSource.COMMAND_LINE || value.isFrom(Variables.OWN);
     }
 
-    private Path directoryOf(GivenSettings settings) {
+    private static Path directoryOf(GivenSettings settings) {
         return settings.get(DATA_DIR)
                 .flatMap(DataDirectoryChoice::path)
-                .orElseGet(
-                        () -> Path.of("data/broker-" + given.text("broker.id").replaceAll("\\D", "")));
+                .orElseGet(() ->
+                        Path.of("data/broker-" + settings.text("broker.id").replaceAll("\\D", "")));
     }
 }

@@ -97,8 +97,20 @@ final class EnvironmentSettings {
         }
         DataDirectoryChoice choice = new DataDirectoryChoice(given, image);
         choice.useMetadataDirectory();
-        choice.leftBehind(files).ifPresent(problems::add);
+        choice.leftBehind(ofEarlierReleases(files, arguments, mayBeStray)).ifPresent(problems::add);
         return given;
+    }
+
+    /** One release obeyed only the variables of Apache's image, and those before it obeyed none beside {@code --config}. */
+    private List<GivenSettings> ofEarlierReleases(GivenSettings files, Arguments arguments, boolean mayBeStray) {
+        List<Value> ofApache = values(variables.ofApache());
+        List<GivenSettings> all = new ArrayList<>();
+        for (List<Value> obeyed : mayBeStray ? List.of(ofApache, List.<Value>of()) : List.of(ofApache)) {
+            GivenSettings settings = layered(List.of(files.values(), obeyed, values(variables.own())), List.of());
+            arguments.options().forEach(settings::addLayer);
+            all.add(settings);
+        }
+        return all;
     }
 
     /** Lines for the log about variables that are no settings. */
@@ -169,18 +181,12 @@ final class EnvironmentSettings {
 
     /**
      * They override the file of {@code --config}, which may have been written for a broker outside a container. A data directory
-     * in that file stays if it is in a volume.
+     * in that file stays if it is in another volume than the default.
      */
     private void addImageDefaults(Image container, List<Value> ofConfig) {
-        Map<String, String> defaults = new HashMap<>(Map.of(
-                DATA_DIR,
-                container.dataDirectory().toString(),
-                "broker.id",
-                "1",
-                "host",
-                "0.0.0.0",
-                "protected.mode",
-                "false"));
+        Path data = container.dataDirectory();
+        Map<String, String> defaults = new HashMap<>(
+                Map.of(DATA_DIR, data.toString(), "broker.id", "1", "host", "0.0.0.0", "protected.mode", "false"));
         if (given.get("listeners")
                 .filter(value -> !ofConfig.contains(value) && value.source() != ConfigSource.COMMAND_LINE)
                 .isPresent()) {
@@ -188,7 +194,7 @@ final class EnvironmentSettings {
         }
         if (given.get(DATA_DIR)
                 .flatMap(DataDirectoryChoice::path)
-                .filter(container::isInVolume)
+                .filter(own -> container.isInVolume(own) && !own.normalize().startsWith(data))
                 .isPresent()) {
             defaults.remove(DATA_DIR);
         }
@@ -215,14 +221,20 @@ final class EnvironmentSettings {
         if (image.isPresent() || (!mayBeStray && environment.keySet().stream().anyMatch(Variables::isOfOtherImage))) {
             problems.addAll(StartCommands.problems(environment, image));
         }
-        if (image.isPresent()
-                && !given.text("admin.password").isEmpty()
-                && !given.text("authentication").equals("required")
-                && GivenListeners.of(given.properties()).withLogins().isEmpty()) {
+        if (image.isPresent() && !given.text("admin.password").isEmpty() && !hasLogins()) {
             problems.add(
                     "admin.password is set, but no listener has logins, so the broker would be open; add --secure or a"
                             + " listener with SASL, or remove the password");
         }
+    }
+
+    /** A client may also log in with a certificate. */
+    private boolean hasLogins() {
+        return given.text("authentication").equals("required")
+                || !GivenListeners.of(given.properties()).withLogins().isEmpty()
+                || given.values().stream()
+                        .anyMatch(value -> value.name().endsWith("ssl.client.auth")
+                                && value.text().strip().matches("required|requested"));
     }
 
     private void requireSingleBroker() {

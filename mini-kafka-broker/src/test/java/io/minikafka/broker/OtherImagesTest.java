@@ -258,6 +258,8 @@ final class OtherImagesTest {
                 .containsExactly("k0:9093", "k1:9093");
         assertThat(config.cluster().orElseThrow().tag()).isEqualTo("blue");
         assertThat(parse("CLUSTER_ID=green").properties()).containsEntry("cluster.tag", "green");
+        assertThat(parse("CLUSTER_ID=green&KAFKA_KRAFT_CLUSTER_ID=blue").properties())
+                .containsEntry("cluster.tag", "green");
     }
 
     @ParameterizedTest
@@ -266,9 +268,13 @@ final class OtherImagesTest {
                 "KAFKA_DEFAULT_REPLICATION_FACTOR=2",
                 "KAFKA_CFG_OFFSETS_TOPIC_REPLICATION_FACTOR=3",
                 "KAFKA_MIN_INSYNC_REPLICAS=2",
-                "KAFKA_BROKER_ID=2",
-                "KAFKA_BROKER_ID=103",
-                "KAFKA_CREATE_TOPICS=a:1:1,b:4:2:compact"
+                "KAFKA_BROKER_ID=2&KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://k2:9092",
+                "KAFKA_BROKER_ID=103&KAFKA_ADVERTISED_HOST_NAME=node-03.example",
+                "KAFKA_BROKER_ID=2&KAFKA_ADVERTISED_HOST_NAME=192.0.2.1&KAFKA_ADVERTISED_PORT=9093",
+                "KAFKA_BROKER_ID=2&KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://localhost:9094",
+                "KAFKA_BROKER_ID=3&KAFKA_ZOOKEEPER_CONNECT=a:2181,b:2181,c:2181",
+                "KAFKA_CFG_BROKER_ID=2&KAFKA_CFG_ZOOKEEPER_CONNECT=zookeeper:2181",
+                "KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://kafka-2:9092"
             })
     void aBrokerThatExpectsZooKeeperToJoinItWithOthersIsRefused(String variable) {
         assertThatThrownBy(() -> parse(ZOOKEEPER + variable))
@@ -283,12 +289,26 @@ final class OtherImagesTest {
     }
 
     @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "KAFKA_BROKER_ID=2",
+                "KAFKA_BROKER_ID=2&KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://localhost:29092",
+                "KAFKA_BROKER_ID=102&KAFKA_ADVERTISED_HOST_NAME=192.0.2.2",
+                "KAFKA_BROKER_ID=5&KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://kafka:9092,SASL_PLAINTEXT://localhost:9093",
+                "KAFKA_BROKER_ID=1&KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://kafka3:9093",
+                "KAFKA_ADVERTISED_HOST_NAME=server2&KAFKA_ADVERTISED_PORT=9093",
+                "KAFKA_CREATE_TOPICS=a:1:3"
+            })
+    void anIdOrAnAddressAloneDoesNotStopASingleBrokerWithZooKeeper(String variables) {
+        assertThat(config(ZOOKEEPER + variables).cluster()).isEmpty();
+    }
+
+    @ParameterizedTest
     @ValueSource(ints = {0, 1, 42, 1001})
     void aSingleBrokerWithZooKeeperStartsAtTheAddressOfItsFormerSettings(int id) {
         CommandLineOptions options = parse(ZOOKEEPER + """
                 KAFKA_BROKER_ID=%d
                 KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=1
-                KAFKA_CREATE_TOPICS=a:3:1
                 KAFKA_PORT=9094
                 KAFKA_ADVERTISED_HOST_NAME=kafka
                 KAFKA_ADVERTISED_PORT=29092
@@ -325,6 +345,37 @@ final class OtherImagesTest {
         Path file = write("mine.properties", "data.dir=" + root.resolve("records/one"));
 
         assertThat(config("", "--config", file.toString()).dataDir()).isEqualTo(root.resolve("records/one"));
+    }
+
+    @Test
+    void aDirectoryInTheFileOfConfigDoesNotMoveTheDataWithinItsVolume() throws IOException {
+        write("data/meta.json", "{}");
+        Path file = write("mine.properties", "data.dir=" + root.resolve("data/broker-1"));
+
+        assertThat(config("", "--config", file.toString()).dataDir()).isEqualTo(root.resolve("data"));
+    }
+
+    @Test
+    void dataInTheDirectoryOfAVariableIsNotLeftBehind() throws IOException {
+        write("logs/meta.json", "{}");
+        String leftBehind = root.resolve("logs") + " has the data of a broker, which would be left behind";
+        String former = "KAFKA_LOG_DIR=" + root.resolve("logs");
+
+        assertThatThrownBy(() -> parse(former + "&KAFKA_CFG_LOG_DIRS=new")).hasMessageStartingWith(leftBehind);
+        assertThatThrownBy(() -> parse(former + "&KAFKA_LOGS_DIRS=new")).hasMessageStartingWith(leftBehind);
+        write("bitnami/kafka/config/server.properties", "log.dirs=new");
+        assertThatThrownBy(() -> parse(former)).hasMessageStartingWith(leftBehind);
+    }
+
+    @Test
+    void aPasswordForAdminDoesNotStopABrokerThatDemandsCertificates() {
+        String variables = "KAFKA_LISTENERS=SSL://:9092&MINI_KAFKA_TLS=auto&MINI_KAFKA_ADMIN_PASSWORD=hush-hush-hush";
+
+        assertThat(config(variables + "&KAFKA_SSL_CLIENT_AUTH=required&KAFKA_SSL_TRUSTSTORE_LOCATION=ca.pem")
+                        .tls()
+                        .clientAuth())
+                .isEqualTo(ClientAuth.REQUIRE);
+        assertThatThrownBy(() -> parse(variables)).hasMessageContaining("the broker would be open");
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -79,6 +80,31 @@ final class StrayVariablesTest {
                         .config()
                         .dataDir())
                 .isEqualTo(Path.of("mine"));
+    }
+
+    /** Without {@code data.dir}, the directory is below the working directory, so this test has to write there. */
+    @Test
+    void aVariableDoesNotLeadAwayFromDataInTheDefaultDirectory() throws IOException {
+        Path data = Path.of("data/broker-4711");
+        Files.createDirectories(data);
+        Path meta = Files.writeString(data.resolve("meta.json"), "{}");
+        try {
+            for (String variable : List.of("KAFKA_NODE_ID=7", "KAFKA_CFG_NODE_ID=7", "KAFKA_LOG_DIRS=" + folder)) {
+                assertThatThrownBy(() -> parse("broker.id=4711", variable))
+                        .hasMessageStartingWith(data + " has the data of a broker, which would be left behind")
+                        .hasMessageContaining("from " + variable.split("=", 2)[0]);
+            }
+            assertThat(parse("broker.id=4711", "KAFKA_NODE_ID=4711").config().dataDir())
+                    .isEqualTo(data);
+            assertThat(parse("broker.id=4711", "MINI_KAFKA_BROKER_ID=7")
+                            .config()
+                            .brokerId())
+                    .isEqualTo(7);
+        } finally {
+            Files.delete(meta);
+            Files.delete(data);
+            data.getParent().toFile().delete(); // only if it is empty
+        }
     }
 
     @Test

@@ -33,11 +33,14 @@ public final class Variables {
                     + "|(auto\\.create\\.topics|delete\\.topic)\\.enable|transaction\\.state\\.log\\.(min\\.isr|replication\\.factor)"
                     + "|(default|offsets\\.topic)\\.replication\\.factor|num\\.(partitions|(io|network)\\.threads)|socket\\.\\w+\\.\\w+\\.bytes");
 
+    /** Any of its variables will do, because all brokers of a cluster choose the same one. */
+    private static final String TAG = "cluster.tag";
+
     /** Further names in the images of Kafka. Outside a container, other programs may have them for their own use. */
     private static final Map<String, String> ALIASES = Map.of(
-            "CLUSTER_ID", "cluster.tag",
-            "KAFKA_CLUSTER_ID", "cluster.tag",
-            "KAFKA_KRAFT_CLUSTER_ID", "cluster.tag",
+            "CLUSTER_ID", TAG,
+            "KAFKA_CLUSTER_ID", TAG,
+            "KAFKA_KRAFT_CLUSTER_ID", TAG,
             "KAFKA_LOGS_DIRS", "log.dirs");
 
     /** Without one of these settings, the broker is open, alone or in another directory, or deletes other records. */
@@ -101,6 +104,15 @@ public final class Variables {
     /** The settings of {@code KAFKA_*} and {@code KAFKA_CFG_*}. */
     public List<Variable> ofKafka() {
         return List.copyOf(kafka.values());
+    }
+
+    /** Those of {@link #ofKafka} that have the names of Apache's image. */
+    public List<Variable> ofApache() {
+        return kafka.values().stream().filter(Variables::isOfApache).toList();
+    }
+
+    private static boolean isOfApache(Variable given) {
+        return given.variable().equals(variableOf(given.name(), KAFKA));
     }
 
     /** The settings of variables that name files with secrets. They override those of {@link #ofKafka}. */
@@ -202,15 +214,15 @@ public final class Variables {
 
     /** Of two variables for one setting. */
     private Variable choose(Variable one, Variable other) {
-        boolean isOtherPlain =
-                one.variable().startsWith(BITNAMI) || other.variable().equals(variableOf(other.name(), KAFKA));
+        boolean isOtherPlain = one.variable().startsWith(BITNAMI) || isOfApache(other);
         Variable plain = isOtherPlain ? other : one;
         Variable loser = plain.equals(one) ? other : one;
         if (plain.value().isBlank()) {
             return loser;
         }
         if (!plain.value().strip().equals(loser.value().strip())) {
-            if (READ_BY_ALL_IMAGES.matcher(plain.name()).matches()) {
+            if (READ_BY_ALL_IMAGES.matcher(plain.name()).matches()
+                    || plain.name().equals(TAG)) {
                 ignored.put(loser.variable(), " (" + plain.variable() + " overrides it)");
             } else {
                 contradictions.add(

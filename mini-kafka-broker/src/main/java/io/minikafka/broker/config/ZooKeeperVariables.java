@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The variables of brokers that ran with ZooKeeper, as in wurstmeister's image and in older ones of Confluent and Bitnami. */
 public final class ZooKeeperVariables {
@@ -22,10 +21,11 @@ public final class ZooKeeperVariables {
 
     private static final Pattern SEVERAL = Pattern.compile("[2-9]|[1-9]\\d+");
 
-    /** The ids of a cluster are a series, such as 1, 2, 3 or 101, 102, 103. A single broker seldom has a later one. */
-    private static final Pattern LATER_ID = Pattern.compile("(\\d*0)?[2-9]");
+    /** The ids and host names of a cluster are a series, such as 1, 2, 3 or 101, 102, 103. This is a later number of one. */
+    private static final String LATER = "(\\d*0)?[2-9]";
 
-    private static final Pattern REPLICATED_TOPIC = Pattern.compile(":\\d+:(" + SEVERAL + ")");
+    private static final Pattern LATER_HOST = Pattern.compile("(?i)(^|//)[a-z][a-z_-]*" + LATER + "($|[.:])");
+    private static final Pattern LATER_PORT = Pattern.compile("(^|:)909[3-9]\\b");
 
     /** The settings that Kafka had before listeners. Clients use KAFKA_PORT, too. */
     private static final List<OldName> ADDRESSES = List.of(
@@ -96,17 +96,53 @@ public final class ZooKeeperVariables {
     }
 
     private Optional<String> signOfCluster(List<Variable> given) {
-        Stream<String> ofSettings = given.stream()
+        return given.stream()
                 .filter(each -> REPLICAS.contains(each.name())
-                        ? SEVERAL.matcher(each.value().strip()).matches()
-                        : Synonyms.settingOf(each.name()).equals("broker.id")
-                                && LATER_ID.matcher(each.value().strip()).matches())
-                .map(each -> each.name() + "=" + each.value() + " from " + each.variable());
-        Stream<String> ofTopics = Stream.of("KAFKA_CREATE_TOPICS")
-                .filter(topics -> REPLICATED_TOPIC
-                        .matcher(environment.getOrDefault(topics, ""))
-                        .find())
-                .map(topics -> "a topic with several replicas in " + topics);
-        return Stream.concat(ofSettings, ofTopics).findFirst();
+                        && SEVERAL.matcher(each.value().strip()).matches())
+                .findFirst()
+                .map(ZooKeeperVariables::shown)
+                .or(() -> signOfSeries(given));
+    }
+
+    /** An id alone is no sign, because Confluent's example of a single broker has the id 2. */
+    private Optional<String> signOfSeries(List<Variable> given) {
+        List<Variable> addresses = given.stream()
+                .filter(each -> each.name().startsWith("advertised."))
+                .toList();
+        Optional<Variable> host = find(addresses, LATER_HOST);
+        Optional<Variable> id = given.stream()
+                .filter(each -> Synonyms.settingOf(each.name()).equals("broker.id"))
+                .findFirst();
+        if (id.isEmpty()) { // ZooKeeper would hand out the ids
+            return host.filter(found -> found.value().contains("kafka")).map(ZooKeeperVariables::shown);
+        }
+        if (!id.get().value().strip().matches(LATER)) {
+            return Optional.empty();
+        }
+        boolean hasFirstPort = addresses.stream().anyMatch(each -> each.value().contains(":9092"));
+        return host.or(() -> hasFirstPort ? Optional.empty() : find(addresses, LATER_PORT))
+                .map(ZooKeeperVariables::shown)
+                .or(() -> signOfZooKeeper(addresses.isEmpty()))
+                .map(sign -> shown(id.get()) + " together with " + sign);
+    }
+
+    /** In Bitnami's example of a cluster, the brokers differ only in their ids. The other images need an address. */
+    private Optional<String> signOfZooKeeper(boolean isWithoutAddress) {
+        if (environment.get(connect().orElseThrow()).contains(",")) {
+            return Optional.of("several ZooKeeper servers");
+        }
+        return isWithoutAddress && Bitnami.hasPrefixedVariable(environment)
+                ? Optional.of("the lack of an advertised address")
+                : Optional.empty();
+    }
+
+    private static Optional<Variable> find(List<Variable> variables, Pattern value) {
+        return variables.stream()
+                .filter(each -> value.matcher(each.value().strip()).find())
+                .findFirst();
+    }
+
+    private static String shown(Variable given) {
+        return given.name() + "=" + given.value() + " from " + given.variable();
     }
 }
