@@ -31,6 +31,8 @@ final class SourceGroups {
     private static final int LAST_WITH_TOPIC_NAMES = 9;
     private static final int GROUPS_IN_A_REQUEST = 100;
     private static final String SHARE = "share";
+    /** Only a source with a share coordinator has this API: Apache Kafka does, and Mini Kafka does not. */
+    private static final int READ_SHARE_GROUP_STATE_SUMMARY = 87;
     /** The empty state is that of a source that does not say. */
     private static final Set<String> WITHOUT_MEMBERS = Set.of("", "Empty", "Dead");
 
@@ -195,7 +197,9 @@ final class SourceGroups {
                 done.complete(null);
                 return;
             }
-            (forCommits.isEmpty() ? readStarts() : readCommits())
+            (forCommits.isEmpty()
+                            ? link.offers(READ_SHARE_GROUP_STATE_SUMMARY, 0).thenCompose(this::readStarts)
+                            : readCommits())
                     .thenRun(this::next)
                     .exceptionally(failure -> {
                         done.completeExceptionally(failure);
@@ -249,7 +253,11 @@ final class SourceGroups {
             }
         }
 
-        private CompletableFuture<Void> readStarts() {
+        /**
+         * Mini Kafka also reports a lag of 0 while the leader of a partition does not answer its coordinator. That lag is left out,
+         * because it would skip jobs, and the start offsets of Mini Kafka are exact without it.
+         */
+        private CompletableFuture<Void> readStarts(boolean hasShareCoordinator) {
             DescribeShareGroupOffsetsRequest request = new DescribeShareGroupOffsetsRequest();
             request.groups = new ArrayList<>();
             while (!forStarts.isEmpty() && request.groups.size() < GROUPS_IN_A_REQUEST) {
@@ -266,7 +274,8 @@ final class SourceGroups {
                     group.topics.forEach(topic -> topic.partitions.forEach(each -> {
                         TopicPartition partition = new TopicPartition(topic.topicName, each.partitionIndex);
                         draft.add(partition, each.errorCode, each.startOffset, "");
-                        if (each.lag >= 0 && draft.offsets.containsKey(partition)) {
+                        if ((each.lag > 0 || (each.lag == 0 && hasShareCoordinator))
+                                && draft.offsets.containsKey(partition)) {
                             draft.lags.put(partition, each.lag);
                         }
                     }));

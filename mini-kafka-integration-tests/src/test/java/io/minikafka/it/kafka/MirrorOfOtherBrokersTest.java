@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.minikafka.admin.MiniKafkaAdmin;
 import io.minikafka.broker.Broker;
+import io.minikafka.common.mirror.MirrorChange;
+import io.minikafka.common.mirror.MirrorState;
 import io.minikafka.common.mirror.NewMirror;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.it.TestBroker;
@@ -13,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.message.DescribeConfigsResponseData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData;
 import org.apache.kafka.common.message.ListGroupsResponseData;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -20,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A mirror whose source has what Apache Kafka allows, and this broker does not. A relay edits the responses of one of ours. */
+/** A mirror whose source says what a single broker of ours never does. A relay edits the responses of such a broker. */
 @Timeout(60)
 final class MirrorOfOtherBrokersTest {
     private static final String TAB = "with\ta tab";
@@ -44,6 +47,47 @@ final class MirrorOfOtherBrokersTest {
                                     .endsWith("delete the group at the source"))
                             .anySatisfy(one ->
                                     assertThat(one).contains("cleanup.policy").endsWith("change it at the source")));
+        }
+    }
+
+    /** A coordinator of Mini Kafka reports that lag while the leader of the partition does not answer it. */
+    @Test
+    void aQueueOfMiniKafkaSkipsNoJobBecauseOfALagOfZero(@TempDir Path folder) throws Exception {
+        try (Broker source = TestBroker.start(folder.resolve("source"), "offsets.topic.num.partitions=1");
+                Broker target = TestBroker.start(folder.resolve("target"), "offsets.topic.num.partitions=1");
+                EditingRelay relay = new EditingRelay(source.address(), (header, response) -> hideLag(response));
+                RawClient there = new RawClient(source.address());
+                RawClient queues = new RawClient(target.address());
+                MiniKafkaAdmin here = new MiniKafkaAdmin(Map.of("bootstrap.servers", TestBroker.addressOf(target)))) {
+            there.call("createTopics", "{topics:[{name:'jobs',partitions:1}]}").result();
+            there.call("produce", "{partitions:[{topic:'jobs',partition:0,records:[{value:'done'},{value:'open'}]}]}")
+                    .result();
+            String reset = "{share:true,groupId:'mail',partitions:[{topic:'jobs',partition:0,to:{offset:1}}]}";
+            await().atMost(Duration.ofSeconds(40))
+                    .untilAsserted(() -> assertThat(
+                                    there.call("alterOffsets", reset).envelope().findValues("error"))
+                            .isEmpty());
+
+            here.createMirror(new NewMirror("move", relay.address())).get();
+            here.alterMirror("move", new MirrorChange(MirrorChange.Action.PROMOTE))
+                    .get();
+
+            await().atMost(Duration.ofSeconds(40))
+                    .until(() -> here.describeMirrors().get().get(0).state == MirrorState.PROMOTED);
+            assertThat(queues.call("describeQueues", "{groups:['mail']}")
+                            .result()
+                            .findPath("startOffset")
+                            .asLong())
+                    .isEqualTo(1);
+        }
+    }
+
+    private static void hideLag(ApiMessage response) {
+        if (response instanceof DescribeShareGroupOffsetsResponseData described) {
+            described.groups().stream()
+                    .flatMap(group -> group.topics().stream())
+                    .flatMap(topic -> topic.partitions().stream())
+                    .forEach(partition -> partition.setLag(0));
         }
     }
 
