@@ -97,6 +97,8 @@ public final class MirrorCreate implements Runnable {
             }
             if (waits) {
                 awaitCopy(mirrors, new CatchUp(found, System::nanoTime), created.skippedTopics.isEmpty());
+            } else if (!created.skippedTopics.isEmpty()) {
+                throw lacksTopics();
             }
         }
     }
@@ -119,10 +121,14 @@ public final class MirrorCreate implements Runnable {
         MirrorDescription last =
                 Mirrors.require(MirrorState.RUNNING, name, mirrors.await(name, "mirror", catchUp::isOver));
         if (!skipsNone || !catchUp.hasAllTopics(last)) {
-            String next = "mini-kafka mirror describe " + name + " says why";
-            throw new CliException(ExitCode.FAILED, "mirror " + name + " runs, but does not copy all topics", next);
+            throw lacksTopics();
         }
         mirrors.report(
                 name, "has caught up, and goes on; mini-kafka mirror promote " + name + " makes its topics writable");
+    }
+
+    private CliException lacksTopics() {
+        String next = "mini-kafka mirror describe " + name + " says why";
+        return new CliException(ExitCode.FAILED, "mirror " + name + " runs, but does not copy all topics", next);
     }
 }

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -205,6 +206,23 @@ final class MirrorCommandsTest extends CliTestBase {
                 .contains("only a new one can copy")
                 .doesNotContain("delete");
         assertThat(run("doctor", "--timeout", "30").out()).doesNotContain("topic clash");
+    }
+
+    @Test
+    void aCreationThatSkipsATopicFailsAlsoIfItDoesNotWait() {
+        write(source, "taken", "theirs\n");
+        write(source, "free", "theirs\n");
+        ok(run("ours\n", Terminals.NONE, "produce", "taken", "--create"));
+
+        Ran alone = run("mirror", "create", "alone", "--from", at(source), "--topics", "taken");
+        Ran hurried = run("mirror", "create", "hurried", "--from", at(source), "--topics", "taken|free", "--no-wait");
+        succeeds(run("mirror", "delete", "alone", "--yes"));
+        succeeds(run("mirror", "delete", "hurried", "--yes"));
+
+        assertThat(List.of(alone, hurried)).allSatisfy(created -> {
+            assertThat(created.status()).isEqualTo(1);
+            assertThat(created.err()).contains("topic taken is not copied", "does not copy all topics");
+        });
     }
 
     @Test
