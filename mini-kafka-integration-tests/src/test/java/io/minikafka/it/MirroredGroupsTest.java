@@ -69,6 +69,24 @@ final class MirroredGroupsTest extends MirrorTestBase {
         awaitOffset("moved", 3);
     }
 
+    /** Many consumers commit only after they have got records. */
+    @Test
+    void aGroupThatHasMovedHereWithoutACommitKeepsItsOffsetsWhenTheSourceDeletesIt() throws IOException {
+        copy(3, "quiet");
+        String member = "{groupId:'quiet',memberId:'m1',memberEpoch:";
+        here.call("consumerGroupHeartbeat", member + "0,rebalanceTimeoutMs:60000,subscribedTopics:['orders']}")
+                .result();
+        here.call("consumerGroupHeartbeat", member + "-1}").result();
+
+        deleteGroup(there, "quiet");
+        awaitRound();
+
+        assertThat(committed("quiet").path("offset").asLong(-1)).isEqualTo(3);
+        assertHoldsUpAPromotion("group quiet has had members here, and the source no longer has its offset");
+        commitWithoutEpoch("quiet", 3);
+        promote("");
+    }
+
     @Test
     void theCoordinatorRefusesAWriteThatIsOutdated() throws IOException {
         copy(2, "billing");

@@ -99,16 +99,19 @@ final class MirroredQueuesTest extends MirrorTestBase {
         create();
         awaitStart("mail", 2);
         awaitStart("gone", 3);
+        awaitRound();
 
         restartTarget(() -> {
             reset(there, "mail", 1);
             deleteGroup(there, "gone");
+            setGroupConfigs(there, "mail", "unset:['share.delay.enable']");
         });
         promote("");
 
         assertThat(QueueCalls.receive(here, "mail", 3)).containsOnlyKeys("b", "c", "d");
         assertThat(here.call("listGroups", "{}").result().findValuesAsText("groupId"))
                 .containsExactly("mail");
+        assertThat(config("groups:['mail']", "share.delay.enable")).isEqualTo("false");
     }
 
     @Test
@@ -119,10 +122,38 @@ final class MirroredQueuesTest extends MirrorTestBase {
                 here, "mail", QueueCalls.receive(here, "mail", 2).values().toArray(String[]::new));
 
         assertHoldsUpAPromotion("group mail is further here");
+        assertThat(mirror().get("obstacles").toString())
+                .as("the source would delete the jobs that are still open here")
+                .doesNotContain("delete it at the source");
         deleteGroup(here, "mail");
         promote("");
 
         assertThat(QueueCalls.receive(here, "mail", 2)).containsOnlyKeys("c", "d");
+    }
+
+    @Test
+    void aQueueThatWasWorkedOnHereKeepsItsConfigsAndRecordsWhenTheSourceDeletesIt() throws IOException {
+        create();
+        awaitStart("mail", 2);
+        awaitRound();
+        QueueCalls.accept(here, "mail", QueueCalls.receive(here, "mail", 2).get("c"));
+
+        deleteGroup(there, "mail");
+        there.call("alterConfigs", "{topics:[{name:'jobs',set:{'retention.consumed.by':'new'}}]}")
+                .result();
+        setGroupConfigs(there, "mail", "unset:['share.delay.enable','errors.deadletterqueue.topic.name']");
+        assertHoldsUpAPromotion("queue mail is used here, but the source deletes the records of topic jobs");
+
+        assertThat(List.of(
+                        config("groups:['mail']", "share.delay.enable"),
+                        config("groups:['mail']", "errors.deadletterqueue.topic.name"),
+                        config("topics:['jobs']", "retention.consumed.by")))
+                .containsExactly("true", "dlq.jobs", "new,mail");
+
+        there.call("alterConfigs", "{topics:[{name:'jobs',unset:['retention.consumed.by']}]}")
+                .result();
+        promote("");
+        assertThat(config("topics:['jobs']", "retention.consumed.by")).isEqualTo("mail");
     }
 
     @Test

@@ -53,9 +53,23 @@ public record GroupConfigCopy(OwnCluster cluster, GroupChanges changes, GroupSet
                                     if ("earliest".equals(wanted.get("share.auto.offset.reset"))) {
                                         findings.beginAtFirstRecord.add(id);
                                     }
-                                    return follower.follow(id, wanted);
+                                    return follow(mirror, follower, id, wanted);
                                 }))))
                 .thenCompose(done -> follower.finish());
+    }
+
+    /** A group that is used here loses no config, because the source may have deleted it only after it has moved. */
+    private CompletableFuture<Void> follow(
+            MirrorImage mirror, ConfigFollower follower, String id, Map<String, String> wanted) {
+        Map<String, String> ours = cluster.metadata().image().groupConfigs().of(id);
+        if (!follower.followed().contains(id) || wanted.keySet().containsAll(ours.keySet())) {
+            return follower.follow(id, wanted);
+        }
+        return new LocalGroups(cluster).isUsedHere(mirror, id).thenCompose(isUsed -> {
+            Map<String, String> kept = new TreeMap<>(isUsed ? ours : Map.of());
+            kept.putAll(wanted);
+            return follower.follow(id, kept);
+        });
     }
 
     /** The groups that may have configs, except those that are known to read only other topics. One without offsets may read any. */

@@ -76,6 +76,15 @@ record LocalGroups(OwnCluster cluster) {
                 .thenApply(LocalGroups::state);
     }
 
+    /** Whether clients work with the group here, also in other topics than the mirror's. */
+    CompletableFuture<Boolean> isUsedHere(MirrorImage mirror, String group) {
+        return read(mirror, group)
+                .thenApply(state -> state.isInUse()
+                        || state.hadMembers()
+                        || (state.exists() && state.offsets().isEmpty())
+                        || state.offsets().values().stream().anyMatch(one -> one.origin() == OffsetOrigin.LOCAL));
+    }
+
     CompletableFuture<?> write(MirrorImage mirror, String group, State seen, boolean isShare, List<Change> changes) {
         OptionalInt coordinator = coordinator(group);
         if (isOutdated(coordinator)) {

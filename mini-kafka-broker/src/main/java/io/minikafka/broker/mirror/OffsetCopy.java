@@ -103,7 +103,7 @@ record OffsetCopy(
         if (isOtherType) {
             noteOtherType(id, theirs, !changes.isEmpty());
         }
-        conflicts.forEach((verdict, partition) -> noteConflict(id, verdict, partition, ours.isInUse()));
+        conflicts.forEach((verdict, partition) -> noteConflict(id, verdict, partition, ours));
         noteUnread(id, theirs, wanted);
         noteRepeats(id, theirs, wanted);
         return changes.isEmpty()
@@ -144,9 +144,11 @@ record OffsetCopy(
         }
     }
 
-    private void noteConflict(String id, Verdict verdict, TopicPartition partition, boolean isInUse) {
-        String remedy = "if it has moved here, delete it at the source; otherwise " + (isInUse ? "stop and " : "")
-                + "delete it here to have it copied";
+    /** A queue must stay at the source, which otherwise deletes the jobs that are still open here. */
+    private void noteConflict(String id, Verdict verdict, TopicPartition partition, State ours) {
+        String remedy = (ours.isShare() ? "" : "if it has moved here, delete it at the source; otherwise ")
+                + (ours.isInUse() ? "stop and " : "") + "delete it here to have it copied";
+        String choice = "delete the group here to have it follow the source, or let it commit here to keep its offsets";
         switch (verdict) {
             case AHEAD ->
                 findings.obstacle(
@@ -155,14 +157,19 @@ record OffsetCopy(
                         remedy);
             case BEHIND ->
                 findings.obstacle(
-                        "group " + id + (isInUse ? " has members here" : " has its own offsets here")
+                        "group " + id + (ours.isInUse() ? " has members here" : " has its own offsets here")
                                 + ", so it lacks the progress that it has made at the source in " + partition,
                         remedy);
             case UNCLEAR ->
                 findings.obstacle(
                         "group " + id + " is further here than at the source in " + partition
                                 + ", and an earlier release has not stored whether the mirror wrote that offset",
-                        "delete the group here to have it follow the source, or let it commit here to keep its offsets");
+                        choice);
+            case UNCONFIRMED ->
+                findings.obstacle(
+                        "group " + id + " has had members here, and the source no longer has its offset in "
+                                + partition,
+                        choice);
             case KEEP, WRITE, REMOVE -> {}
         }
     }

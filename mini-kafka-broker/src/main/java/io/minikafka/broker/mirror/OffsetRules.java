@@ -23,7 +23,9 @@ final class OffsetRules {
         /** The same, and it would read records again. */
         BEHIND,
         /** It is ahead of the source or only here, and an earlier release has not stored who wrote it. */
-        UNCLEAR
+        UNCLEAR,
+        /** The source has it no more, and members here have not committed, so the group may have moved here or only been tried. */
+        UNCONFIRMED
     }
 
     /** @param isComplete false if the offset has to wait for records of the source */
@@ -76,7 +78,7 @@ final class OffsetRules {
             return Verdict.KEEP;
         }
         if (ours.origin() == OffsetOrigin.SOURCE) {
-            return Verdict.REMOVE;
+            return group.hadMembers() ? Verdict.UNCONFIRMED : Verdict.REMOVE;
         }
         return group.hadMembers() || ours.offset() <= log.startOffset() ? Verdict.KEEP : Verdict.UNCLEAR;
     }

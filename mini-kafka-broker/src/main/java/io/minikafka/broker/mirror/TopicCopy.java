@@ -11,6 +11,7 @@ import io.minikafka.broker.metadata.TopicMirror;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.source.Source;
+import io.minikafka.broker.topic.QueueTopics;
 import io.minikafka.broker.topic.TopicChanges;
 import io.minikafka.broker.topic.TopicConfig;
 import io.minikafka.broker.topic.TopicDefaults;
@@ -114,9 +115,36 @@ public final class TopicCopy {
                             wanted.put(config, found.value());
                         }
                     });
-                    return follower.follow(name, wanted);
+                    return follower.followed().contains(name)
+                            ? keepQueuesUsedHere(mirror, name, wanted, findings)
+                                    .thenCompose(kept -> follower.follow(name, wanted))
+                            : follower.follow(name, wanted);
                 })
                 .thenCompose(done -> follower.finish());
+    }
+
+    /** Adds those queues to {@code wanted} that the source has stopped keeping records for, and that are used here. */
+    private CompletableFuture<Void> keepQueuesUsedHere(
+            MirrorImage mirror, String topic, Map<String, String> wanted, Findings findings) {
+        List<String> theirs = QueueTopics.consumedBy(wanted);
+        List<String> dropped = QueueTopics.consumedBy(queueConfigs(topic)).stream()
+                .filter(queue -> !theirs.contains(queue))
+                .toList();
+        Set<String> kept = new TreeSet<>();
+        return cluster.forEach(
+                        dropped,
+                        queue -> new LocalGroups(cluster)
+                                .isUsedHere(mirror, queue)
+                                .thenApply(isUsed -> isUsed && kept.add(queue)))
+                .thenRun(() -> kept.forEach(queue -> {
+                    wanted.merge(TopicImage.CONSUMED_BY, queue, (others, one) -> others + "," + one);
+                    if (!theirs.isEmpty()) {
+                        findings.obstacle(
+                                "queue " + queue + " is used here, but the source deletes the records of topic " + topic
+                                        + " without waiting for it, and so does the copy",
+                                "add it to " + TopicImage.CONSUMED_BY + " at the source, or delete it here");
+                    }
+                }));
     }
 
     private Map<String, String> queueConfigs(String topic) {

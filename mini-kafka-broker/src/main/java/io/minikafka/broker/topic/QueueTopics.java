@@ -11,8 +11,12 @@ public final class QueueTopics {
 
     /** The share groups in {@code retention.consumed.by}. Each of them begins at the first record. */
     public static List<String> consumedBy(TopicImage topic) {
+        return consumedBy(topic.configs());
+    }
+
+    public static List<String> consumedBy(Map<String, String> configs) {
         String name = TopicOnlyConfigs.CONSUMED_BY.name();
-        String value = topic.configs().get(name);
+        String value = configs.get(name);
         return value == null
                 ? List.of()
                 : Settings.parse(List.of(TopicOnlyConfigs.CONSUMED_BY), Map.of(name, value))
