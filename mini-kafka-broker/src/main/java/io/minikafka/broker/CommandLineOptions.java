@@ -226,6 +226,7 @@ record CommandLineOptions(
                         "FILE has settings, such as Kafka's server.properties. Variables such as KAFKA_NODE_ID and MINI_KAFKA_PORT go over it, and options over both.")
                 .footer(
                         "With dump-log in front it shows what is in the files of a log; see dump-log --help.",
+                        "With accept-loss in front it gives up damaged records of an internal topic; see accept-loss --help.",
                         "With reset-admin in front it gives the user admin a new password; see reset-admin --help.",
                         "With new-cluster-key in front it makes the key of a secure cluster; see new-cluster-key --help.",
                         "With rotate-cluster-key in front it changes that key; see rotate-cluster-key --help.",

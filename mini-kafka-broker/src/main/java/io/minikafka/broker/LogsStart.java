@@ -105,9 +105,12 @@ final class LogsStart {
     /** All logs are recovered now. A start that fails earlier must not mark the folder as cleanly closed. */
     void recovered() {
         if (local != null) {
-            logs.log(new TopicPartition(TopicNames.SCHEMAS, 0))
-                    .filter(PartitionLog::hasLostRecords)
-                    .ifPresent(this::noteLostSchemas);
+            local.image().topics().values().stream()
+                    .filter(topic -> TopicNames.isInternal(topic.name()))
+                    .flatMap(topic -> topic.partitions().stream())
+                    .flatMap(partition -> logs.log(partition).stream())
+                    .filter(log -> log.hasLostRecords() && log.outOfService().isEmpty())
+                    .forEach(this::noteLostState);
         }
         if (local != null && folder.mayHave(FolderFeature.SHARE_GROUPS)) { // other folders keep their older format
             LostRecords.beginEpochs(context.config.brokerId(), local, logs, folder.lostLastWrites());
@@ -121,8 +124,10 @@ final class LogsStart {
     }
 
     /** In a cluster the controller learns of such a loss, and elects a replica that has the records. */
-    private void noteLostSchemas(PartitionLog log) {
-        folder.markIncomplete();
+    private void noteLostState(PartitionLog log) {
+        if (log.partition().topic().equals(TopicNames.SCHEMAS)) {
+            folder.markIncomplete();
+        }
         try {
             log.forgetLostRecords();
         } catch (IOException e) {

@@ -2,6 +2,7 @@ package io.minikafka.broker;
 
 import io.minikafka.broker.cluster.QuorumJar;
 import io.minikafka.broker.dump.DumpLog;
+import io.minikafka.broker.log.LogRepair;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.SettingText;
 import io.minikafka.common.rpc.NameCache;
@@ -50,6 +51,7 @@ public final class Main {
         int status = switch (command) {
             case DumpLog.COMMAND -> dumpLog(Arrays.copyOfRange(args, 1, args.length));
             case ResetAdmin.COMMAND -> ResetAdmin.run(Arrays.copyOfRange(args, 1, args.length), System.out, System.err);
+            case LogRepair.COMMAND -> AcceptLoss.run(Arrays.copyOfRange(args, 1, args.length), System.out, System.err);
             case NewClusterKey.COMMAND ->
                 NewClusterKey.run(Arrays.copyOfRange(args, 1, args.length), System.out, System.err);
             case RotateClusterKey.COMMAND ->

@@ -1,7 +1,6 @@
 package io.minikafka.broker.coordinator;
 
-import io.minikafka.broker.log.LogRegion;
-import io.minikafka.broker.log.PartitionLog;
+import io.minikafka.broker.log.StateLogReader;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
@@ -13,7 +12,6 @@ import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.Compression;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordBatchBuilder;
-import io.minikafka.common.record.RecordBatches;
 import io.minikafka.common.record.RecordCursor;
 import io.minikafka.common.record.TimestampType;
 import java.nio.ByteBuffer;
@@ -28,7 +26,6 @@ import org.slf4j.LoggerFactory;
 /** The logs of an internal topic that this broker serves. Clients can read the topic but not write it. */
 public final class InternalTopicLogs implements InternalTopic {
     private static final Logger LOG = LoggerFactory.getLogger(InternalTopicLogs.class);
-    private static final int READ_BYTES = 1 << 20;
 
     private final TopicRegistry topics;
     private final PartitionLeaders leaders;
@@ -103,9 +100,8 @@ public final class InternalTopicLogs implements InternalTopic {
         private final Partition partition;
         private final PartitionRole role; // for which the shard was loaded
         private final int leaderEpoch;
-        private long nextOffset; // to replay
+        private final StateLogReader reader;
         private int lastEpoch = RecordBatch.NO_LEADER_EPOCH; // of what was replayed
-        private boolean damaged;
         private CompletableFuture<Void>
                 synced; // null unless responses wait for an fsync that the flush policy does not demand
 
@@ -113,40 +109,17 @@ public final class InternalTopicLogs implements InternalTopic {
             this.partition = partition;
             this.role = partition.role();
             this.leaderEpoch = leaderEpoch;
+            this.reader = new StateLogReader(partition.log());
         }
 
         /** Up to the end of the log, so that a shard finds what it wrote before it was unloaded, settled or not. */
         @Override
         public boolean replay(BiConsumer<byte[], byte[]> keyAndValue) {
-            PartitionLog log = partition.log();
-            log.requireInService(); // a log that could not be opened looks empty
-            nextOffset = Math.max(nextOffset, log.logStartOffset());
-            long end = log.logEndOffset();
-            if (nextOffset < end) {
-                try (LogRegion region = log.read(nextOffset, READ_BYTES, end)) {
-                    for (RecordBatch batch : RecordBatches.in(region.readFully())) {
-                        replay(batch, keyAndValue);
-                        nextOffset = batch.nextOffset();
-                        lastEpoch = batch.partitionLeaderEpoch();
-                    }
-                }
-            }
-            return nextOffset < end;
+            return reader.read(batch -> replay(batch, keyAndValue));
         }
 
-        /**
-         * Skips a batch that is damaged on disk, and reports it. What it changed then has an older state, for example a group
-         * that reads records again, but all else is served.
-         */
         private void replay(RecordBatch batch, BiConsumer<byte[], byte[]> keyAndValue) {
-            if (!batch.isCrcValid()) {
-                LOG.error(
-                        "{}: the batch at offset {} is damaged on disk and skipped; what it changed has an older state",
-                        partition.id(),
-                        batch.baseOffset());
-                damaged = true;
-                return;
-            }
+            lastEpoch = batch.partitionLeaderEpoch();
             try (RecordCursor records = batch.records()) {
                 while (records.next()) {
                     byte[] key = records.key();
@@ -219,12 +192,8 @@ public final class InternalTopicLogs implements InternalTopic {
 
         @Override
         public boolean hasLostRecords() {
-            return leaders.lossyEpoch(partition.id()) > lastEpoch;
-        }
-
-        @Override
-        public boolean hasDamagedRecords() {
-            return damaged;
+            return leaders.lossyEpoch(partition.id()) > lastEpoch
+                    || (!partition.isReplicated() && partition.log().hasLostRecords());
         }
 
         @Override

@@ -14,6 +14,7 @@ public interface ShardLog {
      * Reads the next records, about 1 MiB of them, beginning with the first. The value of a tombstone is null.
      *
      * @return whether there are more
+     * @throws io.minikafka.common.error.BrokerException KAFKA_STORAGE_ERROR, also if records are damaged or missing
      */
     boolean replay(BiConsumer<byte[], byte[]> keyAndValue);
 
@@ -38,13 +39,8 @@ public interface ShardLog {
     /** The epoch in which this broker leads the partition, as long as the shard is loaded. */
     int leaderEpoch();
 
-    /** Whether records of earlier leaders may be lost. To be called after {@link #replay}. */
+    /** Whether records of earlier leaders, or of earlier starts, may be lost. To be called after {@link #replay}. */
     default boolean hasLostRecords() {
-        return false;
-    }
-
-    /** Whether {@link #replay} has skipped a batch that is damaged on disk. */
-    default boolean hasDamagedRecords() {
         return false;
     }
 

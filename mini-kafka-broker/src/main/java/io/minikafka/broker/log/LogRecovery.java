@@ -1,5 +1,6 @@
 package io.minikafka.broker.log;
 
+import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.common.TopicPartition;
 import java.io.IOException;
 import java.util.List;
@@ -77,6 +78,10 @@ final class LogRecovery {
             }
         }
         long trustedUpTo = goesOn ? recoveryPoint : Math.min(recoveryPoint, end.nextOffset());
+        if (!goesOn && isOnlyCopyOfState(checkpoints) && (clean || end.nextOffset() < recoveryPoint)) {
+            // No power cut explains this, and a coordinator would go on without all the later batches.
+            throw new DamagedStateException(end.segment().path(), end.sizeInBytes(), end.nextOffset());
+        }
         if (!goesOn) {
             SetAsideSegments later = new SetAsideSegments(partition, segments, config, context);
             end = later.after(end, recovery.rest(), checkpoints.replicated(), Math.max(0, epochs.latest()));
@@ -91,6 +96,13 @@ final class LogRecovery {
                     end.nextOffset());
         }
         return opened(end, trustedUpTo, !goesOn || recovery.hasLostRecords(), Optional.empty());
+    }
+
+    private boolean isOnlyCopyOfState(LogCheckpoints checkpoints) {
+        return !checkpoints.replicated()
+                && config.compaction().isPresent()
+                && List.of(TopicNames.CONSUMER_OFFSETS, TopicNames.TRANSACTION_STATE, TopicNames.SCHEMAS)
+                        .contains(partition.topic());
     }
 
     private boolean isFollowed(SegmentAppender end, SegmentRecovery recovery) {

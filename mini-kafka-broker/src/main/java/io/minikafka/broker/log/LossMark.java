@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * The file {@code lost-records} in the folder of a replica. Recovery creates it before it removes records that may have been
- * committed. It stays until the controller knows: if the broker dies before that, the next start finds no damage any more.
+ * The file {@code lost-records} in the folder of a replica. Recovery and {@link LogRepair} create it before they remove records
+ * that may have been committed. It stays until the controller knows: if the broker dies before that, the next start finds no damage any more.
  */
 final class LossMark {
     private static final String FILE = "lost-records";

@@ -216,13 +216,16 @@ final class SegmentSync {
     }
 
     /**
-     * Takes the log out of service if {@code failure} is a failed fsync or a changed segment. Whoever changes files of
+     * Takes the log out of service if {@code failure} is a failed fsync, a changed segment or damaged state. Whoever changes files of
      * the log reports its failures here, because the operating system reports a failed fsync only once.
      *
      * @return the exception to throw
      */
     IOException reportFailure(IOException failure) {
-        if (!(failure instanceof SyncFailedException || failure instanceof SegmentChangedException) || closed) {
+        boolean isLasting = failure instanceof SyncFailedException
+                || failure instanceof SegmentChangedException
+                || failure instanceof DamagedStateException;
+        if (!isLasting || closed) {
             return failure;
         }
         syncLock.lock();
@@ -261,6 +264,9 @@ final class SegmentSync {
     }
 
     private String reason(IOException e) {
+        if (e instanceof DamagedStateException) {
+            return e.getMessage();
+        }
         return e instanceof SyncFailedException
                 ? e.getMessage() + "; its records below offset " + durableOffset
                         + " are on the disk, of later ones nobody knows; check the disk"

@@ -184,8 +184,8 @@ final class SetAsideSegments {
         }
     }
 
-    /** A segment of its own, so that the missing one can take its place. */
-    private Segment emptySegment(Path folder, long baseOffset, long offsets, int leaderEpoch) throws IOException {
+    /** A batch that has so many offsets, but no records. */
+    static byte[] emptyBatch(long baseOffset, long offsets, int leaderEpoch) {
         ByteBuffer batch = ByteBuffer.allocate(RecordBatch.HEADER_BYTES);
         batch.putInt(RecordBatch.LENGTH_AT, RecordBatch.HEADER_BYTES - RecordBatch.LOG_OVERHEAD);
         batch.put(RecordBatch.MAGIC_AT, RecordBatch.MAGIC);
@@ -195,12 +195,17 @@ final class SetAsideSegments {
         RecordBatch header = RecordBatch.at(batch, 0);
         header.assign(baseOffset, leaderEpoch);
         header.setProducer(RecordBatch.NO_PRODUCER_ID, RecordBatch.NO_PRODUCER_EPOCH, RecordBatch.NO_SEQUENCE);
+        return batch.array();
+    }
 
+    /** A segment of its own, so that the missing one can take its place. */
+    private Segment emptySegment(Path folder, long baseOffset, long offsets, int leaderEpoch) throws IOException {
+        byte[] batch = emptyBatch(baseOffset, offsets, leaderEpoch);
         Segment segment = new Segment(files, folder, baseOffset, config.indexIntervalBytes(), SegmentEntries.NONE);
         segment.offsetIndex().file().create();
         segment.timeIndex().file().create();
-        files.replace(segment.path(), batch.array());
-        segment.seal(batch.capacity(), RecordBatch.NO_TIMESTAMP);
+        files.replace(segment.path(), batch);
+        segment.seal(batch.length, RecordBatch.NO_TIMESTAMP);
         return segment;
     }
 }

@@ -59,7 +59,7 @@ final class SchemaShard implements CoordinatorShard {
                     skipped,
                     broken.size());
         }
-        if (log.hasLostRecords() || log.hasDamagedRecords()) {
+        if (log.hasLostRecords()) {
             jump(state.ids().afterReportedLoss(host.nowMs()));
         } else {
             host.unknownUntilMs().ifPresent(lossMs -> jump(state.ids().afterLoss(lossMs, host.nowMs())));

@@ -24,7 +24,6 @@ class MemoryTopic implements InternalTopic {
     boolean exists;
     boolean commitsAtOnce = true;
     boolean hasLost; // until a batch of a later leader is committed
-    boolean isDamaged;
     private final Queue<Waiter> waiters = new ArrayDeque<>();
 
     private record Waiter(int end, CompletableFuture<Void> settled) {}
@@ -135,11 +134,6 @@ class MemoryTopic implements InternalTopic {
             @Override
             public boolean hasLostRecords() {
                 return hasLost && committed == batches.size();
-            }
-
-            @Override
-            public boolean hasDamagedRecords() {
-                return isDamaged;
             }
 
             @Override

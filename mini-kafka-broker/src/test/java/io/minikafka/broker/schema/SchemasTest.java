@@ -389,7 +389,7 @@ final class SchemasTest extends TestRegistry {
     }
 
     @Test
-    void aDamagedLogServesWhatIsLeft() {
+    void aLogThatHasLostABatchServesWhatIsLeft() {
         register("a", "x");
         register("b", "y");
         register("c", "y");
@@ -397,7 +397,7 @@ final class SchemasTest extends TestRegistry {
                 1,
                 List.of(new StateRecord(
                         "{\"type\":\"later\"}".getBytes(StandardCharsets.UTF_8), Optional.of(new byte[1]))));
-        topic.isDamaged = true;
+        topic.hasLost = true;
         topic.failOver(3);
 
         assertThat(list(new ListSchemas.Request(""))).containsExactly("a:1");

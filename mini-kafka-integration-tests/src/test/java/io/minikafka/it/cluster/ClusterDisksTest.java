@@ -4,18 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.TestCluster;
+import io.minikafka.broker.coordinator.CoordinatorRuntime;
 import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.metadata.PartitionImage;
+import io.minikafka.broker.storage.FileSystem;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -153,6 +161,43 @@ final class ClusterDisksTest {
         await().atMost(LIMIT).until(() -> partitions().get(0).leader() == 3);
         assertThat(partitions().get(0).lossyEpoch())
                 .isEqualTo(partitions().get(0).leaderEpoch());
+    }
+
+    @Test
+    void anotherReplicaCoordinatesTheGroupsOfADamagedLog() throws Exception {
+        create(Map.of());
+        Map<TopicPartition, OffsetAndMetadata> offsets =
+                Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(7));
+        admin.alterConsumerGroupOffsets("billing", offsets).all().get();
+        Supplier<List<PartitionImage>> all =
+                () -> cluster.quorum().image().existing("__consumer_offsets").replicas();
+        int number = CoordinatorRuntime.partitionOf("billing", all.get().size());
+        await().atMost(LIMIT).until(() -> all.get().get(number).isr().size() == 3);
+        int damaged = all.get().get(number).replicas().get(0);
+        Path folderOfLog = cluster.dataFolder(damaged).resolve("__consumer_offsets-" + number);
+        cluster.stop(damaged);
+        Path log = folderOfLog.resolve("00000000000000000000.log");
+        byte[] bytes = Files.readAllBytes(log);
+        bytes[bytes.length - 5] ^= 1;
+        Files.write(log, bytes);
+        cluster.start(damaged);
+        await().atMost(LIMIT).until(() -> all.get().get(number).isr().size() == 3);
+
+        admin.electLeaders(ElectionType.PREFERRED, Set.of(new TopicPartition("__consumer_offsets", number)))
+                .partitions()
+                .get();
+
+        await().atMost(LIMIT).until(() -> !all.get().get(number).isr().contains(damaged));
+        assertThat(admin.listConsumerGroupOffsets("billing")
+                        .partitionsToOffsetAndMetadata()
+                        .get())
+                .isEqualTo(offsets);
+
+        cluster.stop(damaged);
+        FileSystem.local().deleteFolder(folderOfLog);
+        cluster.start(damaged);
+        await().atMost(LIMIT).until(() -> all.get().get(number).isr().size() == 3);
+        assertThat(Files.readString(log, StandardCharsets.ISO_8859_1)).contains("billing");
     }
 
     @Test

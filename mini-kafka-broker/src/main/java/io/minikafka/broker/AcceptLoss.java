@@ -1,0 +1,80 @@
+package io.minikafka.broker;
+
+import io.minikafka.broker.dump.BrokerLock;
+import io.minikafka.broker.log.LogRepair;
+import io.minikafka.broker.metadata.TopicNames;
+import io.minikafka.broker.storage.FileSystem;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The command {@code accept-loss}, with which an operator gives up the damaged records in the log of a coordinator. */
+final class AcceptLoss {
+    private static final String ONLY_COPY = "--only-copy";
+    private static final String USAGE = """
+            Usage: mini-kafka broker accept-loss [--only-copy] DIRECTORY
+            Gives up the damaged or missing records of one partition of __consumer_offsets, __transaction_state or
+            __schemas, so that its coordinator loads the others. DIRECTORY is that of the partition, such as
+            data/broker-1/__consumer_offsets-3. The broker has to be stopped. In a cluster, --only-copy confirms
+            that no other broker has an intact replica.""";
+
+    private AcceptLoss() {}
+
+    /** Returns the exit status. */
+    static int run(String[] args, PrintStream out, PrintStream err) {
+        List<String> rest = new ArrayList<>(List.of(args));
+        if (rest.contains("--help") || rest.contains("-h")) {
+            out.println(USAGE);
+            return 0;
+        }
+        boolean isOnlyCopy = rest.remove(ONLY_COPY);
+        if (rest.size() != 1 || rest.get(0).startsWith("-")) {
+            err.println(USAGE);
+            return Main.EXIT_USAGE;
+        }
+        try {
+            Path partition = Path.of(rest.get(0)).toAbsolutePath().normalize();
+            requireStoppedCoordinator(partition);
+            if (!isOnlyCopy && !Files.exists(partition.resolveSibling("topics.json"))) {
+                throw new IOException(partition + " belongs to a cluster. If another broker has an intact replica,"
+                        + " delete this directory instead, and nothing is lost. Otherwise add " + ONLY_COPY);
+            }
+            repair(partition, out);
+            return 0;
+        } catch (IOException e) {
+            err.println(LogRepair.COMMAND + ": " + (e.getClass() == IOException.class ? e.getMessage() : e));
+            return Main.EXIT_FAILED;
+        }
+    }
+
+    private static void requireStoppedCoordinator(Path partition) throws IOException {
+        if (!Files.isDirectory(partition)
+                || !Files.exists(partition.resolveSibling("meta.json"))
+                || !TopicNames.isInternal(
+                        String.valueOf(partition.getFileName()).replaceFirst("-\\d+$", ""))) {
+            throw new IOException(partition
+                    + " is not the directory of a partition of __consumer_offsets, __transaction_state or __schemas");
+        }
+        if (BrokerLock.isHeld(partition.getParent())) {
+            throw new IOException("a broker runs on " + partition.getParent() + "; stop it first");
+        }
+    }
+
+    private static void repair(Path partition, PrintStream out) throws IOException {
+        FileSystem files = FileSystem.local();
+        List<String> changes = new LogRepair(files, partition).run();
+        for (Path file : files.list(partition)) {
+            if (!Files.getOwner(file).equals(Files.getOwner(partition))) {
+                Files.setOwner(file, Files.getOwner(partition)); // the administrator may be root, and the broker not
+            }
+        }
+        changes.forEach(out::println);
+        out.println(
+                changes.isEmpty()
+                        ? "Nothing in " + partition + " is damaged."
+                        : "Start the broker. What the lost records had changed is in its earlier state again.");
+    }
+}
