@@ -139,8 +139,9 @@ final class LedQueue {
         return state != null && state.hasHolder(worker.holder());
     }
 
+    /** The suspects that can be delivered now. A worker that is reserved for any other would get nothing from other partitions. */
     long suspects() {
-        return state == null ? 0 : state.suspects();
+        return state != null && state.offersSuspect() ? state.suspects() : 0;
     }
 
     boolean offersLastDelivery() {

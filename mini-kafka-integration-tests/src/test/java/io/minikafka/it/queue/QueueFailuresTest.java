@@ -264,6 +264,28 @@ final class QueueFailuresTest {
     }
 
     @Test
+    void aRepeatedLastDeliveryThatWaitsForALockHoldsUpNoOtherPartition() throws IOException {
+        start(BrokerClock.system());
+        queue.create("partitions:2", "", "'share.delivery.count.limit':'2'");
+        queue.produce("slow", "suspect", "other");
+        List<Job> slow = queue.receive(1);
+        queue.acknowledge("release", queue.receive(1));
+        String asking = queue.asking("maxWaitMs:25000,untilDisconnect:true");
+        try (RawClient worker = queue.connect()) {
+            assertThat(jobs(worker.call("receive", asking).result())).hasToString("[suspect#2]");
+            assertThat(jobs(worker.call("receive", asking).result())).hasToString("[other#1]");
+            queue.awaitDescribed("held:3");
+        }
+        queue.awaitDescribed("held:1");
+        queue.configure("'share.partition.max.record.locks':'1'");
+        queue.call("produce", "{partitions:[{topic:'$',partition:1,records:[{value:'elsewhere'}]}]}");
+
+        assertThat(queue.receive(1)).hasToString("[elsewhere#1]");
+        queue.acknowledge("accept", slow);
+        assertThat(queue.receive(1)).hasToString("[suspect#3]");
+    }
+
+    @Test
     void idleQueuesMakeRoomForOthersOfTheirGroup() throws IOException {
         start(BrokerClock.system(), "queue.memory.max.bytes=40000");
         queue.create("partitions:1", "", "");

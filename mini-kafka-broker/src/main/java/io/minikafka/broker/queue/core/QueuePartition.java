@@ -127,6 +127,11 @@ public final class QueuePartition {
         return runs.count(State.SUSPECT);
     }
 
+    /** Whether a claim for a suspect would get one now. It would not while all locks are taken. */
+    public boolean offersSuspect() {
+        return available(Claim.Others.EXCLUDED) < Long.MAX_VALUE;
+    }
+
     /** Whether the next claim would get a last delivery. For no other does {@link Claim.Others#NONE} make a difference. */
     public boolean offersLastDelivery() {
         return !runs.ready.isEmpty() && runs.ready.first().failures + 1 >= settings.deliveryLimit();
