@@ -113,8 +113,9 @@ final class JobHistory {
         for (Job job : kept()) {
             require(job.has(ACCEPTING, COPIED), "is neither accepted nor a dead letter", job);
             require(job.firstMs(DELIVERED) >= job.dueMs, "came before " + job.dueMs, job);
+            // A last delivery that its worker has not answered may be repeated, with the next count.
             require(
-                    job.all(DELIVERED).allMatch(delivery -> delivery.deliveryCount() <= DELIVERY_LIMIT + 1),
+                    job.all(DELIVERED, COPIED).allMatch(event -> event.deliveryCount() <= DELIVERY_LIMIT + 1),
                     "came too often",
                     job);
             require(

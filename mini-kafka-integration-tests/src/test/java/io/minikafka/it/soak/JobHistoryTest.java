@@ -19,6 +19,7 @@ final class JobHistoryTest {
             early                  | 1 | DELIVERED 0 1 0 9, ACCEPTING 0 1 11 11
             a repeated last one    | 0 | DELIVERED 0 5 0 10, ACCEPTING 0 5 11 11
             over the limit         | 1 | DELIVERED 0 6 0 10, ACCEPTING 0 6 11 11
+            dead over the limit    | 1 | COPIED 0 6 12 12
             after its last release | 1 | RELEASED 0 4 11 12, DELIVERED 0 5 13 90, ACCEPTING 0 5 91 91
             dead without a reason  | 1 | COPIED 0 3 12 12
             after its confirmation | 1 | ACCEPTING 0 1 11 11, ACCEPTED 0 1 11 12, DELIVERED 0 1 13 14
