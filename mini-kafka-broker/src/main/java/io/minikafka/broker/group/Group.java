@@ -293,10 +293,8 @@ final class Group {
             throw new BrokerException(
                     ErrorCode.NON_EMPTY_GROUP,
                     "group " + id + " has the position of the redrives of queue " + queue
-                            + ", without which the next one would"
-                            + " repeat all dead letters in " + topic.orElseThrow()
-                            + "; it can be deleted after that queue, and its"
-                            + " offsets can be reset");
+                            + ", without which the next one would repeat all dead letters in " + topic.orElseThrow()
+                            + "; it can be deleted after that queue, and its offsets can be reset");
         }
     }
 
