@@ -241,8 +241,9 @@ public record TopicConfig(
                 : RetentionConfig.FOREVER;
     }
 
+    /** A dead-letter topic is never compacted. It may have that policy from an older release, or from a default that has changed. */
     private static Optional<CompactionConfig> compaction(Settings settings) {
-        if (!settings.get(CLEANUP_POLICY.topicKey()).contains(COMPACT)) {
+        if (!settings.get(CLEANUP_POLICY.topicKey()).contains(COMPACT) || settings.get(TopicOnlyConfigs.DEAD_LETTERS)) {
             return Optional.empty();
         }
         long minLagMs = settings.get(MIN_COMPACTION_LAG_MS.topicKey());
