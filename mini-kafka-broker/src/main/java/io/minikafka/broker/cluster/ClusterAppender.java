@@ -1,5 +1,6 @@
 package io.minikafka.broker.cluster;
 
+import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataStore;
@@ -32,14 +33,16 @@ public record ClusterAppender(
         if (leader == leaders.brokerId()) {
             return own.append(id, batch);
         }
-        if (batch.remaining() > maxRequestBytes - ENVELOPE_BYTES) { // the leader would only close the connection
+        BrokerImage image = metadata.image().brokers().get(leader);
+        boolean isOlder = image != null && image.format() < MetadataFormat.QUEUE_PEERS;
+        long maxBytes = (long) maxRequestBytes - ENVELOPE_BYTES + (isOlder ? 0 : Peer.EXTRA_BYTES_OF_BROKERS);
+        if (batch.remaining() > maxBytes) { // the leader would only close the connection
             throw BrokerException.ofElement(
                     ErrorCode.MESSAGE_TOO_LARGE,
                     "a dead letter of " + batch.remaining() + " bytes has to be sent to the leader of " + id.partition
-                            + "; allowed: " + (maxRequestBytes - ENVELOPE_BYTES) + " (socket.request.max.bytes)");
+                            + "; allowed: " + maxBytes + " (socket.request.max.bytes)");
         }
-        BrokerImage image = metadata.image().brokers().get(leader);
-        if (image != null && image.format() < MetadataFormat.QUEUE_PEERS) {
+        if (isOlder) {
             return produce(leader, id, batch);
         }
         QueueState.Request request = new QueueState.Request(ApiMethod.WRITE_DEAD_LETTER, new QueueState.Fields(id));

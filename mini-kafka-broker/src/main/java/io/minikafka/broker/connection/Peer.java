@@ -26,6 +26,9 @@ public final class Peer {
         RAFT
     }
 
+    /** The requests of other brokers may exceed {@code socket.request.max.bytes} by this: a dead letter is larger than its record. */
+    public static final int EXTRA_BYTES_OF_BROKERS = 64 << 10;
+
     private final long id;
     private final SocketAddress address;
     private final long connectedMs;

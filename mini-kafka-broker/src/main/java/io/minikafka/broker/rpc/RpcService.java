@@ -30,7 +30,9 @@ public final class RpcService implements ProtocolService {
     public ServedConnection open(Channel channel, Peer peer, ConnectionMemory memory) {
         Client client =
                 Client.ofConnection(channel, peer, (groupId, memberId) -> notifyOfChange(channel, groupId, memberId));
-        FrameDecoder frames = new FrameDecoder(maxRequestBytes, MAX_ENVELOPE_BYTES).readingWith(memory.buffers());
+        FrameDecoder frames = new FrameDecoder(maxRequestBytes, MAX_ENVELOPE_BYTES)
+                .allowingExtra(() -> peer.isBroker() ? Peer.EXTRA_BYTES_OF_BROKERS : 0)
+                .readingWith(memory.buffers());
         if (client.mustLogIn()) {
             frames.limit(ClientLogin.MAX_FRAME_BYTES);
         }

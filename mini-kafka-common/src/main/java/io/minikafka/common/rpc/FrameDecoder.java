@@ -5,6 +5,7 @@ import io.minikafka.common.error.ErrorCode;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import java.util.function.IntSupplier;
 
 /**
  * Cuts the byte stream into {@link Frame}s: {@code length:int32 envelopeLength:int32 envelope attachment}. One per
@@ -17,6 +18,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
     private static final int MIN_LENGTH = 5;
 
     private int maxLength;
+    private IntSupplier extraBytes = () -> 0;
     private final int maxEnvelopeLength;
     private final FrameBody body = new FrameBody(this::deliver); // envelope and attachment
 
@@ -35,6 +37,12 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
     /** Has the channel read the rest of a long frame directly into its buffer. */
     public FrameDecoder readingWith(ReadBuffers buffers) {
         buffers.readInto(body);
+        return this;
+    }
+
+    /** Lets a frame exceed the bound by so many bytes. The supplier is called on the event loop, and only for such a frame. */
+    public FrameDecoder allowingExtra(IntSupplier bytes) {
+        extraBytes = bytes;
         return this;
     }
 
@@ -73,7 +81,8 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
         headerBytes++;
         if (headerBytes == LENGTH_BYTES) {
             length = (int) header;
-            check("length", length, MIN_LENGTH, maxLength);
+            boolean isExtra = length > maxLength && length - maxLength <= extraBytes.getAsInt();
+            check("length", length, MIN_LENGTH, isExtra ? length : maxLength);
         } else if (headerBytes == HEADER_BYTES) {
             check("envelopeLength", (int) header, 1, Math.min(maxEnvelopeLength, length - LENGTH_BYTES));
             body.expect(length - LENGTH_BYTES);
