@@ -230,6 +230,8 @@ final class BrokerStart {
                 port.memory().forOffloadedRequests());
         writer.withSchemas(schemas);
         QueueStart queues = new QueueStart(context, metadata, registry, groups, writer, cluster);
+        GroupChanges groupChanges = new GroupChanges(metadata, config.settings(), queues::topicsOf);
+        serveConfigs(metadata, registry, groupChanges);
         groupStart.awaitIfEmpty();
         return new BrokerState(
                 topics,
@@ -239,7 +241,7 @@ final class BrokerStart {
                 queues,
                 schemas,
                 configs(metadata),
-                new GroupChanges(metadata, config.settings()),
+                groupChanges,
                 logs.deleteConsumed(metadata, registry, queues.stores()));
     }
 
@@ -274,15 +276,18 @@ final class BrokerStart {
         context.dispatcher
                 .with(new MetadataHandler(
                         identity, addresses(metadata), metadata, topics, registry, config.autoCreateTopics()))
-                .with(new TopicHandlers(topics, changes))
-                .with(new ConfigHandlers(
-                        changes,
-                        new BrokerChanges(metadata, config.settings(), defaults, internal),
-                        new GroupChanges(metadata, config.settings()),
-                        new LogLevels(config.brokerId()),
-                        configs(metadata)));
+                .with(new TopicHandlers(topics, changes));
         context.metrics.with(new TopicMetrics(registry));
         return topics;
+    }
+
+    private void serveConfigs(MetadataStore metadata, TopicRegistry registry, GroupChanges groupChanges) {
+        context.dispatcher.with(new ConfigHandlers(
+                new TopicChanges(metadata, registry, defaults, internal),
+                new BrokerChanges(metadata, config.settings(), defaults, internal),
+                groupChanges,
+                new LogLevels(config.brokerId()),
+                configs(metadata)));
     }
 
     /** Makes a change of the metadata without which the broker cannot start. */

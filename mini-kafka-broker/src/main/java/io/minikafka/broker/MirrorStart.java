@@ -13,7 +13,6 @@ import io.minikafka.broker.mirror.SchemaCopy;
 import io.minikafka.broker.mirror.TopicCopy;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Handler;
-import io.minikafka.broker.topic.GroupChanges;
 import io.minikafka.broker.topic.GroupSettings;
 import io.minikafka.broker.topic.TopicChanges;
 import io.minikafka.broker.topic.TopicDefaults;
@@ -144,9 +143,7 @@ final class MirrorStart {
                             copier,
                             new TopicCopy(own, state.topics(), local.changes(), local.defaults()),
                             new GroupConfigCopy(
-                                    own,
-                                    new GroupChanges(metadata, context.config.settings()),
-                                    new GroupSettings(metadata, context.config.settings())),
+                                    own, state.groupChanges(), new GroupSettings(metadata, context.config.settings())),
                             new SchemaCopy(local.schemas()::leader),
                             new AclCopy(context.config.security().hasAcls(), own),
                             context.clock),

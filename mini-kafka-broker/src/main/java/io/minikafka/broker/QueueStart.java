@@ -22,6 +22,8 @@ import io.minikafka.broker.topic.GroupSettings;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
@@ -83,6 +85,11 @@ public final class QueueStart implements Supplier<Queues> {
                 return new Parts().store();
             }
         };
+    }
+
+    /** See {@link QueueStore#topics}. */
+    public CompletableFuture<Set<String>> topicsOf(String group) {
+        return new Parts().store().topics(group);
     }
 
     /** The methods that the other brokers of a cluster call for their queues. */

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -39,8 +40,10 @@ public interface QueueStore {
     /** A write for one partition. Its report is empty if the last one still holds. */
     record Write(TopicIdPartition partition, QueueWrite write, Optional<Report> report) {}
 
-    /** What only the leader knows of a partition, for {@code describeQueues}. The coordinator computes the ready records itself,
-     * and all counts if there are none. */
+    /**
+     * What only the leader knows of a partition, for {@code describeQueues}. The coordinator computes the ready records itself,
+     * and all counts if there are none.
+     */
     record Report(Map<QueueCount, Long> counts, List<QueueLimit> limits, Optional<String> deadLetterError) {}
 
     /**
@@ -52,6 +55,9 @@ public interface QueueStore {
     record Written(List<Boolean> stored, boolean full) {}
 
     CompletableFuture<Loaded> loadPart(Load load);
+
+    /** The topics of which a share group has state; none if there is no such share group. */
+    CompletableFuture<Set<String>> topics(String group);
 
     /** Stores all changes as one batch. */
     CompletableFuture<Written> write(String group, List<Write> writes);

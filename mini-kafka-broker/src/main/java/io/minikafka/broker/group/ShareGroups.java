@@ -75,6 +75,15 @@ public final class ShareGroups implements QueueStore {
     }
 
     @Override
+    public CompletableFuture<Set<String>> topics(String groupId) {
+        return change(
+                Access.BROKER,
+                groupId,
+                0,
+                group -> group.isShareGroup() ? group.queues().topics() : Set.of());
+    }
+
+    @Override
     public CompletableFuture<Written> write(String groupId, List<Write> writes) {
         return change(
                 Access.BROKER,

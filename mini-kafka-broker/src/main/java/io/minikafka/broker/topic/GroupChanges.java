@@ -15,9 +15,11 @@ import io.minikafka.common.config.Settings;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Alters the configs of groups. Threads: any. */
@@ -25,8 +27,14 @@ public final class GroupChanges {
     private final MetadataStore metadata;
     private final BrokerSettings broker;
     private final GroupSettings settings;
+    private final Function<String, CompletableFuture<Set<String>>> topicsOfQueue;
 
-    public GroupChanges(MetadataStore metadata, BrokerSettings broker) {
+    /** @param topicsOfQueue asks the coordinator for the topics that a share group has begun to read */
+    public GroupChanges(
+            MetadataStore metadata,
+            BrokerSettings broker,
+            Function<String, CompletableFuture<Set<String>>> topicsOfQueue) {
+        this.topicsOfQueue = topicsOfQueue;
         this.metadata = metadata;
         this.broker = broker;
         this.settings = new GroupSettings(metadata, broker);
@@ -45,9 +53,22 @@ public final class GroupChanges {
         AlterGroupConfigs command = new AlterGroupConfigs(group, set, unset);
         check(command, metadata.image());
         command.deadLetterTopic().ifPresent(topic -> access.require(AclOperation.WRITE, ResourceType.TOPIC, topic));
-        if (command.deadLetterTopic().isPresent() || changes(command, GroupConfigKeys.COPY_RECORD)) {
-            requireNoExposure(access, command, metadata.image());
+        List<TopicImage> hidden = hiddenFromReaderOfDeadLetters(access, command, metadata.image());
+        if (hidden.isEmpty()) {
+            return apply(command, mode);
         }
+        return topicsOfQueue.apply(group).thenCompose(begun -> {
+            for (TopicImage topic : hidden) {
+                if (begun.contains(topic.name())
+                        || QueueTopics.consumedBy(topic).contains(group)) {
+                    throw exposure(access, group, topic.name());
+                }
+            }
+            return apply(command, mode);
+        });
+    }
+
+    private CompletableFuture<?> apply(AlterGroupConfigs command, Mode mode) {
         return mode == Mode.VALIDATE ? metadata.check(image -> command) : metadata.submit(command);
     }
 
@@ -55,20 +76,33 @@ public final class GroupChanges {
         return command.set().containsKey(key.name()) || command.unset().contains(key.name());
     }
 
-    /** Who may read the dead letters must not get records through them that they may not read in the queue's own topics. */
-    private void requireNoExposure(Access access, AlterGroupConfigs command, MetadataImage image) {
+    /** If the change lets the user read the group's dead records, these are the topics that must not be their source. */
+    private List<TopicImage> hiddenFromReaderOfDeadLetters(
+            Access access, AlterGroupConfigs command, MetadataImage image) {
+        if (command.deadLetterTopic().isEmpty() && !changes(command, GroupConfigKeys.COPY_RECORD)) {
+            return List.of();
+        }
         Settings after = settings.parse(command.applyTo(image.groupConfigs().of(command.group())));
         String deadLetters = after.get(GroupConfigKeys.DEAD_LETTER_TOPIC);
         if (deadLetters.isEmpty()
                 || !after.get(GroupConfigKeys.COPY_RECORD)
                 || !access.allows(AclOperation.READ, ResourceType.TOPIC, deadLetters)) {
-            return;
+            return List.of();
         }
-        for (TopicImage topic : image.topics().values()) {
-            if (QueueTopics.consumedBy(topic).contains(command.group())) {
-                access.require(AclOperation.READ, ResourceType.TOPIC, topic.name());
-            }
-        }
+        return image.topics().values().stream()
+                .filter(topic -> !access.allows(AclOperation.READ, ResourceType.TOPIC, topic.name()))
+                .toList();
+    }
+
+    /** Names the topic only to a user who may know that it exists. */
+    private static BrokerException exposure(Access access, String group, String topic) {
+        BrokerException refusal = access.refusal(AclOperation.READ, ResourceType.TOPIC, topic);
+        return access.allows(AclOperation.DESCRIBE, ResourceType.TOPIC, topic)
+                ? refusal
+                : BrokerException.ofElement(
+                        refusal.code(),
+                        access.principal() + " may not read all topics of group " + group
+                                + ", and could read their records in its dead-letter topic");
     }
 
     private static void requireShort(String group, String name, String value) {

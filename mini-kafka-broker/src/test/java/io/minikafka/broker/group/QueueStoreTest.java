@@ -43,6 +43,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -69,6 +70,11 @@ final class QueueStoreTest {
         @Override
         public CompletableFuture<Written> write(String group, List<Write> writes) {
             return send(QueueJson.request(group, writes)).thenApply(QueueJson::written);
+        }
+
+        @Override
+        public CompletableFuture<Set<String>> topics(String group) {
+            return shares().topics(group);
         }
 
         private CompletableFuture<QueueState.Fields> send(QueueState.Request request) {

@@ -23,6 +23,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -181,12 +182,39 @@ final class GroupConfigsTest extends KafkaTestBase {
         String copies = "errors.deadletterqueue.copy.record.enable";
 
         try (Admin ann = logIn("ann")) {
-            assertFails(set(ann, MAILERS, DEAD_LETTERS, "dead"), TopicAuthorizationException.class, "secrets");
+            assertFails(set(ann, MAILERS, DEAD_LETTERS, "dead"), TopicAuthorizationException.class, "all topics of");
+            allowAnn(AclOperation.DESCRIBE, ResourceType.TOPIC, "secrets");
             set(ann, MAILERS, copies, "false").get();
             set(ann, MAILERS, DEAD_LETTERS, "dead").get();
             assertFails(set(ann, MAILERS, copies, "true"), TopicAuthorizationException.class, "secrets");
             allowAnn(AclOperation.READ, ResourceType.TOPIC, "secrets");
             set(ann, MAILERS, copies, "true").get();
+        }
+    }
+
+    @Test
+    void deadLettersExposeNoTopicThatTheGroupHasBegunToRead() throws Exception {
+        admin.createTopics(List.of(
+                        new NewTopic("dead", 1, (short) 1)
+                                .configs(Map.of("errors.deadletterqueue.group.enable", "true")),
+                        new NewTopic("secrets", 1, (short) 1)))
+                .all()
+                .get();
+        admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
+                        "ann", new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096), PASSWORD)))
+                .all()
+                .get();
+        admin.alterShareGroupOffsets("mailers", Map.of(new TopicPartition("secrets", 0), 0L))
+                .all()
+                .get();
+        allowAnn(AclOperation.ALTER_CONFIGS, ResourceType.GROUP, "*");
+        allowAnn(AclOperation.ALL, ResourceType.TOPIC, "dead");
+
+        try (Admin ann = logIn("ann")) {
+            assertFails(set(ann, MAILERS, DEAD_LETTERS, "dead"), TopicAuthorizationException.class, "group mailers");
+            set(ann, group("others"), DEAD_LETTERS, "dead").get();
+            allowAnn(AclOperation.READ, ResourceType.TOPIC, "secrets");
+            set(ann, MAILERS, DEAD_LETTERS, "dead").get();
         }
     }
 

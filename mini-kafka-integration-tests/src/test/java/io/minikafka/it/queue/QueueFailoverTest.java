@@ -3,6 +3,7 @@ package io.minikafka.it.queue;
 import static io.minikafka.it.queue.TestQueue.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.QueueStart;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.it.queue.TestQueue.Job;
 import java.io.IOException;
@@ -51,6 +52,17 @@ final class QueueFailoverTest {
         assertThat(queue.tryTo("accept", received.subList(0, 1), "")).isEqualTo(121);
         queue.acknowledge("accept", again);
         assertThat(queue.receive(9)).hasToString("[behind#1]");
+    }
+
+    @Test
+    void eachBrokerLearnsTheTopicsOfAQueueFromItsCoordinator() {
+        queue.receive(1);
+
+        for (int id = 1; id <= 3; id++) {
+            QueueStart queues = cluster.brokers.broker(id).state().queues();
+            assertThat(queues.topicsOf("jobs").join()).containsExactly("jobs");
+            assertThat(queues.topicsOf("unknown").join()).isEmpty();
+        }
     }
 
     @Test
