@@ -297,6 +297,7 @@ final class OtherImagesTest {
                 "KAFKA_BROKER_ID=5&KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://kafka:9092,SASL_PLAINTEXT://localhost:9093",
                 "KAFKA_BROKER_ID=1&KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://kafka3:9093",
                 "KAFKA_ADVERTISED_HOST_NAME=server2&KAFKA_ADVERTISED_PORT=9093",
+                "KAFKA_CFG_BROKER_ID=-1",
                 "KAFKA_CREATE_TOPICS=a:1:3"
             })
     void anIdOrAnAddressAloneDoesNotStopASingleBrokerWithZooKeeper(String variables) {

@@ -200,7 +200,9 @@ public final class Variables {
     /** Clients use such variables as KAFKA_HOST and KAFKA_PORT, so these prefixes do not give our own settings. */
     private void addOfKafka(Variable given, String prefix) {
         boolean isForBroker = isInImage || prefix.equals(BITNAMI);
-        if (isOfKafka(given.name())) {
+        if (given.name().equals("broker.id") && given.value().strip().equals("-1")) {
+            ignored.put(given.variable(), " (-1 means no id)");
+        } else if (isOfKafka(given.name())) {
             kafka.merge(given.name(), given, this::choose);
         } else if (keys.contains(given.name())) {
             ignored.put(given.variable(), " (" + variableOf(given.name(), OWN) + " is one)");
