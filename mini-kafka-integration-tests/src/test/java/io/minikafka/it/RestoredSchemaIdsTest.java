@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -92,6 +94,18 @@ final class RestoredSchemaIdsTest extends BrokerTestBase {
     }
 
     @Test
+    void aPowerCutBeforeTheFirstSchemaKeepsTheIdsSmall() throws IOException {
+        live(0);
+        Files.delete(folder.resolve("data/clean-shutdown"));
+        Files.writeString(folder.resolve("data/.lock"), "process 1, broker 1\nan earlier boot\n");
+        live(2);
+
+        assertThat(given).containsExactly(1, 2);
+        assertNoIdRepeats();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
     void aCrashIsToldFromAnOldSnapshotOfARunningBroker() throws IOException {
         live(1);
         Files.delete(folder.resolve("data/clean-shutdown"));

@@ -61,15 +61,16 @@ public final class DataFolder implements AutoCloseable {
             createFolder(path, files);
             List<Path> content = files.list(path);
             requireNoForeignFiles(path, content);
-            boolean mayBeSnapshot = FolderOrigin.isLongUnchanged(path, files);
+            boolean isLongUnchanged = FolderOrigin.isLongUnchanged(path, files);
             restrictToOwner(path, files);
             lock = FolderLock.acquire(path, brokerId, files);
             FolderMeta meta = lock.readMeta(brokerId);
             boolean stoppedCleanly = files.exists(path.resolve(CLEAN_MARK));
             boolean isNew =
                     !content.contains(path.resolve(FolderMeta.FILE)) && !content.contains(path.resolve("topics.json"));
-            FolderOrigin origin =
-                    FolderOrigin.open(path, files, isNew, !stoppedCleanly && (!lock.isOfSameBoot() || mayBeSnapshot));
+            boolean mayBeSnapshot = !stoppedCleanly && (!lock.isOfSameBoot() || isLongUnchanged);
+            FolderOrigin origin = FolderOrigin.open(
+                    path, files, isNew, mayBeSnapshot && FolderOrigin.suspectsSnapshot(path, content));
             if (stoppedCleanly) {
                 files.delete(path.resolve(CLEAN_MARK));
                 lock.noteBoot();

@@ -176,6 +176,11 @@ final class FolderLock implements AutoCloseable {
         return sameBoot;
     }
 
+    /** Whether the operating system tells the starts of the machine apart. */
+    static boolean knowsBoots() {
+        return !bootId().isEmpty();
+    }
+
     /** Remembers that the machine runs now. */
     void noteBoot() {
         noteOwner(folder.resolve(FILE), lockFile, owner, bootId());

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +23,7 @@ public record FolderOrigin(long sinceMs, boolean mayLackWrites) {
     private static final Logger LOG = LoggerFactory.getLogger(FolderOrigin.class);
     private static final String FILE = "origin";
     private static final String MARK = "origin.mark";
+    private static final String SCHEMAS_LOG = "__schemas-0";
 
     /** A file that is replaced gets its name, and so its last change, right after its last write. */
     private static final long MAX_RENAME_MS = 1000;
@@ -31,6 +33,16 @@ public record FolderOrigin(long sinceMs, boolean mayLackWrites) {
     /** Whether the directory is older than a crash would explain. The snapshot of a running broker's volume keeps even the inodes. */
     static boolean isLongUnchanged(Path folder, FileSystem files) throws IOException {
         return System.currentTimeMillis() - files.lastModifiedMs(folder) > MAX_RESTART_MS;
+    }
+
+    /**
+     * Whether what looks like a crash is taken for a restore. The registry syncs each write, so a real crash loses no id. It is taken for a crash
+     * in a directory without schemas, and on macOS and Windows, where each crash looks like a power cut. A directory without an origin may be
+     * from backup.sh.
+     */
+    static boolean suspectsSnapshot(Path folder, List<Path> content) {
+        return !content.contains(folder.resolve(FILE))
+                || (content.contains(folder.resolve(SCHEMAS_LOG)) && FolderLock.knowsBoots());
     }
 
     /** Reads the origin, and stores a new one if the directory is new, is a copy, or may have lost its last writes. */
