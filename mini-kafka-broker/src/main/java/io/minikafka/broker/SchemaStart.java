@@ -130,6 +130,7 @@ final class SchemaStart implements Supplier<SchemaLookup> {
         final FormatsThread formats = new FormatsThread(formatsThread);
         final PartitionLeaders leaders = new PartitionLeaders(context.config.brokerId(), metadata);
         final Peers peers = cluster == null ? null : cluster.schemaPeers();
+        final SchemaTopic topic;
         final Schemas schemas;
         final SchemaLookup lookup;
 
@@ -143,7 +144,7 @@ final class SchemaStart implements Supplier<SchemaLookup> {
                     Map.of(),
                     List.of(),
                     Optional.of(TopicNames.SCHEMAS_ID));
-            SchemaTopic topic = new SchemaTopic(
+            topic = new SchemaTopic(
                     logs,
                     cluster != null,
                     () -> topics.createInternal(spec),
@@ -170,7 +171,25 @@ final class SchemaStart implements Supplier<SchemaLookup> {
             return leaders.isTopic(TopicNames.SCHEMAS, TopicNames.SCHEMAS_ID);
         }
 
+        /**
+         * This broker may not have heard yet that another one has created {@code __schemas}. A topic that validates would then refuse a record for
+         * good. So the question about a subject goes to the controller first, as an attempt to create it.
+         */
         private CompletableFuture<GetSchema.Result> ask(GetSchema.Request request) {
+            if (cluster == null || request.subject.isEmpty() || leaders.partitionCount(TopicNames.SCHEMAS) > 0) {
+                return askLeader(request);
+            }
+            return topic.creation()
+                    .get()
+                    .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    .thenCompose(created -> exists()
+                            ? askLeader(request)
+                            : CompletableFuture.failedFuture(BrokerException.ofElement(
+                                    ErrorCode.COORDINATOR_NOT_AVAILABLE,
+                                    "this broker has not got the metadata of __schemas yet")));
+        }
+
+        private CompletableFuture<GetSchema.Result> askLeader(GetSchema.Request request) {
             if (!exists()) {
                 return CompletableFuture.failedFuture(BrokerException.ofElement(
                         request.subject.isEmpty() ? ErrorCode.SCHEMA_NOT_FOUND : ErrorCode.SUBJECT_NOT_FOUND,

@@ -202,7 +202,7 @@ final class SchemaCheck implements RecordRules.Check {
         private CompletableFuture<Answer> ask(SchemaId id) {
             return registry.belongsTo(id, subject)
                     .thenCompose(belongs -> belongs && content
-                            ? registry.known(access, id).thenApply(schema -> new Answer(true, schema))
+                            ? registry.knownNow(access, id).thenApply(schema -> new Answer(true, schema))
                             : CompletableFuture.completedFuture(new Answer(belongs, Optional.empty())));
         }
     }

@@ -17,11 +17,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
-import java.util.function.UnaryOperator;
 
 /**
  * Finds the schemas that records name, in any broker of a cluster. It remembers a yes for a minute, and a no or a failure for a second.
- * It never creates {@code __schemas}.
+ * A write never gets a remembered no, because its schema may have been registered since.
  *
  * <p>Threads: any. A future is done at once if the answer is remembered. It fails with COORDINATOR_NOT_AVAILABLE if the registry
  * cannot be asked.
@@ -65,14 +64,15 @@ public final class SchemaLookup {
     public CompletableFuture<Boolean> belongsTo(SchemaId id, String subject) {
         Membership key = new Membership(id, subject);
         Answer<Boolean> last = memberships.get(key);
-        if (isValid(last, yes -> yes)) {
-            return last.value;
-        }
+        return isValid(last, yes -> yes) ? last.value.thenCompose(yes -> yes ? last.value : lookUp(key)) : lookUp(key);
+    }
+
+    private CompletableFuture<Boolean> lookUp(Membership key) {
         return remember(
                 memberships,
                 key,
-                yes -> subject.length(),
-                () -> ask(request(id, subject)).thenApply(got -> got.isPresent() && !got.get().found.deleted));
+                yes -> key.subject.length(),
+                () -> ask(request(key.id, key.subject)).thenApply(got -> got.isPresent() && !got.get().found.deleted));
     }
 
     /** Empty if the schema is unknown, or if the client may not read it with its references. */
@@ -80,20 +80,33 @@ public final class SchemaLookup {
         if (id.guid().isEmpty() && id.id() <= 0) { // such as a small number of eight bytes
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        UnaryOperator<Optional<KnownSchema>> visible = known -> known.filter(found -> found.isVisibleTo(access));
         Answer<Optional<KnownSchema>> last = schemas.get(id);
-        CompletableFuture<Optional<KnownSchema>> answer =
-                isValid(last, known -> visible.apply(known).isPresent())
-                        ? last.value
-                        : remember(
-                                schemas,
-                                id,
-                                known -> known.map(KnownSchema::textBytes).orElse(0L),
-                                () -> ask(request(id, "", SchemaOption.WITH_REFERENCES))
-                                        .thenCompose(got -> got.isEmpty()
-                                                ? CompletableFuture.completedFuture(Optional.empty())
-                                                : parse(access, got.get()).thenApply(Optional::of)));
-        return answer.thenApply(visible);
+        return isValid(last, known -> visible(access, known).isPresent())
+                ? last.value.thenApply(known -> visible(access, known))
+                : lookUp(access, id);
+    }
+
+    /** The same for a write. It asks the registry again before it says no. */
+    public CompletableFuture<Optional<KnownSchema>> knownNow(Access access, SchemaId id) {
+        return known(access, id)
+                .thenCompose(
+                        known -> known.isPresent() ? CompletableFuture.completedFuture(known) : lookUp(access, id));
+    }
+
+    private CompletableFuture<Optional<KnownSchema>> lookUp(Access access, SchemaId id) {
+        return remember(
+                        schemas,
+                        id,
+                        known -> known.map(KnownSchema::textBytes).orElse(0L),
+                        () -> ask(request(id, "", SchemaOption.WITH_REFERENCES))
+                                .thenCompose(got -> got.isEmpty()
+                                        ? CompletableFuture.completedFuture(Optional.empty())
+                                        : parse(access, got.get()).thenApply(Optional::of)))
+                .thenApply(known -> visible(access, known));
+    }
+
+    private static Optional<KnownSchema> visible(Access access, Optional<KnownSchema> known) {
+        return known.filter(found -> found.isVisibleTo(access));
     }
 
     /** Asks the registry in any case, and fails as {@code getSchema} does. */

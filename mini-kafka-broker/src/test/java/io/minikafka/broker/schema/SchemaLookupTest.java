@@ -49,11 +49,37 @@ final class SchemaLookupTest extends TestRegistry {
     }
 
     @Test
-    void aNoIsRememberedForASecondAndAYesForAMinute() {
+    void aNoThatIsInFlightDoesNotAnswerALaterQuestion() {
+        CompletableFuture<Void> network = new CompletableFuture<>();
+        SchemaLookup slow = new SchemaLookup(
+                request -> {
+                    CompletableFuture<GetSchema.Result> answer = ask(request);
+                    return network.thenCompose(arrived -> answer);
+                },
+                formats,
+                () -> nanos);
+        CompletableFuture<Boolean> before = slow.belongsTo(FIRST, "a");
+        register("a", "x");
+        CompletableFuture<Boolean> after = slow.belongsTo(FIRST, "a");
+
+        network.complete(null);
+
+        assertThat(List.of(now(before), now(after))).containsExactly(false, true);
+    }
+
+    @Test
+    void aSchemaThatWasUnknownAMomentAgoIsFoundForAWrite() {
+        assertThat(now(lookup.known(access, FIRST))).isEmpty();
+        register("a", "x");
+
+        assertThat(now(lookup.known(access, FIRST))).isEmpty();
+        assertThat(now(lookup.knownNow(access, FIRST))).isPresent();
+    }
+
+    @Test
+    void aMembershipAppliesAtOnceAndIsRememberedForAMinute() {
         assertThat(now(lookup.belongsTo(FIRST, "a"))).isFalse();
         register("a", "x");
-        assertThat(now(lookup.belongsTo(FIRST, "a"))).isFalse();
-        pass(1);
         assertThat(now(lookup.belongsTo(FIRST, "a"))).isTrue();
         assertThat(now(lookup.belongsTo(FIRST, "b"))).isFalse();
 

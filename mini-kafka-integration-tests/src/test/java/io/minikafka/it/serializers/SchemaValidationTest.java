@@ -3,6 +3,7 @@ package io.minikafka.it.serializers;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.management.ThreadMXBean;
@@ -324,6 +325,29 @@ final class SchemaValidationTest {
                                 .asInt())
                         .isEqualTo(19);
             }
+        }
+    }
+
+    @Test
+    void aLeaderThatHasNotHeardOfTheFirstRegistrationAsksForARetry() throws IOException {
+        try (TestCluster cluster =
+                new TestCluster(folder.resolve("behind"), 3, Map.of("offsets.topic.replication.factor", "1"))) {
+            cluster.start(1, 2, 3);
+            try (MiniKafkaAdmin client = new MiniKafkaAdmin(Map.of("bootstrap.servers", cluster.bootstrap()))) {
+                client.createTopic(new NewTopic("orders", 1, 1).withConfigs(Map.of(VALUES, "true")))
+                        .join();
+            }
+            Broker leader = cluster.broker(leaderOf(cluster, "orders", 0));
+            List<byte[]> values = List.of(WireFormat.write(1, ONE));
+            cluster.quorum().failAppends(entry -> entry.toString().contains("__schemas"));
+
+            assertThat(produce(leader, "orders", "", values).at("/0/error/code").asInt())
+                    .as("the controller has not confirmed that there are no schemas")
+                    .isEqualTo(19);
+
+            cluster.quorum().failAppends(entry -> false);
+            await().until(() ->
+                    produce(leader, "orders", "", values).at("/0/error/code").asInt() == 87);
         }
     }
 
