@@ -19,6 +19,7 @@ final class SchemaRecords {
     private static final String VERSION = "version";
     private static final String SETTINGS = "settings";
     private static final String LAST_ID = "lastId";
+    private static final String DELETED_ID = "deletedId";
 
     private SchemaRecords() {}
 
@@ -38,6 +39,12 @@ final class SchemaRecords {
 
     static StateRecord withoutSchema(int id) {
         return tombstone(key(SCHEMA).with("id", (long) id));
+    }
+
+    /** What remains of a schema that is deleted permanently. */
+    static StateRecord deletedId(StoredSchema stored) {
+        return record(
+                key(DELETED_ID).with("id", (long) stored.id()), out -> out.writeNumberField("hash", stored.hash()));
     }
 
     static StateRecord of(Version version) {
@@ -93,7 +100,9 @@ final class SchemaRecords {
                 state.put(
                         key.string("subject"), value.map(SubjectSettings::read).orElse(SubjectSettings.NONE));
             case LAST_ID -> value.map(SchemaRecords::ids).ifPresent(state::put);
-            default -> throw key.wrong("type", "schema, version, settings or lastId");
+            case DELETED_ID ->
+                value.ifPresent(in -> state.putDeleted(key.int32("id"), in.int64("hash", 0, Long.MAX_VALUE, 0)));
+            default -> throw key.wrong("type", "schema, version, settings, lastId or deletedId");
         }
     }
 

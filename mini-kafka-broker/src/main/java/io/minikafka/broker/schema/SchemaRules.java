@@ -163,6 +163,13 @@ final class SchemaRules {
         if (stored.isPresent() && !offered.isImportedAs(stored.get())) {
             throw notPermitted("id " + id + " means another schema");
         }
+        if (stored.isEmpty()
+                && !request.has(SchemaOption.FORCE)
+                && state.mayHaveMeantAnother(id, offered.stored().hash())) {
+            throw notPermitted("id " + id
+                    + " meant another schema until that was deleted permanently, so records that still have the id would be misread;"
+                    + " if there are none, import it with force (schemas import --force)");
+        }
         Optional<Version> known = request.version.isPresent()
                 ? state.version(subject, request.version.getAsInt())
                 : reads.live(subject).stream()

@@ -24,7 +24,11 @@ class SchemaState {
     /** What a version, and the settings of a subject, count for {@code schema.registry.max.bytes}. */
     static final int ENTRY_BYTES = 256;
 
+    /** They take about 7 MB, and do not count for {@code schema.registry.max.bytes}, since no delete frees them. */
+    static final int MAX_DELETED_IDS = 100_000;
+
     private final Map<Integer, StoredSchema> schemas = new HashMap<>();
+    private final Map<Integer, Long> deletedIds = new HashMap<>(); // with the hash of the schema that each has had
     private final NavigableMap<String, NavigableMap<Integer, Version>> subjects = new TreeMap<>();
     private final NavigableMap<String, SubjectSettings> settings = new TreeMap<>(); // the global ones under ""
     private final Index<Integer, Version> versionsById = new Index<>(Version.ORDER);
@@ -108,6 +112,19 @@ class SchemaState {
 
     void put(SchemaIds newIds) {
         ids = newIds.atLeast(ids.last());
+    }
+
+    void putDeleted(int id, long hash) {
+        deletedIds.put(id, hash);
+    }
+
+    int roomForDeletedIds() {
+        return Math.max(0, MAX_DELETED_IDS - deletedIds.size());
+    }
+
+    /** Whether records may have this free id, and mean another schema than the one with this {@linkplain StoredSchema#hash hash}. */
+    boolean mayHaveMeantAnother(int id, long hash) {
+        return deletedIds.containsKey(id) ? deletedIds.get(id) != hash : roomForDeletedIds() == 0 && id <= ids.last();
     }
 
     Optional<StoredSchema> schema(int id) {

@@ -21,6 +21,7 @@ import java.util.UUID;
  */
 record StoredSchema(
         int id, Schema schema, String guid, String fingerprint, String normalized, boolean declaredIndexes) {
+    private static final int HASH_DIGITS = 13;
 
     /** It has no id yet. */
     static StoredSchema of(Schema schema, ParsedSchema parsed, ParseMode mode) {
@@ -31,6 +32,11 @@ record StoredSchema(
                 parsed.fingerprint(false),
                 parsed.fingerprint(true),
                 schema.type == SchemaType.PROTOBUF && mode == ParseMode.RECORDS);
+    }
+
+    /** The beginning of the fingerprint. It is short, because it is kept after the schema is deleted. */
+    long hash() {
+        return Long.parseLong(fingerprint, 0, HASH_DIGITS, 16);
     }
 
     ParseMode mode() {

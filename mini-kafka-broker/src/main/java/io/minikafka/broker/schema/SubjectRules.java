@@ -32,11 +32,16 @@ record SubjectRules(SchemaState state, Access access, long maxBytes) {
                 records.add(permanent ? SchemaRecords.without(version) : SchemaRecords.of(version.asDeleted())));
         if (permanent) {
             Set<Version> gone = Set.copyOf(versions);
-            versions.stream()
+            List<Integer> freed = versions.stream()
                     .map(Version::id)
                     .distinct()
                     .filter(id -> state.withId(id).allMatch(gone::contains))
-                    .forEach(id -> records.add(SchemaRecords.withoutSchema(id)));
+                    .toList();
+            freed.forEach(id -> records.add(SchemaRecords.withoutSchema(id)));
+            freed.stream()
+                    .limit(state.roomForDeletedIds())
+                    .forEach(id ->
+                            records.add(SchemaRecords.deletedId(state.schema(id).orElseThrow())));
             if (request.version == SchemaVersion.ALL && state.settings().containsKey(subject)) {
                 records.add(SchemaRecords.of(subject, SubjectSettings.NONE));
             }

@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.coordinator.StateRecord;
 import io.minikafka.common.api.RegisterSchema;
+import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.schema.SchemaOption;
+import io.minikafka.common.schema.SchemaVersion;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,11 +26,13 @@ final class SchemaIdsTest extends TestRegistry {
         return given.get(given.size() - 1);
     }
 
-    private void importId(int id) {
+    private void importId(int id, SchemaOption... more) {
+        SchemaOption[] options = Arrays.copyOf(more, more.length + 1);
+        options[more.length] = SchemaOption.IMPORT;
         now(schemas.register(
                 access,
                 new RegisterSchema.Request(
-                        "i" + id, schema("i" + id), OptionalInt.of(id), OptionalInt.empty(), SchemaOption.IMPORT)));
+                        "i" + id, schema("i" + id), OptionalInt.of(id), OptionalInt.empty(), options)));
     }
 
     /** The log does not know that it has lost anything. */
@@ -102,6 +108,35 @@ final class SchemaIdsTest extends TestRegistry {
 
         importId(30_000_000);
         assertThat(registerNew()).isGreaterThan(30_000_000 + SchemaIds.GAP);
+    }
+
+    @Test
+    void anImportGivesAPermanentlyDeletedIdToAnotherSchemaOnlyByForce() {
+        register("a", "i1");
+        register("b", "other");
+        for (String subject : List.of("a", "b")) {
+            delete(subject, SchemaVersion.ALL);
+            delete(subject, SchemaVersion.ALL, SchemaOption.PERMANENT);
+        }
+        topic.failOver(topic.committed);
+
+        importId(1);
+        assertThat(refused(ErrorCode.SCHEMA_OPERATION_NOT_PERMITTED, () -> importId(2)))
+                .startsWith("id 2 meant another schema");
+        importId(2, SchemaOption.FORCE);
+    }
+
+    @Test
+    void anyFreeIdMayHaveBeenDeletedOnceTheTableOfDeletedIdsIsFull() {
+        SchemaState state = new SchemaState();
+        int last = SchemaState.MAX_DELETED_IDS + 1;
+        state.put(SchemaIds.NONE.atLeast(last));
+        assertThat(state.mayHaveMeantAnother(last, 7)).isFalse();
+
+        IntStream.range(1, last).forEach(id -> state.putDeleted(id, 7));
+
+        assertThat(IntStream.of(1, last, last + 1).filter(id -> state.mayHaveMeantAnother(id, 7)))
+                .containsExactly(last);
     }
 
     @Test

@@ -15,7 +15,9 @@ import io.minikafka.common.schema.SchemaMode;
 import io.minikafka.common.schema.SchemaOption;
 import io.minikafka.common.schema.SchemaVersion;
 import io.minikafka.common.schema.SubjectSettings;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -48,6 +50,12 @@ public final class SchemasImport implements Callable<Integer> {
 
     @Option(names = "--dry-run", description = "Shows what it would do, and changes nothing.")
     private boolean dryRun;
+
+    @Option(
+            names = "--force",
+            description =
+                    "Also gives ids that were deleted permanently here to other schemas. Records that still have such an id are misread.")
+    private boolean force;
 
     public SchemasImport(Streams streams) {
         this.streams = streams;
@@ -112,10 +120,8 @@ public final class SchemasImport implements Callable<Integer> {
                 session.get(registry.deleteSchemas(one.subject, one.version));
                 return;
             }
-            SchemaOption[] options =
-                    one.declaredIndexes ? new SchemaOption[0] : new SchemaOption[] {SchemaOption.OLD_INDEXES};
             SchemaVersion stored = session.call(new RegisterSchema.Request(
-                            one.subject, one.schema, OptionalInt.of(one.id), OptionalInt.of(one.version), options))
+                            one.subject, one.schema, OptionalInt.of(one.id), OptionalInt.of(one.version), options(one)))
                     .version;
             if (stored.id != one.id || stored.version != one.version) {
                 throw new CliException(ExitCode.FAILED, "the registry has this schema as " + stored, "");
@@ -132,6 +138,17 @@ public final class SchemasImport implements Callable<Integer> {
                     "what came before it is imported, and another import skips that",
                     e);
         }
+    }
+
+    private SchemaOption[] options(SchemaVersion one) {
+        List<SchemaOption> options = new ArrayList<>();
+        if (!one.declaredIndexes) {
+            options.add(SchemaOption.OLD_INDEXES);
+        }
+        if (force) {
+            options.add(SchemaOption.FORCE);
+        }
+        return options.toArray(SchemaOption[]::new);
     }
 
     private void report(ImportPlan plan, long skipped) {

@@ -8,7 +8,7 @@ import io.minikafka.common.schema.SchemaVersion;
 import java.io.IOException;
 import java.util.OptionalInt;
 
-/** {@code registerSchema}: adds a version to a subject, unless it has the schema. Options: NORMALIZE, IMPORT, OLD_INDEXES. The result has no text. */
+/** {@code registerSchema}: adds a version to a subject, unless it has the schema. Options: NORMALIZE, IMPORT, OLD_INDEXES, FORCE. The result has no text. */
 public final class RegisterSchema {
     private RegisterSchema() {}
 

@@ -18,7 +18,7 @@ public enum SchemaOption {
     SERIALIZED("serialized"),
     /** Deletes for good what is soft-deleted. */
     PERMANENT("permanent"),
-    /** Sets the mode IMPORT although there are live versions. */
+    /** Sets the mode IMPORT although there are live versions, or lets an import give a permanently deleted id to another schema. */
     FORCE("force"),
     /** Removes the level of compatibility, so that the global one or the default counts. */
     RESET_COMPATIBILITY("resetCompatibility"),

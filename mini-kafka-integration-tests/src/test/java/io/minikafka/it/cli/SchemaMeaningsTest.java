@@ -65,6 +65,20 @@ final class SchemaMeaningsTest extends CliTestBase {
     }
 
     @Test
+    void anImportOfAPermanentlyDeletedIdNeedsForce() {
+        String export = "{\"subject\":\"reused\",\"version\":1,\"id\":800,\"schema\":\"\\\"%s\\\"\"}\n";
+        ok(run(export.formatted("int"), Terminals.NONE, "schemas", "import", "-"));
+        ok(run("schemas", "delete", "reused", "--yes"));
+        ok(run("schemas", "delete", "reused", "--permanent", "--yes"));
+
+        Ran refused = run(export.formatted("long"), Terminals.NONE, "schemas", "import", "-");
+
+        assertThat(refused.status()).isNotZero();
+        assertThat(refused.err()).contains("id 800 meant another schema", "--force");
+        ok(run(export.formatted("long"), Terminals.NONE, "schemas", "import", "-", "--force"));
+    }
+
+    @Test
     void aSearchFailsAtARecordThatItCannotTest() {
         create("deep", 1);
         produce("deep", "[".repeat(200) + "\n{\"a\":1}\n");
