@@ -402,6 +402,7 @@ public final class LogManager {
      */
     public boolean checkpoint() {
         folders.deleteAgain();
+        ProducerSweep.run(openLogs(), context.producerBudget());
         boolean complete = flushes.flushChanged(openLogs()); // without the lock: a truncation does not wait for that
         return storeNow() && complete;
     }

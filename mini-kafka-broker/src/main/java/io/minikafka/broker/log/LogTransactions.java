@@ -72,6 +72,14 @@ public final class LogTransactions {
         return producers;
     }
 
+    /** See {@link ProducerStates#makeRoom}. */
+    void makeRoom(long silenceMs, int kept) {
+        writer.inProducers(states -> {
+            states.makeRoom(silenceMs, kept, ageClock.millis());
+            return null;
+        });
+    }
+
     public void requireKnown() {
         writer.view().open().requireKnown(partition);
     }

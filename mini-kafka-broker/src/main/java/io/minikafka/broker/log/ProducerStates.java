@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -22,7 +23,8 @@ import java.util.function.Predicate;
  * The last batches of each idempotent producer that writes to a log, so that a retry is not written twice, and its open
  * transaction. An unknown producer may begin with any sequence, as in Kafka since KIP-360. A producer is removed if it has not
  * written for {@code producer.id.expiration.ms}, or if there are too many, in this log or in all, and it is the one that has not
- * written for the longest time. One with an open transaction is never removed. Rather than remove one that may still retry, a leader refuses a new one.
+ * written for the longest time. One with an open transaction is never removed. Rather than remove one that may still retry, a
+ * leader refuses a new one, and a follower exceeds the budget by up to a quarter.
  *
  * <p>While a start still reads older batches from the log, new ones are added, and idempotent producers are refused;
  * see {@link #isComplete}.
@@ -30,10 +32,11 @@ import java.util.function.Predicate;
  * <p>Threads: the holder of the log's append lock, or the one thread that opens the log.
  */
 final class ProducerStates {
+    /** A log remembers more only while they may all still retry. */
     private static final int MAX_PRODUCERS = 10_000;
 
     /** A log may remember so many even if those of all logs fill the heap. */
-    private static final int FEW_PRODUCERS = 10;
+    static final int FEW_PRODUCERS = 10;
 
     /** The default of {@code delivery.timeout.ms}: for this long, a producer may send its last batch again. */
     static final long RETRY_MS = 120_000;
@@ -54,9 +57,9 @@ final class ProducerStates {
     private int counted; // in the budget
     private boolean closed;
 
-    /** Not for long: does not count its producers. */
+    /** Not for long: has a budget of its own. */
     ProducerStates(TopicPartition partition, long expirationMs) {
-        this(partition, expirationMs, new Budget(Integer.MAX_VALUE));
+        this(partition, expirationMs, newBudget());
     }
 
     /** @param budget limits the producers of all logs; {@link #close} gives back what these take */
@@ -69,7 +72,7 @@ final class ProducerStates {
 
     /**
      * Budget: the producers that all logs together remember. Clients choose their producer ids, so one client could fill the heap with
-     * them. While it is full, each log that has more than a few producers forgets old ones.
+     * them. While it is full, each log that has more than a few producers forgets old ones. See {@link ProducerSweep}.
      */
     static Budget newBudget() {
         return new Budget(HeapBudgets.PRODUCERS.bytes() / BYTES_PER_PRODUCER);
@@ -111,21 +114,20 @@ final class ProducerStates {
         if (refused != null) {
             refused.requireInOrder(first, nowMs);
         }
-        if (isFull(states.size() + 1)
-                && eldestRemovable()
-                        .filter(state -> state.isIdleFor(RETRY_MS, nowMs))
-                        .isEmpty()) {
+        if (states.size() >= FEW_PRODUCERS && budget.isFull() && !hasSilent(nowMs)) {
             refused = refused == null ? new RefusedProducers(partition) : refused;
             throw refused.refuse(first, states.size(), nowMs);
         }
     }
 
-    private boolean isFull(int producers) {
-        return producers > MAX_PRODUCERS || (producers > FEW_PRODUCERS && budget.isFull());
-    }
-
-    private Optional<ProducerState> eldestRemovable() {
-        return states.values().stream().filter(state -> !state.isOpen()).findFirst();
+    /** Whether the producer that would be removed next cannot retry any more. */
+    private boolean hasSilent(long nowMs) {
+        for (ProducerState state : states.values()) {
+            if (!state.isOpen()) {
+                return state.isIdleFor(RETRY_MS, nowMs);
+            }
+        }
+        return false;
     }
 
     private Optional<ProducerState> known(long producerId, long nowMs) {
@@ -194,7 +196,7 @@ final class ProducerStates {
     }
 
     private void ended(long producerId, short epoch, int coordinatorEpoch, long nowMs) {
-        ProducerState state = writing(producerId);
+        ProducerState state = writing(producerId, nowMs);
         state.continueIn(epoch, nowMs);
         state.ended(coordinatorEpoch, ++markers);
     }
@@ -240,7 +242,7 @@ final class ProducerStates {
 
     /** Adds an appended batch. It must come after the known ones. */
     void appended(BatchMetadata batch, boolean transactional) {
-        ProducerState state = writing(batch.producerId());
+        ProducerState state = writing(batch.producerId(), batch.appendedMs());
         state.appended(batch);
         if (transactional && !state.isOpen()) {
             began(state, batch.lastOffset() - batch.offsetDelta());
@@ -273,7 +275,7 @@ final class ProducerStates {
     }
 
     /** The state of a producer that writes now. */
-    private ProducerState writing(long producerId) {
+    private ProducerState writing(long producerId, long nowMs) {
         ProducerState state = states.remove(producerId);
         boolean isNew = state == null;
         if (isNew) {
@@ -281,12 +283,20 @@ final class ProducerStates {
         }
         states.put(producerId, state);
         if (isNew) {
-            if (isFull(states.size())) {
+            if (mustRemoveOne(nowMs)) {
                 removeEldest();
             }
             count(states.size());
         }
         return state;
+    }
+
+    private boolean mustRemoveOne(long nowMs) {
+        if (states.size() <= FEW_PRODUCERS) {
+            return false;
+        }
+        return budget.used() >= budget.limit() + budget.limit() / 4
+                || ((states.size() > MAX_PRODUCERS || budget.isFull()) && hasSilent(nowMs));
     }
 
     private void count(int producers) {
@@ -313,17 +323,24 @@ final class ProducerStates {
         }
     }
 
-    /** Removes expired producers from the front of the table. Others are removed when they write again. While the budget is full, it also removes those that cannot retry any more, so that other logs get room. */
+    /** Removes expired producers from the front of the table. Others are removed when they write again. */
     void forgetExpired(long nowMs) {
-        boolean isShort = budget.isFull();
+        forgetSilent(expirationMs, nowMs, () -> true);
+    }
+
+    /** While {@link ProducerSweep} needs room, removes producers that have been silent for so long, down to {@code kept}. */
+    void makeRoom(long silenceMs, int kept, long nowMs) {
+        forgetSilent(silenceMs, nowMs, () -> states.size() > kept && ProducerSweep.isNeeded(budget));
+    }
+
+    private void forgetSilent(long silenceMs, long nowMs, BooleanSupplier isWanted) {
         Iterator<ProducerState> eldest = states.values().iterator();
-        while (eldest.hasNext()) {
+        while (eldest.hasNext() && isWanted.getAsBoolean()) {
             ProducerState state = eldest.next();
-            if (state.isIdleFor(
-                    isShort && states.size() > FEW_PRODUCERS ? Math.min(RETRY_MS, expirationMs) : expirationMs,
-                    nowMs)) {
+            if (state.isIdleFor(silenceMs, nowMs)) {
                 eldest.remove();
                 forgotten(state);
+                count(states.size());
             } else if (!state.isOpen()) {
                 break;
             }
@@ -343,7 +360,7 @@ final class ProducerStates {
     /** Adds what a snapshot has of a producer. */
     void restored(ProducerSnapshot.Row row) {
         BatchMetadata batch = row.batch();
-        ProducerState state = writing(batch.producerId());
+        ProducerState state = writing(batch.producerId(), batch.appendedMs());
         if (row.hasBatch()) {
             state.appended(batch);
         } else {

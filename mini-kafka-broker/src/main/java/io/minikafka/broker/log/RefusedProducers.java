@@ -20,6 +20,8 @@ final class RefusedProducers {
 
     private final TopicPartition partition;
     private final Map<Long, First> firsts = new LinkedHashMap<>(); // by producer id
+    private long incompleteUntilMs =
+            Long.MIN_VALUE; // until then, a producer that is not in the table may have been refused
 
     RefusedProducers(TopicPartition partition) {
         this.partition = partition;
@@ -29,7 +31,8 @@ final class RefusedProducers {
     BrokerException refuse(RecordBatch batch, int known, long nowMs) {
         firsts.put(batch.producerId(), new First(batch.producerEpoch(), batch.baseSequence(), nowMs));
         if (firsts.size() > MAX_PRODUCERS) {
-            firsts.remove(firsts.keySet().iterator().next());
+            First removed = firsts.remove(firsts.keySet().iterator().next());
+            incompleteUntilMs = removed.refusedMs + ProducerStates.RETRY_MS;
         }
         return refusal(
                 batch,
@@ -40,6 +43,10 @@ final class RefusedProducers {
     /** Refuses a batch that comes behind a refused one. */
     void requireInOrder(RecordBatch batch, long nowMs) {
         First first = firsts.get(batch.producerId());
+        if (first == null && batch.baseSequence() != 0 && nowMs < incompleteUntilMs) {
+            throw refusal(
+                    batch, "there was no room for many producers, and an earlier batch of it may be among theirs");
+        }
         if (first != null
                 && first.epoch == batch.producerEpoch()
                 && first.sequence != batch.baseSequence()

@@ -25,6 +25,10 @@ public final class Budget {
         return used.addAndGet(amount);
     }
 
+    public long used() {
+        return used.get();
+    }
+
     public boolean isFull() {
         return used.get() >= limit;
     }

@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.clock.BrokerClock;
+import io.minikafka.broker.clock.TestClock;
 import io.minikafka.broker.disk.FaultyDisk;
+import io.minikafka.broker.overload.Budget;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
@@ -66,6 +68,48 @@ final class LogManagerTest {
         assertThat(Files.readString(data.resolve("recovery-point-offset-checkpoint")))
                 .isEqualTo("0\n2\nmy-events 12 0\norders 0 2\n");
         assertThat(logs.onDisk()).containsExactly(EVENTS, ORDERS);
+    }
+
+    /** A test suite leaves its topics behind, with all their producers. */
+    @Test
+    void aCheckpointTakesTheRoomForNewProducersFromThoseThatHaveBeenSilentForTheLongestTime() {
+        TestClock clock = TestClock.standing();
+        LogContext usual = new LogContext(disk, clock, storageTasks::add);
+        logs = LogManager.open(
+                folder,
+                new LogContext(
+                        disk,
+                        clock,
+                        clock,
+                        usual.storage(),
+                        usual.producerIdExpiration(),
+                        usual.flush(),
+                        usual.afterRollFlush(),
+                        usual.stats(),
+                        usual.gaps(),
+                        new Budget(100)));
+        PartitionLog oldest = logs.openLog(ORDERS, SPEC);
+        PartitionLog older = logs.openLog(EVENTS, SPEC);
+        write(oldest, 50);
+        logs.checkpoint();
+        clock.advanceMs(3_600_000);
+        write(older, 25);
+        logs.checkpoint();
+        clock.advanceMs(600_000);
+        PartitionLog fresh = logs.openLog(new TopicPartition("fresh", 0), SPEC);
+
+        write(fresh, 25);
+        logs.checkpoint();
+
+        assertThat(oldest.transactions().producers()).hasSize(25);
+        assertThat(older.transactions().producers()).hasSize(25);
+        write(logs.openLog(new TopicPartition("fresh", 1), SPEC), 25); // none is refused
+    }
+
+    private static void write(PartitionLog log, int producers) {
+        for (int id = 0; id < producers; id++) {
+            log.append(batch(id, (short) 0, 0, 1, "a"), 0);
+        }
     }
 
     @Test

@@ -179,12 +179,11 @@ final class ProducerSequenceTest {
         ProducerStates states = new ProducerStates(TestLog.PARTITION, Long.MAX_VALUE);
         states.appended(RecordBatch.at(Batches.transactional(30_000, 0, 0, "open transactions stay"), 0), 0);
         for (int id = 0; id < 20_000; id++) {
-            states.appended(RecordBatch.at(batch(id, EPOCH, 0, 1, "a"), 0), 0);
+            states.appended(RecordBatch.at(batch(id, EPOCH, 0, 1, "a"), 0), id * 1000L);
         }
 
         assertThat(states.size()).isEqualTo(10_000);
-        assertThat(states.check(batch(0, EPOCH, 0, 1, "a"), List.of(), ProducerStates.RETRY_MS))
-                .isEmpty();
+        assertThat(states.check(batch(0, EPOCH, 0, 1, "a"), List.of(), 0)).isEmpty();
         assertThat(states.check(batch(19_999, EPOCH, 0, 1, "a"), List.of(), 0)).isPresent();
         assertThat(states.epochOf(30_000)).isZero();
     }
@@ -216,16 +215,36 @@ final class ProducerSequenceTest {
     }
 
     @Test
-    void producersThatCannotRetryAnyMoreMakeRoomForThoseOfOtherLogs() {
-        Budget room = new Budget(100);
-        ProducerStates idle = with(100, room);
+    void noBatchOvertakesARefusedOneHoweverManyProducersWait() {
+        ProducerStates states = with(20, new Budget(20));
+        long later = ProducerStates.RETRY_MS;
+        for (int id = 100; id < 200; id++) {
+            ByteBuffer first = batch(id, EPOCH, 0, 1, "a");
+            assertThatThrownBy(() -> states.check(first, List.of(), later - 1)).hasMessageContaining("more heap");
+        }
 
-        idle.forgetExpired(ProducerStates.RETRY_MS - 1);
-        assertThat(room.isFull()).isTrue();
-        idle.forgetExpired(ProducerStates.RETRY_MS);
+        assertThatThrownBy(() -> states.check(batch(100, EPOCH, 1, 1, "b"), List.of(), later))
+                .hasMessageContaining("an earlier batch");
+        assertThat(states.check(batch(100, EPOCH, 0, 1, "a"), List.of(), later)).isEmpty();
+    }
 
-        assertThat(idle.size()).isEqualTo(10);
-        assertThat(room.isFull()).isFalse();
+    /** Serverless functions start a producer for each call. */
+    @Test
+    void onePartitionMayUseTheWholeBudgetForProducersThatMayStillRetry() {
+        ProducerStates states = with(20_000, new Budget(30_000));
+
+        assertThat(states.check(batch(99_999, EPOCH, 0, 1, "a"), List.of(), 0)).isEmpty();
+        assertThat(states.check(batch(0, EPOCH, 0, 1, "a"), List.of(), 0))
+                .as("a retry")
+                .isPresent();
+    }
+
+    /** Its leader may have more room, and it may be the next leader. */
+    @Test
+    void aFollowerWithAFullBudgetStillRecognizesRetries() {
+        ProducerStates follower = with(120, new Budget(100));
+
+        assertThat(follower.check(batch(0, EPOCH, 0, 1, "a"), List.of(), 0)).isPresent();
     }
 
     /** Whoever writes to many partitions under many producer ids would fill the heap otherwise. */
@@ -242,7 +261,7 @@ final class ProducerSequenceTest {
         }
         first.appended(RecordBatch.at(batch(199, EPOCH, 1, 1, "b"), 0), 0);
 
-        assertThat(first.size()).isEqualTo(100);
+        assertThat(first.size()).isEqualTo(125);
         assertThat(second.size()).isEqualTo(10);
         first.close();
         assertThat(room.isFull()).isFalse();
