@@ -85,6 +85,7 @@ public interface Consumer<K, V> extends AutoCloseable {
      */
     void seek(TopicPartition partition, long offset);
 
+    /** The same. With a leader epoch, the consumer notices if the cluster has lost records before the offset. */
     void seek(TopicPartition partition, OffsetAndMetadata offset);
 
     /** Moves to the first record when the next position is needed. An empty collection stands for all partitions. */

@@ -69,7 +69,7 @@ final class FetchCollector<K, V> {
         } else if (state.firstRecords() != null) {
             return; // a fetch ahead of buffered records: it is repeated after they are used up
         } else if (answer.diverging.isPresent()) {
-            positions.diverged(state, answer.diverging.get().endOffset);
+            positions.diverged(state, answer.diverging.get());
         } else if (Fetcher.isTopicReplaced(answer.error.get().code)) {
             positions.topicReplaced(state, answer.error.get());
         } else if (answer.error.get().code == ErrorCode.OFFSET_OUT_OF_RANGE) {
@@ -193,7 +193,7 @@ final class FetchCollector<K, V> {
             state.dropRecords(); // the next poll fetches it again, because the transfer may have damaged it
             return e;
         } catch (Error e) {
-            state.seek(state.position()); // fetched again
+            state.rewind(state.position());
             throw e;
         }
     }
@@ -202,7 +202,7 @@ final class FetchCollector<K, V> {
     void undo(ConsumerRecords<K, V> records) {
         for (TopicPartition partition : records.partitions()) {
             long first = records.records(partition).get(0).offset();
-            partitions.find(partition).ifPresent(state -> state.seek(first));
+            partitions.find(partition).ifPresent(state -> state.rewind(first));
         }
         forget(List.copyOf(records.partitions()));
         partitions.fetchesDue = true;

@@ -235,7 +235,7 @@ public final class MiniKafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public void seek(TopicPartition partition, OffsetAndMetadata offset) {
-        inside(() -> seeker.seek(partition, offset.offset()));
+        inside(() -> seeker.seek(partition, offset));
     }
 
     @Override

@@ -28,7 +28,7 @@ final class PartitionState {
     private final TopicPartition partition;
     private final Deque<CompletedFetch> buffered = new ArrayDeque<>();
     private final NavigableMap<Long, Integer> epochs = new TreeMap<>(); // of what was fetched, by their first offset
-    private boolean isAtCommit; // nothing was fetched since the position was set to the committed offset
+    private boolean isEpochGiven; // nothing was fetched since the position was set together with an epoch
     private long position = UNKNOWN;
     private int lastEpoch = -1; // of the last batch that was fetched; -1 if the position is not after it
     private Need need = Need.COMMITTED_OFFSET;
@@ -113,20 +113,37 @@ final class PartitionState {
         need = Need.NOTHING;
     }
 
-    /** Moves to the committed offset. The next fetch asks whether the log still has the record before it. */
-    void seekToCommitted(OffsetAndMetadata offset) {
+    /** The same. If the offset has a leader epoch, the next fetch asks whether the log still has the record before it. */
+    void seek(OffsetAndMetadata offset) {
         seek(offset.offset());
-        committed = offset;
-        isAtCommit = true;
         offset.leaderEpoch().ifPresent(epoch -> {
+            isEpochGiven = true;
             lastEpoch = epoch;
             epochs.put(offset.offset() - 1, epoch);
         });
     }
 
-    /** Whether {@link #lastEpoch} comes from a commit, and not from a batch. */
-    boolean isAtCommit() {
-        return isAtCommit;
+    /** Goes back to fetch records again. Unlike {@link #seek}, it keeps the leader epochs of the records before. */
+    void rewind(long offset) {
+        position = offset;
+        need = Need.NOTHING;
+        dropRecords();
+        lookup = null;
+        failure = null;
+    }
+
+    /** Whether {@link #lastEpoch} came with the position, and not from a batch. */
+    boolean isEpochGiven() {
+        return isEpochGiven;
+    }
+
+    /** Where the records begin that were read with a later leader epoch than {@code epoch}; the position if there are none. */
+    long endOfEpoch(int epoch) {
+        return epochs.headMap(position).entrySet().stream()
+                .filter(first -> first.getValue() > epoch && !isEpochGiven)
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse(position);
     }
 
     /** The position, as it is committed. */
@@ -170,7 +187,7 @@ final class PartitionState {
     void add(CompletedFetch records) {
         buffered.add(records);
         lastEpoch = records.lastEpoch();
-        isAtCommit = false;
+        isEpochGiven = false;
         records.epochs().forEach((offset, epoch) -> {
             Map.Entry<Long, Integer> before = epochs.floorEntry(offset);
             if (before == null || !before.getValue().equals(epoch)) {
@@ -229,14 +246,14 @@ final class PartitionState {
         buffered.forEach(CompletedFetch::close);
         buffered.clear();
         epochs.tailMap(position, true).clear();
-        lastEpoch = -1;
+        lastEpoch = epochBefore(position).orElse(-1);
         awaited = null;
     }
 
     private void startOver() {
-        dropRecords();
         epochs.clear();
-        isAtCommit = false;
+        dropRecords();
+        isEpochGiven = false;
         lookup = null;
         failure = null;
     }

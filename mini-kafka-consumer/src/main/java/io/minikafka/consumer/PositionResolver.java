@@ -2,6 +2,7 @@ package io.minikafka.consumer;
 
 import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.Fetch;
 import io.minikafka.common.api.ListOffsets;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -132,18 +133,19 @@ final class PositionResolver {
         }
     }
 
-    /** Records before the position are lost: the log was written anew from {@code endOffset} on. */
-    void diverged(PartitionState state, long endOffset) {
-        long to = Math.min(endOffset, state.position());
-        if (state.isAtCommit() && to == state.position()) {
-            state.seek(to); // whoever has committed it may have named a later epoch, in which nothing was written
+    /** Records before the position are lost: the log was written anew, from the end of the common epoch on or earlier. */
+    void diverged(PartitionState state, Fetch.Diverging common) {
+        long to = Math.min(common.endOffset, state.endOfEpoch(common.epoch));
+        OffsetAndMetadata next = new OffsetAndMetadata(to, Optional.of(common.epoch), "");
+        if (state.isEpochGiven() && to == state.position()) {
+            state.seek(next); // whoever has given it may have named a later epoch, in which nothing was written
         } else if (resetTo.isPresent()) {
             LOG.warn(
                     "{} has lost records that were read: reading goes on at offset {} instead of {}",
                     state.partition(),
                     to,
                     state.position());
-            state.seek(to);
+            state.seek(next);
         } else {
             fail(state, new LogTruncationException(state.partition(), state.position(), to));
         }
@@ -168,8 +170,9 @@ final class PositionResolver {
                 (state, answer) -> {
                     state.setTopicId(answer.topicId);
                     if (answer.offset >= 0) {
-                        state.seekToCommitted(
-                                new OffsetAndMetadata(answer.offset, Optional.of(answer.leaderEpoch), answer.metadata));
+                        state.committed =
+                                new OffsetAndMetadata(answer.offset, Optional.of(answer.leaderEpoch), answer.metadata);
+                        state.seek(state.committed);
                     } else {
                         resetByPolicy(state, new ArrayList<>());
                     }
@@ -184,7 +187,7 @@ final class PositionResolver {
             if (found.error.isPresent()) {
                 topicReplaced(answered, found.error.get());
             } else if (found.offset >= 0) {
-                answered.seek(found.offset);
+                answered.seek(new OffsetAndMetadata(found.offset, Optional.of(found.lastEpoch), ""));
                 answered.setTopicId(found.topicId);
             } else {
                 fail(

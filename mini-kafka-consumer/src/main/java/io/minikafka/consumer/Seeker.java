@@ -1,5 +1,6 @@
 package io.minikafka.consumer;
 
+import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.TopicPartition;
 import java.time.Duration;
 import java.util.Collection;
@@ -21,7 +22,7 @@ final class Seeker {
         this.waits = waits;
     }
 
-    void seek(TopicPartition partition, long offset) {
+    void seek(TopicPartition partition, OffsetAndMetadata offset) {
         partitions.get(partition).seek(offset);
         moved(List.of(partition));
     }

@@ -4,9 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.minikafka.common.record.Compression;
+import io.minikafka.common.record.RecordBatchBuilder;
+import io.minikafka.common.record.TimestampType;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Records that a consumer has read are lost, because a replica without them became the leader. */
@@ -40,6 +46,62 @@ final class LostRecordsTest extends ConsumerTestBase {
         next.assign(List.of(partition(0)));
 
         assertThat(pollValues(next, 5)).isEqualTo(numbers(5, 10));
+    }
+
+    @Test
+    void aConsumerThatHasBegunAtTheEndGoesBackToo() {
+        broker.topic("orders", 1);
+        broker.appendNumbers("orders", 0, 0, 5);
+        broker.appendNumbers("orders", 0, 5, 10);
+        MiniKafkaConsumer<String, String> consumer = consumer();
+        consumer.assign(List.of(partition(0)));
+        consumer.seekToEnd(List.of());
+        assertThat(consumer.position(partition(0))).isEqualTo(10);
+
+        broker.divergeAt(5);
+
+        assertThat(pollValues(consumer, 5)).isEqualTo(numbers(5, 10));
+    }
+
+    @Test
+    void anOffsetThatTheApplicationHasStoredWithItsEpochIsChecked() {
+        MiniKafkaConsumer<String, String> consumer = readTen();
+
+        consumer.seek(partition(0), new io.minikafka.common.OffsetAndMetadata(10, Optional.of(0), ""));
+        broker.divergeAt(5);
+
+        assertThat(pollValues(consumer, 5)).isEqualTo(numbers(5, 10));
+    }
+
+    private static PartitionState afterEpochs(int... epochs) {
+        PartitionState state = new PartitionState(partition(0));
+        state.seek(0);
+        for (int offset = 0; offset < epochs.length; offset++) {
+            RecordBatchBuilder batch = new RecordBatchBuilder(new byte[100], Compression.NONE);
+            batch.append(0, null, new byte[1], List.of());
+            ByteBuf bytes = Unpooled.wrappedBuffer(batch.build(offset, epochs[offset], TimestampType.CREATE_TIME));
+            state.add(new CompletedFetch(partition(0), bytes, offset, List.of(), true));
+        }
+        state.rewind(epochs.length);
+        return state;
+    }
+
+    @Test
+    void recordsThatAreFetchedAgainAreStillChecked() {
+        PartitionState state = afterEpochs(1, 1, 2, 2);
+
+        state.rewind(2);
+
+        assertThat(state.lastEpoch()).isEqualTo(1);
+    }
+
+    /** The new leader may have more records of the common epoch, at offsets where the consumer has read others. */
+    @Test
+    void theLogsDifferFromTheFirstRecordOfAnEpochThatTheLeaderLacks() {
+        PartitionState state = afterEpochs(1, 1, 2, 2);
+
+        assertThat(state.endOfEpoch(1)).isEqualTo(2);
+        assertThat(state.endOfEpoch(2)).isEqualTo(4);
     }
 
     @Test

@@ -290,7 +290,8 @@ final class ScriptedBroker implements AutoCloseable {
         if (asked.timestamp < 0) {
             boolean earliest = asked.timestamp == ListOffsets.EARLIEST;
             long offset = earliest ? log.startOffset() : log.endOffset();
-            return new ListOffsets.Found(asked.partition, id, offset, -1, Optional.empty());
+            return new ListOffsets.Found(
+                    asked.partition, id, offset, -1, offset > log.startOffset() ? 0 : -1, Optional.empty());
         }
         long offset = log.offsetFor(asked.timestamp);
         return new ListOffsets.Found(asked.partition, id, offset, offset < 0 ? -1 : 1000 + offset, Optional.empty());

@@ -71,8 +71,9 @@ final class ListOffsetsHandler implements Handler<ListOffsets.Request, ListOffse
     }
 
     private static ListOffsets.Found found(Partition partition, long offset, long timestamp) {
+        int lastEpoch = offset > partition.logStartOffset() ? partition.leaderEpochAt(offset - 1) : -1;
         return new ListOffsets.Found(
-                partition.id(), Optional.of(partition.topicId()), offset, timestamp, Optional.empty());
+                partition.id(), Optional.of(partition.topicId()), offset, timestamp, lastEpoch, Optional.empty());
     }
 
     private static ListOffsets.Found failed(ListOffsets.Partition asked, BrokerException e) {

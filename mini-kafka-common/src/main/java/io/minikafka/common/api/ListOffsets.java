@@ -100,6 +100,9 @@ public final class ListOffsets {
 
         public final long offset;
         public final long timestamp;
+        /** The leader epoch of the record before the offset; -1 if there is none, or if the broker does not tell it. */
+        public final int lastEpoch;
+
         public final Optional<RpcError> error;
 
         public Found(
@@ -108,6 +111,17 @@ public final class ListOffsets {
                 long offset,
                 long timestamp,
                 Optional<RpcError> error) {
+            this(partition, topicId, offset, timestamp, -1, error);
+        }
+
+        public Found(
+                TopicPartition partition,
+                Optional<String> topicId,
+                long offset,
+                long timestamp,
+                int lastEpoch,
+                Optional<RpcError> error) {
+            this.lastEpoch = lastEpoch;
             this.partition = partition;
             this.topicId = topicId;
             this.offset = offset;
@@ -121,6 +135,7 @@ public final class ListOffsets {
                     Lists.readTopicId(in),
                     in.int64("offset", -1, Long.MAX_VALUE, -1),
                     in.int64("timestamp", -1, Long.MAX_VALUE, -1),
+                    in.int32("lastEpoch", -1, Integer.MAX_VALUE, -1),
                     RpcError.readFrom(in));
         }
 
@@ -130,6 +145,9 @@ public final class ListOffsets {
             Lists.writeTopicId(out, topicId);
             out.writeNumberField("offset", offset);
             out.writeNumberField("timestamp", timestamp);
+            if (lastEpoch >= 0) {
+                out.writeNumberField("lastEpoch", lastEpoch);
+            }
             RpcError.writeInto(out, error);
         }
     }
