@@ -116,10 +116,11 @@ final class DataFolderTest {
     void aNewerFormatIsRefusedWithBothVersions() throws IOException {
         open(1).close();
         Path meta = path.resolve("meta.json");
-        Files.writeString(meta, Files.readString(meta).replace("\"formatVersion\" : 1", "\"formatVersion\" : 4"));
+        Files.writeString(meta, Files.readString(meta).replace("\"formatVersion\" : 1", "\"formatVersion\" : 99"));
 
         assertThatThrownBy(() -> open(1))
-                .hasMessage("data folder " + path + " has format version 4, this version of Mini Kafka knows up to 3");
+                .hasMessage("data folder " + path + " has format version 99, this version of Mini Kafka knows up to "
+                        + FolderFeature.newestFormat());
     }
 
     @Test
