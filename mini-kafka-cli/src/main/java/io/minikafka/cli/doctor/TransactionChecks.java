@@ -3,6 +3,7 @@ package io.minikafka.cli.doctor;
 import io.minikafka.admin.ConfigEntry;
 import io.minikafka.admin.LogDirDescription;
 import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.mirror.MirroredTopics;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.DescribeProducers;
@@ -122,9 +123,11 @@ final class TransactionChecks {
                 .collect(Collectors.joining(", "));
     }
 
-    /** What the partitions know of their producers. Of the internal topics, only one has transactions. */
+    /** What the partitions know of their producers. Of the internal topics, only one has transactions. Those of a mirrored topic are the source's. */
     private List<DescribeProducers.Partition> partitions(Collection<TopicPartition> ids) {
+        Set<String> mirrored = MirroredTopics.of(session).keySet();
         List<TopicPartition> own = ids.stream()
+                .filter(id -> !mirrored.contains(id.topic()))
                 .filter(id -> !id.topic().startsWith("__") || id.topic().equals(OFFSETS))
                 .toList();
         return session.call(new DescribeProducers.Request(own)).partitions;

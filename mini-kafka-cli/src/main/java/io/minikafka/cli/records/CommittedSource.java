@@ -3,6 +3,7 @@ package io.minikafka.cli.records;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.mirror.MirroredTopics;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
@@ -80,7 +81,7 @@ final class CommittedSource implements Source {
         try (Session session = new Session(common)) {
             List<Held> held = held(session.call(new DescribeProducers.Request(partitions)));
             if (!held.isEmpty()) {
-                say(held, session.call(new ListTransactions.Request(0)).transactions);
+                say(held, session.call(new ListTransactions.Request(0)).transactions, MirroredTopics.of(session));
                 isSaid = true;
             }
         } catch (CliException e) {
@@ -100,19 +101,24 @@ final class CommittedSource implements Source {
         return held;
     }
 
-    private void say(List<Held> held, List<ListTransactions.Transaction> open) {
+    private void say(List<Held> held, List<ListTransactions.Transaction> open, Map<String, String> mirrorsByTopic) {
         Held first = held.get(0);
         String others = held.size() == 1
                 ? ""
                 : ", and " + Amount.count(held.size() - 1, "more partition") + " for this or another one";
-        String whose = open.stream()
-                .filter(one -> one.producerId == first.producerId())
-                .findFirst()
-                .map(one -> one.transactionalId + others + "; mini-kafka transactions describe " + one.transactionalId
-                        + " shows it, mini-kafka transactions abort " + one.transactionalId + " ends it")
-                .orElseGet(() -> "producer " + first.producerId() + others + "; mini-kafka transactions producers "
-                        + first.partition() + " shows it, mini-kafka transactions abort --producer-id "
-                        + first.producerId() + " " + first.partition() + " ends it");
+        String mirror = mirrorsByTopic.get(first.partition().topic());
+        String whose = mirror != null
+                ? "producer " + first.producerId() + others + "; it is open at the source of mirror " + mirror
+                : open.stream()
+                        .filter(one -> one.producerId == first.producerId())
+                        .findFirst()
+                        .map(one -> one.transactionalId + others + "; mini-kafka transactions describe "
+                                + one.transactionalId + " shows it, mini-kafka transactions abort "
+                                + one.transactionalId + " ends it")
+                        .orElseGet(
+                                () -> "producer " + first.producerId() + others + "; mini-kafka transactions producers "
+                                        + first.partition() + " shows it, mini-kafka transactions abort --producer-id "
+                                        + first.producerId() + " " + first.partition() + " ends it");
         streams.out().flush();
         streams.err()
                 .println(SafeText.of("records of " + first.partition() + " from offset " + first.fromOffset()
