@@ -28,14 +28,14 @@ final class MirroredTransactionsCommandsTest extends CliTestBase {
             try (MiniKafkaProducer<String, String> producer = new MiniKafkaProducer<>(settings, text, text)) {
                 producer.initTransactions();
                 producer.beginTransaction();
-                long minuteAgo = System.currentTimeMillis() - 60_000; // the doctor overlooks a transaction that is new
-                producer.send(new ProducerRecord<>("bills", 0, minuteAgo, "k", "open"))
-                        .join();
+                producer.send(new ProducerRecord<>("bills", "open")).join();
                 assertThat(run("mirror", "create", "move", "--from", address, "--no-wait")
                                 .status())
                         .isZero();
                 await().atMost(Duration.ofSeconds(60))
                         .until(() -> run("consume", "bills").out().equals("a\nopen\n"));
+                long hangingMs = System.currentTimeMillis() + 10_000; // the doctor overlooks a younger transaction
+                await().atMost(Duration.ofSeconds(60)).until(() -> System.currentTimeMillis() > hangingMs);
 
                 assertThat(run("doctor", "--timeout", "30").out())
                         .contains("mirror move")
