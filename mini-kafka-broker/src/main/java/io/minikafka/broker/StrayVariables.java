@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 final class StrayVariables {
     private static final String RETENTION_MS = "log.retention.ms";
     private static final String RETENTION_BYTES = "log.retention.bytes";
+    private static final String CLEANUP_POLICY = "log.cleanup.policy";
     private static final String DATA_DIR = BrokerConfig.DATA_DIR.name();
 
     /** The settings that decide which data a broker keeps, and where. */
@@ -28,7 +29,7 @@ final class StrayVariables {
             RETENTION_BYTES,
             "log.cleaner.delete.retention.ms",
             "offsets.retention.minutes",
-            "log.cleanup.policy",
+            CLEANUP_POLICY,
             DATA_DIR);
 
     private StrayVariables() {}
@@ -63,7 +64,10 @@ final class StrayVariables {
         return lines;
     }
 
-    /** A limit of bytes also contradicts a file that keeps records for ever, and so has no such limit. */
+    /**
+     * A limit of bytes also contradicts a file that keeps records for ever, and so has no such limit. Compaction contradicts a file that
+     * only says how long or how much to keep.
+     */
     private static Optional<Value> contradicted(
             String setting, Value variable, GivenSettings files, GivenSettings all) {
         String meant = meaning(setting, variable);
@@ -73,6 +77,9 @@ final class StrayVariables {
                             && all.get(RETENTION_MS).equals(Optional.of(file)));
         }
         return files.get(setting)
+                .or(() -> setting.equals(CLEANUP_POLICY) && meant.contains("compact")
+                        ? files.get(RETENTION_MS).or(() -> files.get(RETENTION_BYTES))
+                        : Optional.empty())
                 .or(() -> variable.isFrom(Variables.BITNAMI) ? defaultOf(setting) : Optional.empty())
                 .filter(file -> !meaning(setting, file).equals(meant));
     }

@@ -40,6 +40,9 @@ final class StrayVariablesTest {
             log.retention.ms=-1            | KAFKA_CFG_LOG_RETENTION_HOURS=24
             log.retention.bytes=-1         | KAFKA_LOG_RETENTION_BYTES=1000
             log.retention.ms=-1            | KAFKA_LOG_RETENTION_BYTES=1000
+            log.retention.ms=-1            | KAFKA_LOG_CLEANUP_POLICY=compact
+            log.retention.hours=48         | KAFKA_LOG_CLEANUP_POLICY=compact,delete
+            log.retention.bytes=-1         | KAFKA_LOG_CLEANUP_POLICY=compact
             offsets.retention.minutes=9999 | KAFKA_OFFSETS_RETENTION_MINUTES=1
             log.cleanup.policy=compact     | KAFKA_LOG_CLEANUP_POLICY=delete
             data.dir=mine                  | KAFKA_LOG_DIRS=other
@@ -57,6 +60,7 @@ final class StrayVariablesTest {
             log.retention.ms=-1                       | KAFKA_LOG_RETENTION_HOURS=-2
             log.retention.ms=-1;log.retention.hours=1 | KAFKA_LOG_RETENTION_MS=-1
             log.retention.ms=-1                       | KAFKA_LOG_RETENTION_BYTES=-1
+            log.retention.ms=-1                       | KAFKA_LOG_CLEANUP_POLICY=delete
             log.cleanup.policy=compact,delete         | KAFKA_LOG_CLEANUP_POLICY=delete, compact
             data.dir=mine                             | KAFKA_LOG_DIRS=./mine/
             num.partitions=2                          | KAFKA_NUM_PARTITIONS=3
