@@ -121,6 +121,35 @@ final class MirrorPromotionTest extends MirrorTestBase {
     }
 
     @Test
+    void aFurtherMirrorCopiesOnlyTheSchemas() throws IOException {
+        there.call("registerSchema", "{subject:'orders-value',schema:'\\\"int\\\"'}")
+                .result();
+        assertThat(create().get("warnings").toString()).contains("--schemas-from URL --topics none");
+
+        create("schemas", source, ",topicPattern:'none',schemasFrom:'http://" + TestBroker.addressOf(source) + "'")
+                .result();
+
+        promote("");
+        here.call("alterMirror", "{name:'schemas',action:'promote'}").result();
+        eventually(() -> assertThat(here.call("describeMirrors", "{}")
+                        .result()
+                        .at("/mirrors/1")
+                        .toString())
+                .contains("\"state\":\"PROMOTED\""));
+        here.call("getSchema", "{subject:'orders-value'}").result();
+    }
+
+    @Test
+    void aFurtherMirrorDoesNotAdviseDeletingAPromotedTopic() throws IOException {
+        create();
+        promote("");
+
+        assertThat(create("second", source, "").result().get("warnings").toString())
+                .contains("topic orders is not copied", "mirror move has been promoted")
+                .doesNotContain("delete it");
+    }
+
+    @Test
     void itWaitsForATopicThatIsCompactedAfterSinceHasLeftOutItsOldRecords() throws IOException {
         create("move", source, ",sinceMs:" + (System.currentTimeMillis() + 1)).result();
         awaitOrders();

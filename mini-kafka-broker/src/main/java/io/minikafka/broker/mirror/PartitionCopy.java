@@ -116,7 +116,9 @@ final class PartitionCopy {
         if (!mirror.sourceClusterId().isEmpty()
                 && !cluster.id().isEmpty()
                 && !cluster.id().equals(mirror.sourceClusterId())) {
-            throw CopyRules.changed("it is the cluster " + cluster.id() + " now, not " + mirror.sourceClusterId());
+            throw new CopyRules.StopException(
+                    "the source is the cluster " + cluster.id() + " now, not " + mirror.sourceClusterId()
+                            + ". The topic here may be the only copy of its records; to use it, promote the mirror with --force");
         }
         Source.Topic there = cluster.topics().get(partition.id().topic());
         if (there == null) {

@@ -85,7 +85,7 @@ record SourceCheck(String clusterId, List<String> topics, List<String> skipped, 
             if (ends.get(partition).offset() != 0) {
                 findings.obstacle(
                         "the schemas in the source's registry are not copied",
-                        "if the records use them, create a further mirror of this source with --schemas-from");
+                        "copy them with a further mirror of this source that has --schemas-from URL --topics none");
             }
         });
     }

@@ -214,7 +214,7 @@ public final class TopicCopy {
         MetadataImage image = cluster.metadata().image();
         TopicImage ours = image.topic(theirs.name()).orElse(null);
         String skipped = "topic " + theirs.name() + " is not copied: ";
-        String remedy = "if nobody needs the topic here, delete it to have it copied";
+        String remedy = remedy(image, sourceClusterId, theirs.name());
         if (TopicNames.isInternal(theirs.name())) {
             findings.skip(theirs.name(), skipped + "its name is that of an internal topic here", "");
         } else if (ours == null) {
@@ -244,6 +244,19 @@ public final class TopicCopy {
             });
         }
         return CompletableFuture.completedFuture(true);
+    }
+
+    /** A topic that an earlier mirror of the same source has brought is in use here, and has records that the source lacks. */
+    private static String remedy(MetadataImage image, String sourceClusterId, String topic) {
+        return image.mirrors().values().stream()
+                .filter(other -> other.state().hasEnded()
+                        && other.sourceClusterId().equals(sourceClusterId)
+                        && compile(other.topics()).matches(topic))
+                .findFirst()
+                .map(
+                        other -> "mirror " + other.name()
+                                + " has been promoted, so keep the topic, and create this mirror with --topics that leave it out")
+                .orElse("if nobody needs the topic here, delete it to have it copied");
     }
 
     /** Confirms a marked topic if all its leaders say that it is empty, and releases it if a record came before the mark. */

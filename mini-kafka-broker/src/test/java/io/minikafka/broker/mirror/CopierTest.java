@@ -169,7 +169,9 @@ final class CopierTest extends CopierTestBase {
         source.clusterId = "elsewhere";
         mirror(1, 0, -1);
 
-        assertThat(storedStop(0)).contains("the cluster elsewhere now, not there");
+        assertThat(storedStop(0))
+                .contains("the cluster elsewhere now, not there", "--force")
+                .doesNotContain("delete it");
     }
 
     @Test

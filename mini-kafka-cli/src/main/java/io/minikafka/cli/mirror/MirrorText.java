@@ -58,7 +58,7 @@ public final class MirrorText {
         warnings.forEach(warning -> field(out, mirror.obstacles.contains(warning) ? "obstacle" : "warning", warning));
         if (mirror.state.hasEnded() && !mirror.missing.isEmpty()) {
             mirror.missing.forEach(sentence -> field(out, "left behind", sentence));
-            field(out, "note", "this mirror has ended, so only a new one can copy any of that");
+            field(out, "note", "this mirror has ended, so only a new one can copy what is missing");
         }
         TextTable table =
                 new TextTable("TOPIC", "STATE", ">PARTITIONS", ">LAG", ">BEHIND", ">LAST RECORD", "LAST ERROR");
