@@ -336,6 +336,9 @@ final class Group {
         if (id.endsWith(Redrive.SUFFIX) && offsets.size() > 0) {
             return false;
         }
+        if (offsets.renewCopies(most) == most) {
+            return true;
+        }
         long lastMs = context.clock().ageMillis()
                 - context.config().expiry().retention().toMillis();
         if (journal.metadata().emptySinceMs() > lastMs) {

@@ -23,6 +23,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * The committed offsets of one group. A commit belongs to a topic id: when the topic has been deleted, nobody sees the
@@ -112,6 +113,29 @@ final class GroupOffsets {
                 .map(Map.Entry::getKey)
                 .limit(most)
                 .toList();
+    }
+
+    /**
+     * Gives a new time to copied offsets that have used a tenth of their retention, if their topic is still mirrored. They must neither
+     * expire while the mirror is paused or has no source, nor soon after the promotion.
+     *
+     * @return how many it has renewed, at most {@code most}
+     */
+    int renewCopies(int most) {
+        long nowMs = context.clock().ageMillis();
+        long oldMs = nowMs - context.config().expiry().retention().toMillis() / 10;
+        Map<TopicPartition, CommittedOffset> renewed = offsets.entrySet().stream()
+                .filter(entry -> entry.getValue().commitTimeMs() <= oldMs
+                        && entry.getValue().origin() != OffsetOrigin.LOCAL
+                        && context.config().live().isMirrored(entry.getKey().topic()))
+                .limit(most)
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, entry -> entry.getValue().at(nowMs)));
+        context.write(renewed.entrySet().stream()
+                .map(entry -> GroupRecords.offset(groupId, entry.getKey(), entry.getValue()))
+                .toList());
+        offsets.putAll(renewed);
+        return renewed.size();
     }
 
     /**

@@ -26,17 +26,10 @@ import java.util.stream.Stream;
  * <p>Threads: as for the coordinator.
  */
 public final class MirroredGroups {
-    /** An offset counts as old after this part of {@code offsets.retention.minutes}. */
-    private static final int OLD_AFTER_PART = 10;
-
     private final GroupCoordinator groups;
 
-    /**
-     * The offset of a group in one partition.
-     *
-     * @param isOld whether a copy has to be written again, so that it does not expire soon after the promotion
-     */
-    public record Offset(long offset, String metadata, OffsetOrigin origin, boolean isOld) {}
+    /** The offset of a group in one partition. */
+    public record Offset(long offset, String metadata, OffsetOrigin origin) {}
 
     /**
      * A group of this cluster, with its offsets in the topics of one mirror.
@@ -97,13 +90,10 @@ public final class MirroredGroups {
         if (group.isShareGroup()) {
             group.queues().begun().forEach(queue -> offsets.put(queue.partition(), offset(queue.state.head())));
         } else {
-            GroupContext context = group.context();
-            long oldMs = context.clock().ageMillis()
-                    - context.config().expiry().retention().toMillis() / OLD_AFTER_PART;
             group.offsets()
                     .partitions()
                     .forEach(partition -> offsets.put(
-                            partition, offset(group.offsets().of(partition).orElseThrow(), oldMs)));
+                            partition, offset(group.offsets().of(partition).orElseThrow())));
         }
         offsets.keySet().removeIf(partition -> !topics.test(partition.topic()));
         boolean isInUse =
@@ -116,14 +106,13 @@ public final class MirroredGroups {
         return new Offset(
                 head.position().start(),
                 "",
-                head.owner().equals(Head.MIRROR) ? OffsetOrigin.SOURCE : OffsetOrigin.LOCAL,
-                false);
+                head.owner().equals(Head.MIRROR) ? OffsetOrigin.SOURCE : OffsetOrigin.LOCAL);
     }
 
     /** No release has copied the leader epoch of a commit, so one that has an epoch is a client's. */
-    private static Offset offset(CommittedOffset commit, long oldMs) {
+    private static Offset offset(CommittedOffset commit) {
         OffsetOrigin origin = commit.leaderEpoch() >= 0 ? OffsetOrigin.LOCAL : commit.origin();
-        return new Offset(commit.offset(), commit.metadata(), origin, commit.commitTimeMs() < oldMs);
+        return new Offset(commit.offset(), commit.metadata(), origin);
     }
 
     /**

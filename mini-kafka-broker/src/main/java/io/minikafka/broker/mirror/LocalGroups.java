@@ -192,8 +192,7 @@ record LocalGroups(OwnCluster cluster) {
                                 one.getKey(),
                                 one.getValue().offset(),
                                 one.getValue().metadata())
-                        .with("origin", one.getValue().origin().name())
-                        .with("old", one.getValue().isOld()))
+                        .with("origin", one.getValue().origin().name()))
                 .toList();
         return JsonObject.EMPTY
                 .with("exists", state.exists())
@@ -208,11 +207,7 @@ record LocalGroups(OwnCluster cluster) {
         for (JsonObject one : in.list("partitions", object -> object)) {
             offsets.put(
                     partition(one),
-                    new Offset(
-                            one.int64("offset"),
-                            one.string("metadata"),
-                            one.oneOf("origin", OffsetOrigin.class),
-                            one.bool("old", false)));
+                    new Offset(one.int64("offset"), one.string("metadata"), one.oneOf("origin", OffsetOrigin.class)));
         }
         return new State(
                 in.bool("exists", false),
@@ -226,8 +221,7 @@ record LocalGroups(OwnCluster cluster) {
         Map<TopicPartition, Offset> offsets = new HashMap<>();
         fetched.partitions.stream()
                 .filter(one -> one.offset >= 0)
-                .forEach(one ->
-                        offsets.put(one.partition, new Offset(one.offset, one.metadata, OffsetOrigin.UNKNOWN, false)));
+                .forEach(one -> offsets.put(one.partition, new Offset(one.offset, one.metadata, OffsetOrigin.UNKNOWN)));
         return new State(!offsets.isEmpty(), false, false, false, offsets);
     }
 

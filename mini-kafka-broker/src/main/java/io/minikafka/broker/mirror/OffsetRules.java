@@ -66,7 +66,7 @@ final class OffsetRules {
                         .map(OffsetAndMetadata::metadata)
                         .or(() -> ours.map(Offset::metadata))
                         .orElse("");
-        boolean isWritten = ours.equals(Optional.of(new Offset(offset, metadata, OffsetOrigin.SOURCE, false)));
+        boolean isWritten = ours.equals(Optional.of(new Offset(offset, metadata, OffsetOrigin.SOURCE)));
         return new Decision(
                 isWritten ? Verdict.KEEP : Verdict.WRITE, new OffsetAndMetadata(offset, metadata), isComplete);
     }

@@ -9,13 +9,16 @@ import io.minikafka.broker.security.Access;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.OffsetCommit;
+import io.minikafka.common.api.TopicIdPartition;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -58,6 +61,34 @@ final class OffsetsExpiryTest {
         }
 
         assertThat(isThere(0, 1)).isTrue();
+    }
+
+    @Test
+    void copiedOffsetsStayWhileTheirTopicIsMirroredAndForMostOfTheRetentionAfterThat() {
+        Set<String> mirrored = new HashSet<>(Set.of("orders"));
+        harness = new GroupHarness(harness.config.with(new LiveSettings() {
+            @Override
+            public boolean isMirrored(String topic) {
+                return mirrored.contains(topic);
+            }
+        }));
+        TopicIdPartition copied =
+                new TopicIdPartition(order(0), harness.topics.get("orders").id());
+        new MirroredGroups(harness.coordinator)
+                .write(GROUP, false, List.of(new MirroredGroups.Change(copied, 5, "", -1)), () -> {})
+                .join();
+        harness.commit("", -1, 5, order(1));
+
+        harness.clock.advanceMs(MONTH_MS);
+        harness.restart();
+        assertThat(isThere(0)).isTrue();
+        assertThat(isGone(1)).as("the commit of a client here").isTrue();
+
+        mirrored.clear();
+        harness.clock.advanceMs(RETENTION_MS * 8 / 10);
+        assertThat(isThere(0)).isTrue();
+        harness.clock.advanceMs(RETENTION_MS);
+        assertThat(isGone(0)).isTrue();
     }
 
     @Test

@@ -27,7 +27,7 @@ final class OffsetRulesTest {
                 false,
                 isInUse,
                 false,
-                offset == null ? Map.of() : Map.of(ORDERS, new Offset(offset, "", origin, false)));
+                offset == null ? Map.of() : Map.of(ORDERS, new Offset(offset, "", origin)));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -80,21 +80,11 @@ final class OffsetRulesTest {
     void aGroupThatHasMovedHereKeepsItsCopiedOffsetsWhenTheSourceDeletesIt() {
         Map<TopicPartition, Offset> offsets = Map.of(
                 ORDERS,
-                new Offset(100, "", OffsetOrigin.SOURCE, false),
+                new Offset(100, "", OffsetOrigin.SOURCE),
                 new TopicPartition("orders", 1),
-                new Offset(7, "", OffsetOrigin.LOCAL, false));
+                new Offset(7, "", OffsetOrigin.LOCAL));
 
         assertThat(OffsetRules.onlyHere(LOG, new State(true, false, false, true, offsets)))
                 .isEqualTo(Verdict.KEEP);
-    }
-
-    @Test
-    void anOldCopyIsWrittenAgainSoThatItDoesNotExpire() {
-        State old =
-                new State(true, false, false, false, Map.of(ORDERS, new Offset(100, "", OffsetOrigin.SOURCE, true)));
-        OffsetAndMetadata theirs = new OffsetAndMetadata(100);
-
-        assertThat(OffsetRules.follow(theirs, Optional.of(theirs), LOG, old).verdict())
-                .isEqualTo(Verdict.WRITE);
     }
 }

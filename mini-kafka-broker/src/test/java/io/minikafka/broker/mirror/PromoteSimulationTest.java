@@ -261,7 +261,7 @@ final class PromoteSimulationTest {
                                 covered.flatMap(then -> then.offsetOf("g", log.id)),
                                 reports.get(log.id),
                                 ours);
-                        log.offset = new Offset(decision.offset().offset(), "", OffsetOrigin.SOURCE, false);
+                        log.offset = new Offset(decision.offset().offset(), "", OffsetOrigin.SOURCE);
                         if (decision.isComplete()) {
                             continue;
                         }
