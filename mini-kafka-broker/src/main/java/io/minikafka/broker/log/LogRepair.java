@@ -45,6 +45,7 @@ public final class LogRepair {
 
     /** Returns a line for each segment that it has changed. If it is interrupted, it can be run again. */
     public List<String> run() throws IOException {
+        SegmentSwap.requireNone(files, folder); // its segments only seem to be missing
         TreeSet<Long> baseOffsets = new TreeSet<>();
         for (Path file : files.list(folder)) {
             SegmentFiles.baseOffset(file, SegmentFiles.LOG).ifPresent(baseOffsets::add);

@@ -116,6 +116,21 @@ final class StateLogReaderTest {
         assertThat(repairAndLoad()).containsExactly(0L, 1L, 2L, 6L, 7L, 8L);
     }
 
+    /** The old segment is gone, and the next start gives the cleaned one its name. */
+    @Test
+    void aCompactionThatWasInterruptedIsNotTakenForDamage() throws IOException {
+        test.log.close();
+        Path middle = test.files(".log").get(1);
+        Files.move(middle, Path.of(middle + SegmentFiles.CLEANED));
+        new SegmentSwap(test.files, test.folder, 3, 6).decide();
+
+        assertThatThrownBy(new LogRepair(test.files, test.folder)::run).hasMessageContaining("start the broker");
+
+        test.open(LastStop.UNCLEAN, ALL.size());
+        assertThat(load()).isEqualTo(ALL);
+        assertThat(test.log.hasLostRecords()).isFalse();
+    }
+
     @Test
     void longSegmentsAndBatchesAreReadInSteps() {
         for (long i = 9; i < 14; i++) {
