@@ -228,13 +228,14 @@ final class EnvironmentSettings {
         }
     }
 
-    /** A client may also log in with a certificate. */
+    /** A client may also log in with a certificate, if the broker has TLS. */
     private boolean hasLogins() {
         return given.text("authentication").equals("required")
                 || !GivenListeners.of(given.properties()).withLogins().isEmpty()
-                || given.values().stream()
-                        .anyMatch(value -> value.name().endsWith("ssl.client.auth")
-                                && value.text().strip().matches("required|requested"));
+                || (StrayVariables.hasTls(given.properties())
+                        && given.values().stream()
+                                .anyMatch(value -> value.name().endsWith("ssl.client.auth")
+                                        && value.text().strip().matches("required|requested")));
     }
 
     private void requireSingleBroker() {

@@ -46,7 +46,7 @@ final class StrayVariables {
         };
     }
 
-    private static boolean hasTls(Map<String, String> settings) {
+    static boolean hasTls(Map<String, String> settings) {
         return !settings.getOrDefault("tls", "off").strip().equals("off")
                 || !GivenListeners.of(settings).withTls().isEmpty();
     }

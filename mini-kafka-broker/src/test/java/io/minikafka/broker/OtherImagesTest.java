@@ -380,6 +380,13 @@ final class OtherImagesTest {
     }
 
     @Test
+    void certificatesAreNoLoginsWithoutTls() {
+        assertThatThrownBy(() -> config("KAFKA_LISTENERS=PLAINTEXT://:9092&MINI_KAFKA_ADMIN_PASSWORD=hush-hush-hush"
+                        + "&KAFKA_SSL_CLIENT_AUTH=required&KAFKA_SSL_TRUSTSTORE_LOCATION=ca.pem"))
+                .hasMessageContaining("the broker would be open");
+    }
+
+    @Test
     void dataThatAnEarlierImageHasWrittenIsNotLeftBehind() throws IOException {
         write("data/meta.json", "{}");
         String leftBehind = root.resolve("data") + " has the data of a broker, which would be left behind";
