@@ -140,6 +140,25 @@ final class MirrorPromotionTest extends MirrorTestBase {
     }
 
     @Test
+    void theAdviceForAClashingSubjectSaysThatItsIdNeedsAnImportWithForce() throws IOException {
+        there.call("registerSchema", "{subject:'s',schema:'\\\"int\\\"'}").result();
+        here.call("registerSchema", "{subject:'s',schema:'\\\"long\\\"'}").result();
+        create("move", source, ",schemasFrom:'http://" + TestBroker.addressOf(source) + "'")
+                .result();
+        awaitMirror("/obstacles", "subject s is not copied");
+        String advice = mirror().get("obstacles").toString();
+
+        here.call("deleteSchemas", "{subject:'s'}").result();
+        here.call("deleteSchemas", "{subject:'s',permanent:true}").result();
+        assertHoldsUpAPromotion("id 1 meant another schema");
+        here.call("registerSchema", "{subject:'s',schema:'\\\"int\\\"',id:1,version:1,import:true,force:true}")
+                .result();
+
+        promote("");
+        assertThat(advice).contains("delete it permanently", "schemas import --force");
+    }
+
+    @Test
     void aFurtherMirrorDoesNotAdviseDeletingAPromotedTopic() throws IOException {
         create();
         promote("");

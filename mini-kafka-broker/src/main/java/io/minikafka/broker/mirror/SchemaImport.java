@@ -49,6 +49,9 @@ final class SchemaImport {
     private static final int MAX_TRIES = 10;
     private static final String UNKNOWN_SETTING = "the setting schema.registry.";
     private static final String CLASHES = " is not copied, because it has other versions here";
+    private static final String CLASH_REMEDY =
+            "if no record here needs it, delete it permanently here to have it copied;"
+                    + " an id that it has used for another schema then needs schemas import --force";
 
     private final SchemaLeader here;
     private final Map<String, Integer> reached = new HashMap<>(); // by subject, the last version that was looked at
@@ -79,8 +82,7 @@ final class SchemaImport {
         if (sentence.startsWith(UNKNOWN_SETTING)) {
             findings.warnings.add(sentence);
         } else {
-            findings.obstacle(
-                    sentence, sentence.contains(CLASHES) ? "delete it permanently here to have it copied" : "");
+            findings.obstacle(sentence, sentence.contains(CLASHES) ? CLASH_REMEDY : "");
         }
     }
 
