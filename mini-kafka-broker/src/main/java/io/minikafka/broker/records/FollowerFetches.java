@@ -39,9 +39,9 @@ public final class FollowerFetches implements Handler<Fetch.Request, Fetch.Resul
         Access access = client.access().ofCluster(AclOperation.CLUSTER_ACTION);
         client.inFlight().answerWaiting(); // the follower has news, and then waits with this request
         FollowerSession session = session(access, client, request.replica.orElseThrow());
-        session.update(request);
+        long number = session.update(request);
         client.channel().attr(WATCH).get().fetched();
-        Attempt attempt = new Attempt(session, request.maxBytes, exchange);
+        Attempt attempt = new Attempt(session, number, request.maxBytes, exchange);
         if (attempt.answerIfEnough()) {
             return;
         }
@@ -68,21 +68,21 @@ public final class FollowerFetches implements Handler<Fetch.Request, Fetch.Resul
         return session;
     }
 
-    private record Attempt(FollowerSession session, int maxBytes, Exchange<Fetch.Result> exchange)
+    private record Attempt(FollowerSession session, long number, int maxBytes, Exchange<Fetch.Result> exchange)
             implements WaitingFetch.Attempt {
         @Override
         public void listen(Runnable waiter) {
-            session.listen(waiter);
+            session.listen(number, waiter);
         }
 
         @Override
         public void stopListening(Runnable waiter) {
-            session.stopListening();
+            session.stopListening(number);
         }
 
         @Override
         public boolean answerIfEnough() {
-            FollowerSession.News news = session.read(maxBytes);
+            FollowerSession.News news = session.read(number, maxBytes);
             if (news.isEmpty()) {
                 return false;
             }
@@ -92,7 +92,7 @@ public final class FollowerFetches implements Handler<Fetch.Request, Fetch.Resul
 
         @Override
         public void answer() {
-            FollowerSession.News news = session.readAll(maxBytes);
+            FollowerSession.News news = session.readAll(number, maxBytes);
             exchange.reply(new Fetch.Result(news.elements()), news.regions());
         }
     }

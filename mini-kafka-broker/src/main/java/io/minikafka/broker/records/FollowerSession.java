@@ -50,6 +50,7 @@ final class FollowerSession {
     private final Queue<Entry> appended = new ConcurrentLinkedQueue<>();
     private final Queue<Entry> reported = new ConcurrentLinkedQueue<>(); // their offsets may have changed
     private volatile Optional<Runnable> waiter = Optional.empty(); // written by the event loop
+    private long requests; // so far
     private long scannedNanos = System.nanoTime();
     private volatile long readNanos = System.nanoTime(); // of the last read; written by the event loop
 
@@ -132,8 +133,13 @@ final class FollowerSession {
         return replica.brokerId == other.brokerId && replica.brokerEpoch == other.brokerEpoch;
     }
 
-    /** The follower names partitions whose fetch has changed. */
-    void update(Fetch.Request request) {
+    /**
+     * The follower names partitions whose fetch has changed.
+     *
+     * @return the number of the request. An earlier one that still waits gets no news from now on: the follower would drop what its
+     *     answer says of these partitions, and it would never be told again
+     */
+    long update(Fetch.Request request) {
         request.replica.orElseThrow().forget.forEach(this::end);
         for (Fetch.Partition asked : request.partitions) {
             Entry entry = new Entry(asked);
@@ -141,6 +147,7 @@ final class FollowerSession {
             entries.put(asked.partition, entry);
             due.add(entry);
         }
+        return ++requests;
     }
 
     /** The follower does not copy the partition any more. */
@@ -160,16 +167,23 @@ final class FollowerSession {
         }
     }
 
-    void listen(Runnable newWaiter) {
-        waiter = Optional.of(newWaiter);
+    void listen(long request, Runnable newWaiter) {
+        if (request == requests) {
+            waiter = Optional.of(newWaiter);
+        }
     }
 
-    void stopListening() {
-        waiter = Optional.empty();
+    void stopListening(long request) {
+        if (request == requests) {
+            waiter = Optional.empty();
+        }
     }
 
     /** Reads the partitions that may have more records. */
-    News read(int maxBytes) {
+    News read(long request, int maxBytes) {
+        if (request != requests) {
+            return new News(List.of(), List.of());
+        }
         for (Entry entry = appended.poll(); entry != null; entry = appended.poll()) {
             entry.watched = false;
             entry.endIdle();
@@ -193,9 +207,11 @@ final class FollowerSession {
     }
 
     /** The same, and tells what has changed without new records. */
-    News readAll(int maxBytes) {
-        News news = read(maxBytes);
-        scan(news);
+    News readAll(long request, int maxBytes) {
+        News news = read(request, maxBytes);
+        if (request == requests) {
+            scan(news);
+        }
         return news;
     }
 

@@ -47,6 +47,7 @@ final class FollowerSessionTest {
     private FaultyDisk disk = new FaultyDisk();
     private ReplicaBroker leader;
     private FollowerSession session;
+    private long request;
 
     /** Allows everything. It is asked for its version whenever a partition is looked up. */
     private static final class LookUps implements Authorizer {
@@ -102,6 +103,22 @@ final class FollowerSessionTest {
         assertThat(news()).isEmpty();
 
         assertThat(lookUps.count).isEqualTo(FollowerSession.SWEPT_PARTITIONS);
+    }
+
+    /** The answer to a waiting request is put off while its connection is busy, so it can come after the next request. */
+    @Test
+    void anEarlierRequestTakesNoNewsFromTheOneThatNamesThePartition() throws Exception {
+        fetchAll(PARTITIONS);
+        long earlier = request;
+        leader.replica(LAST).append(Batches.batch(1000, "a"));
+        ask(List.of(from(LAST.partition(), 0)));
+
+        assertThat(session.read(earlier, MAX_BYTES).elements()).isEmpty();
+        assertThat(session.readAll(earlier, MAX_BYTES).elements()).isEmpty();
+
+        assertThat(news())
+                .singleElement()
+                .satisfies(element -> assertThat(element.size).isPositive());
     }
 
     @Test
@@ -161,11 +178,11 @@ final class FollowerSessionTest {
     }
 
     private void ask(List<Fetch.Partition> partitions) {
-        session.update(Fetch.Request.ofReplica(FOLLOWER, 0, MAX_BYTES, partitions));
+        request = session.update(Fetch.Request.ofReplica(FOLLOWER, 0, MAX_BYTES, partitions));
     }
 
     private List<Fetch.Records> news() {
-        FollowerSession.News news = session.readAll(MAX_BYTES);
+        FollowerSession.News news = session.readAll(request, MAX_BYTES);
         news.regions().forEach(LogRegion::close);
         return news.elements();
     }
