@@ -132,7 +132,9 @@ final class ConsoleQueuesTest extends ConsoleTestBase {
 
         awaitCells("#dead-letters tbody tr", List.of("Redriven"), "yes");
         browser.awaitText("#dead", "0");
-        rpc.call("deleteGroups", "{'groups':['mailers.redrive']}");
+        rpc.call(
+                "offsetCommit",
+                "{'groupId':'mailers.redrive','partitions':[{'topic':'dlq.mails','partition':0,'offset':0}]}");
         browser.awaitText("#dead", "2");
         browser.assertNoComplaints();
     }
