@@ -26,7 +26,6 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
@@ -131,7 +130,10 @@ final class LogsStart {
         try {
             log.forgetLostRecords();
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw new BrokerException(
+                    ErrorCode.KAFKA_STORAGE_ERROR,
+                    "the file lost-records of " + log.partition() + " cannot be deleted: " + e.getMessage(),
+                    e);
         }
     }
 
