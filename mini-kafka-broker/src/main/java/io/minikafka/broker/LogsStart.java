@@ -126,6 +126,8 @@ final class LogsStart {
     private void noteLostState(PartitionLog log) {
         if (log.partition().topic().equals(TopicNames.SCHEMAS)) {
             folder.markIncomplete();
+        } else if (log.partition().topic().equals(TopicNames.TRANSACTION_STATE)) {
+            return; // the file has to stay until the coordinator has stored the loss
         }
         try {
             log.forgetLostRecords();

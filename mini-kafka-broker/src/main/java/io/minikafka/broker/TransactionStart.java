@@ -7,12 +7,15 @@ import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.handler.ProducerHandlers;
 import io.minikafka.broker.handler.TransactionHandlers;
 import io.minikafka.broker.handler.TransactionPeerHandlers;
+import io.minikafka.broker.log.PartitionLog;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.metadata.ProducerIds;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.metrics.TransactionMetrics;
 import io.minikafka.broker.request.HandlerSet;
+import io.minikafka.broker.security.Access;
 import io.minikafka.broker.storage.DataFolder;
+import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.topic.Topics;
 import io.minikafka.broker.transaction.LocalPartitions;
@@ -23,7 +26,9 @@ import io.minikafka.broker.transaction.TransactionEntry;
 import io.minikafka.broker.transaction.TransactionPartition;
 import io.minikafka.broker.transaction.TransactionRouting;
 import io.minikafka.broker.transaction.TransactionalOffsets;
+import io.minikafka.common.acl.AclOperation;
 import io.netty.util.concurrent.EventExecutor;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -43,6 +48,7 @@ final class TransactionStart {
     private final boolean isCluster;
     private final StartContext context;
     private final DataFolder folder;
+    private final TopicRegistry registry;
     private final EventExecutor owner;
     private final InternalTopicLogs state;
     private final LocalPartitions partitions;
@@ -52,7 +58,7 @@ final class TransactionStart {
 
     TransactionStart(StartContext context, Topics topics, Leaders leaders) {
         TransactionSettings settings = context.config.transactions();
-        TopicRegistry registry = leaders.registry();
+        this.registry = leaders.registry();
         this.isCluster = leaders.leaders().isCluster();
         this.context = context;
         this.folder = leaders.folder();
@@ -114,9 +120,28 @@ final class TransactionStart {
             watch();
         }
         if (!isCluster) { // otherwise the controller knows it
-            loaded.thenRun(folder::lostWritesAreKnown);
+            loaded.thenRun(folder::lostWritesAreKnown).thenRun(this::forgetLostRecords);
         }
         return coordinator;
+    }
+
+    /** The coordinator has stored what follows from a loss that an operator has accepted. */
+    private void forgetLostRecords() {
+        for (int number = 0; number < state.partitionCount(); number++) {
+            registry.find(Access.BROKER, AclOperation.READ, TopicNames.TRANSACTION_STATE, number)
+                    .map(Partition::log)
+                    .filter(PartitionLog::hasLostRecords)
+                    .ifPresent(log -> {
+                        try {
+                            log.forgetLostRecords();
+                        } catch (IOException e) {
+                            LOG.warn(
+                                    "The file lost-records of {} cannot be deleted: {}",
+                                    log.partition(),
+                                    e.getMessage());
+                        }
+                    });
+        }
     }
 
     private void watch() {

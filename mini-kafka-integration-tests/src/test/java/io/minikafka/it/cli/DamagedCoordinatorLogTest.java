@@ -126,7 +126,8 @@ final class DamagedCoordinatorLogTest extends CliTestBase {
         if (topic.equals("__schemas")) {
             awaitResponse("describeSubjects", "{}", "idJumpedMs");
         }
-        assertThat(partition.resolve("lost-records")).doesNotExist();
+        await().untilAsserted(
+                        () -> assertThat(partition.resolve("lost-records")).doesNotExist());
         assertThat(acceptLoss(partition, 1)).contains("stop it first");
     }
 }
