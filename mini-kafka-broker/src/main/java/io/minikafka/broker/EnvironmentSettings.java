@@ -228,14 +228,14 @@ final class EnvironmentSettings {
         }
     }
 
-    /** A client may also log in with a certificate, if the broker has TLS. */
+    /** A certificate also is a login, if the broker has TLS and requires one. */
     private boolean hasLogins() {
         return given.text("authentication").equals("required")
                 || !GivenListeners.of(given.properties()).withLogins().isEmpty()
                 || (StrayVariables.hasTls(given.properties())
                         && given.values().stream()
                                 .anyMatch(value -> value.name().endsWith("ssl.client.auth")
-                                        && value.text().strip().matches("required|requested")));
+                                        && value.text().strip().equals("required")));
     }
 
     private void requireSingleBroker() {

@@ -380,6 +380,13 @@ final class OtherImagesTest {
     }
 
     @Test
+    void certificatesThatAreOnlyRequestedAreNoLogins() {
+        assertThatThrownBy(() -> config("MINI_KAFKA_TLS=auto&MINI_KAFKA_ADMIN_PASSWORD=hush-hush-hush"
+                        + "&KAFKA_SSL_CLIENT_AUTH=requested&KAFKA_SSL_TRUSTSTORE_LOCATION=ca.pem"))
+                .hasMessageContaining("the broker would be open");
+    }
+
+    @Test
     void certificatesAreNoLoginsWithoutTls() {
         assertThatThrownBy(() -> config("KAFKA_LISTENERS=PLAINTEXT://:9092&MINI_KAFKA_ADMIN_PASSWORD=hush-hush-hush"
                         + "&KAFKA_SSL_CLIENT_AUTH=required&KAFKA_SSL_TRUSTSTORE_LOCATION=ca.pem"))

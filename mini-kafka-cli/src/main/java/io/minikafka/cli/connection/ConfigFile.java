@@ -46,7 +46,7 @@ record ConfigFile(String option, Path path, SortedMap<String, String> settings) 
      * tls=off} and {@code protocol=http} ask for no security.
      */
     private static final Pattern ASKS_FOR_TLS = Pattern.compile(
-            "(?i)protocol=.*(ssl|tls|sasl).*"
+            "(?i)protocol=.*(ssl|tls|sasl|https).*"
                     + "|((use[._-]?)?(ssl|tls)([._-]?enabled?)?|[^=]*security[._-]?protocol[^=]*)=(?!(off|false|no|0|plaintext)$).*");
 
     static ConfigFile read(Path path) {

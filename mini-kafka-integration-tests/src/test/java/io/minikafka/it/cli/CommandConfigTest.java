@@ -45,6 +45,7 @@ final class CommandConfigTest extends CliTestBase {
             security.protocl=SSL                         | did you mean security.protocol?
             spring.kafka.security.protocol=SASL_SSL      | did you mean security.protocol?
             tls=on                                       | did you mean security.protocol?
+            protocol=https                               | did you mean security.protocol?
             protocol=SASL_SSL                            | did you mean security.protocol?
             ssl.enabled=true                             | did you mean security.protocol?
             pasword=a                                    | did you mean password?
