@@ -24,6 +24,7 @@ final class OneTextReaderTest {
             "CheckpointDump",
             "Child",
             "FolderLock",
+            "Image",
             "Json",
             "LimitsCheck",
             "LocalBroker",
