@@ -19,7 +19,9 @@ import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.DescribeConfigs;
 import io.minikafka.common.api.NamedOutcome;
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.RpcError;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,6 +32,9 @@ import java.util.stream.Stream;
 
 /** {@code describeConfigs} and {@code alterConfigs}: each topic, broker and group succeeds or fails by itself. */
 public final class ConfigHandlers implements HandlerSet {
+    /** A group need not exist, and its configs take 4 KB in a response. */
+    private static final int MAX_DESCRIBED_GROUPS = 2_000;
+
     private final TopicChanges changes;
     private final BrokerChanges brokerChanges;
     private final GroupChanges groupChanges;
@@ -105,10 +110,22 @@ public final class ConfigHandlers implements HandlerSet {
                         .toList(),
                 broker,
                 request.view,
-                request.groups.stream()
-                        .map(group ->
-                                describe(group, () -> configs.group(access, AclOperation.DESCRIBE_CONFIGS, group)))
-                        .toList()));
+                describeGroups(access, request.groups)));
+    }
+
+    private List<DescribeConfigs.Topic> describeGroups(Access access, List<String> groups) {
+        List<DescribeConfigs.Topic> described = new ArrayList<>();
+        for (String group : groups) {
+            described.add(describe(group, () -> {
+                if (described.size() >= MAX_DESCRIBED_GROUPS) {
+                    throw BrokerException.ofElement(
+                            ErrorCode.INVALID_REQUEST,
+                            "the request names " + groups.size() + " groups; allowed: " + MAX_DESCRIBED_GROUPS);
+                }
+                return configs.group(access, AclOperation.DESCRIBE_CONFIGS, group);
+            }));
+        }
+        return described;
     }
 
     private List<DescribeConfigs.Entry> describeBroker(Access access, DescribeConfigs.View view) {
