@@ -135,7 +135,7 @@ final class MirrorStart {
                     state.groups(),
                     cluster == null ? null : cluster.mirrorPeers(),
                     thread.loop());
-            Copier copier = new Copier(thread.loop(), state.registry(), metadata);
+            Copier copier = new Copier(own);
             context.metrics.with(new MirrorMetrics(() -> metadata.image().mirrors(), copier::status));
             mirrors = new Mirrors(
                     new MirrorParts(

@@ -157,6 +157,36 @@ final class MirroredQueuesTest extends MirrorTestBase {
     }
 
     @Test
+    void theOpenJobsOfAQueueThatIsUsedHereStayWhenTheSourceDeletesThem() throws IOException {
+        create();
+        awaitStart("mail", 2);
+        awaitRound();
+        QueueCalls.accept(here, "mail", QueueCalls.receive(here, "mail", 1).get("c"));
+
+        deleteAllJobsAtTheSource();
+
+        eventually(() -> assertThat(QueueCalls.startOffset(here)).isPositive());
+        assertThat(QueueCalls.startOffset(here)).isEqualTo(3);
+        QueueCalls.accept(here, "mail", QueueCalls.receive(here, "mail", 1).get("d"));
+        eventually(() -> assertThat(QueueCalls.startOffset(here)).isEqualTo(4));
+    }
+
+    @Test
+    void aQueueThatIsOnlyCopiedKeepsNoJobThatTheSourceHasDeleted() throws IOException {
+        create();
+        awaitStart("mail", 2);
+
+        deleteAllJobsAtTheSource();
+
+        eventually(() -> assertThat(QueueCalls.startOffset(here)).isEqualTo(4));
+    }
+
+    private void deleteAllJobsAtTheSource() throws IOException {
+        there.call("deleteRecords", "{partitions:[{topic:'jobs',partition:0,offset:4}]}")
+                .result();
+    }
+
+    @Test
     void aQueueWithoutItsDeadLetterTopicOrWithTheNameOfAConsumerGroupHoldsUpAPromotion() throws IOException {
         createTopic(here, "own", 1);
         here.call("offsetCommit", "{groupId:'mail',partitions:[{topic:'own',partition:0,offset:0}]}")

@@ -35,6 +35,7 @@ public final class Copier implements AutoCloseable {
     private final EventLoop loop;
     private final TopicRegistry registry;
     private final Bookkeeping bookkeeping;
+    private final OpenJobs openJobs;
     private final Function<MirrorImage, Source> sources;
     private final FetchBudget budget = new FetchBudget();
     private final Map<Settings, SourceFetcher> fetchers = new HashMap<>();
@@ -51,15 +52,22 @@ public final class Copier implements AutoCloseable {
         }
     }
 
-    public Copier(EventLoop loop, TopicRegistry registry, MetadataStore metadata) {
+    public Copier(OwnCluster cluster) {
         this(
-                loop,
-                registry,
-                metadata,
-                mirror -> Source.open(SourceConfig.of(mirror.source(), mirror.sourceConfig()), loop));
+                cluster.loop(),
+                cluster.registry(),
+                cluster.metadata(),
+                OpenJobs.of(cluster),
+                mirror -> Source.open(SourceConfig.of(mirror.source(), mirror.sourceConfig()), cluster.loop()));
     }
 
-    Copier(EventLoop loop, TopicRegistry registry, MetadataStore metadata, Function<MirrorImage, Source> sources) {
+    Copier(
+            EventLoop loop,
+            TopicRegistry registry,
+            MetadataStore metadata,
+            OpenJobs openJobs,
+            Function<MirrorImage, Source> sources) {
+        this.openJobs = openJobs;
         this.loop = loop;
         this.registry = registry;
         this.bookkeeping = new Bookkeeping(metadata, loop, this::finishSoon);
@@ -89,7 +97,7 @@ public final class Copier implements AutoCloseable {
 
     private PartitionCopy copyOf(Partition partition, TopicImage topic) {
         return new PartitionCopy(
-                partition, applied.existingMirror(topic.mirror().orElseThrow().mirror()), topic);
+                partition, applied.existingMirror(topic.mirror().orElseThrow().mirror()), topic, openJobs);
     }
 
     /** A replica that had to wait for its disk begins to lead after the image that says so. */

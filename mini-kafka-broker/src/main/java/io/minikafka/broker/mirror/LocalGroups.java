@@ -78,11 +78,24 @@ record LocalGroups(OwnCluster cluster) {
 
     /** Whether clients work with the group here, also in other topics than the mirror's. */
     CompletableFuture<Boolean> isUsedHere(MirrorImage mirror, String group) {
+        return read(mirror, group).thenApply(LocalGroups::isUsed);
+    }
+
+    /** The first offset that the group has not finished, or {@link Long#MAX_VALUE} if no client works with the group here. */
+    CompletableFuture<Long> neededFrom(MirrorImage mirror, String group, TopicPartition partition) {
         return read(mirror, group)
-                .thenApply(state -> state.isInUse()
-                        || state.hadMembers()
-                        || (state.exists() && state.offsets().isEmpty())
-                        || state.offsets().values().stream().anyMatch(one -> one.origin() == OffsetOrigin.LOCAL));
+                .thenApply(state -> isUsed(state)
+                        ? Optional.ofNullable(state.offsets().get(partition))
+                                .map(Offset::offset)
+                                .orElse(0L)
+                        : Long.MAX_VALUE);
+    }
+
+    private static boolean isUsed(State state) {
+        return state.isInUse()
+                || state.hadMembers()
+                || (state.exists() && state.offsets().isEmpty())
+                || state.offsets().values().stream().anyMatch(one -> one.origin() == OffsetOrigin.LOCAL);
     }
 
     CompletableFuture<?> write(MirrorImage mirror, String group, State seen, boolean isShare, List<Change> changes) {

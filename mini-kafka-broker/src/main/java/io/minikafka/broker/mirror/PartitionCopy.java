@@ -40,6 +40,7 @@ final class PartitionCopy {
     private final MirroredPartition log;
     private final long createdMs = System.currentTimeMillis();
     private final long topicCreatedMs;
+    private final OpenJobs openJobs;
 
     // as the newest image says
     MirrorImage mirror;
@@ -68,7 +69,8 @@ final class PartitionCopy {
     private boolean isSealed;
 
     /** To be called on the metadata thread, so that the epoch is that of the image. */
-    PartitionCopy(Partition partition, MirrorImage mirror, TopicImage topic) {
+    PartitionCopy(Partition partition, MirrorImage mirror, TopicImage topic, OpenJobs openJobs) {
+        this.openJobs = openJobs;
         this.partition = partition;
         this.leaderEpoch = partition.leaderEpoch();
         this.log = partition.mirror();
@@ -212,13 +214,29 @@ final class PartitionCopy {
         }
         tombstones.copied(partition.log().logEndOffset(), part.highWatermark(), askedMs);
         if (rules.isChecked() && part.startOffset() > partition.logStartOffset() && nowMs >= nextStartMoveMs) {
-            nextStartMoveMs = nowMs + START_INTERVAL_MS;
-            log.followStart(part.startOffset());
+            followStart(part.startOffset(), nowMs);
         }
         error = "";
         retryMs = FIRST_RETRY_MS;
         lastContactMs = System.currentTimeMillis();
         caughtUpMs = partition.log().logEndOffset() >= part.highWatermark() ? lastContactMs : caughtUpMs;
+    }
+
+    /** A failure deletes nothing, and a later fetch tries again. */
+    @SuppressWarnings("FutureReturnValueIgnored")
+    private void followStart(long offset, long nowMs) {
+        nextStartMoveMs = Long.MAX_VALUE;
+        openJobs.first(mirror, partition.id())
+                .thenAccept(firstOpen -> log.followStart(Math.min(offset, firstOpen)))
+                .whenComplete((moved, failure) -> {
+                    nextStartMoveMs = nowMs + START_INTERVAL_MS;
+                    if (failure != null) {
+                        LOG.debug(
+                                "{}: the start of the copy cannot follow that of the source now",
+                                partition.id(),
+                                failure);
+                    }
+                });
     }
 
     private void checkTombstones(ByteBuffer batches, long askedMs) {

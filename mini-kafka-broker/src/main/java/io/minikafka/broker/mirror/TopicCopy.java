@@ -141,7 +141,7 @@ public final class TopicCopy {
                     if (!theirs.isEmpty()) {
                         findings.obstacle(
                                 "queue " + queue + " is used here, but the source deletes the records of topic " + topic
-                                        + " without waiting for it, and so does the copy",
+                                        + " without waiting for it, perhaps before they are copied",
                                 "add it to " + TopicImage.CONSUMED_BY + " at the source, or delete it here");
                     }
                 }));

@@ -45,6 +45,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -84,7 +85,7 @@ abstract class CopierTestBase {
                 roles);
         registry.open(MetadataImage.EMPTY);
         metadata = new LocalMetadata(files, path.resolve("topics.json"), feature -> {}, owner);
-        copier = new Copier(loop, registry, metadata, mirror -> source);
+        copier = newCopier();
         metadata.onChange(registry::apply);
         metadata.onChange((before, after) -> copier.apply(after));
     }
@@ -99,12 +100,17 @@ abstract class CopierTestBase {
         assertThat(source.unreleased).hasValue(0);
     }
 
+    private Copier newCopier() {
+        OpenJobs none = (mirror, partition) -> CompletableFuture.completedFuture(Long.MAX_VALUE);
+        return new Copier(loop, registry, metadata, none, mirror -> source);
+    }
+
     /** As after a restart, or a new election here: all that was only in memory is gone. */
     void restartCopier() throws InterruptedException {
         copier.close();
         loop.submit(source.fetches::clear).sync();
         owner.submit(() -> {
-                    copier = new Copier(loop, registry, metadata, mirror -> source);
+                    copier = newCopier();
                     copier.apply(metadata.image());
                 })
                 .sync();
