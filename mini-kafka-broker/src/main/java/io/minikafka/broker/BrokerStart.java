@@ -32,6 +32,7 @@ import io.minikafka.broker.records.RecordHandlers;
 import io.minikafka.broker.request.BrokerAddresses;
 import io.minikafka.broker.request.RequestHook;
 import io.minikafka.broker.rpc.JsonRpc;
+import io.minikafka.broker.security.Authorizer;
 import io.minikafka.broker.security.LoginPolicy;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FileSystem;
@@ -139,7 +140,8 @@ final class BrokerStart {
             cluster.awaitActive();
         }
         security.serve(folder, metadata, this::change);
-        BrokerState state = startState(identity, folder, metadata, registry, logs);
+        BrokerState state = startState(
+                identity, folder, metadata, registry, logs, security.policy().authorizer());
         if (cluster != null) {
             CoordinatorElections elections =
                     new CoordinatorElections(metadata, state.groups(), state.transactions(), schemas);
@@ -210,10 +212,13 @@ final class BrokerStart {
             DataFolder folder,
             MetadataStore metadata,
             TopicRegistry registry,
-            LogsStart logs) {
+            LogsStart logs,
+            Authorizer authorizer) {
         Topics topics = serveTopics(identity, metadata, registry);
         GroupStart groupStart = new GroupStart(context, metadata, leaders(metadata), registry);
         GroupCoordinator groups = groupStart.coordinator(groupConfig(), folder);
+        groupStart.awaitAfterLoss(groups);
+        logs.forgetLostRecords();
         groupStart.serve(groups, otherLeaders, otherOffsets);
         TransactionStart transactions = new TransactionStart(
                 context,
@@ -229,7 +234,7 @@ final class BrokerStart {
                 context.threads.start("mini-kafka-compressor"),
                 port.memory().forOffloadedRequests());
         writer.withSchemas(schemas);
-        QueueStart queues = new QueueStart(context, metadata, registry, groups, writer, cluster);
+        QueueStart queues = new QueueStart(context, metadata, registry, groups, writer, authorizer, cluster);
         GroupChanges groupChanges = new GroupChanges(metadata, config.settings(), queues::topicsOf);
         serveConfigs(metadata, registry, groupChanges);
         groupStart.awaitIfEmpty();

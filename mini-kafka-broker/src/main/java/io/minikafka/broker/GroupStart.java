@@ -28,10 +28,13 @@ import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.Fetch;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
 /**
@@ -45,6 +48,7 @@ final class GroupStart {
     private final PartitionLeaders leaders;
     private final TopicRegistry registry;
     private CompletableFuture<Void> loaded; // null before the coordinator is built
+    private Map<TopicPartition, Long> endsAfterLoss = Map.of();
 
     private record Ends(TopicRegistry registry, Map<TopicPartition, Long> afterLoss) implements LogEnds {
         @Override
@@ -67,6 +71,9 @@ final class GroupStart {
         Consumer<FolderFeature> format = folder::require;
         EventExecutor owner =
                 context.threads.watch("group coordinator thread", context.threads.start("mini-kafka-groups"));
+        if (!metadata.isCluster()) {
+            endsAfterLoss = LostRecords.ends(registry, folder.lostLastWrites());
+        }
         GroupCoordinator groups = new GroupCoordinator(
                 config.with(new MetadataGroupSettings(
                         metadata,
@@ -80,9 +87,7 @@ final class GroupStart {
                         "Groups cannot be written. Their members go on reading, but new members and commits of offsets"
                                 + " have to wait",
                         (key, value) -> GroupFeatures.of(key, value).ifPresent(format)),
-                new Ends(
-                        registry,
-                        metadata.isCluster() ? Map.of() : LostRecords.ends(registry, folder.lostLastWrites())),
+                new Ends(registry, endsAfterLoss),
                 new CoordinatorClock(context.clock, context.ageClock, owner),
                 owner,
                 () -> UUID.randomUUID().toString());
@@ -90,6 +95,25 @@ final class GroupStart {
         metadata.onChange((before, after) -> groups.topicsChanged(new SubscribedTopics(after)));
         loaded = groups.load(new SubscribedTopics(metadata.image()));
         return groups;
+    }
+
+    /**
+     * After a loss, waits until no stored offset is past the end of its log. Once producers have written, nobody could tell any more that
+     * such an offset skips their records.
+     */
+    void awaitAfterLoss(GroupCoordinator groups) {
+        if (endsAfterLoss.isEmpty()) {
+            return;
+        }
+        try {
+            loaded.thenCompose(done -> groups.settled()).join();
+        } catch (CompletionException e) {
+            throw new BrokerException(
+                    ErrorCode.KAFKA_STORAGE_ERROR,
+                    "logs may have lost their last records, so the committed offsets have to be checked before producers write, but "
+                            + BrokerException.of(e).getMessage(),
+                    e);
+        }
     }
 
     /** Waits for the loading if there is nothing to read, so that a new broker does not refuse its first group. */

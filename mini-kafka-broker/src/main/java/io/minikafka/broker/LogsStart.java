@@ -33,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Builds what reads and writes the data folder: the logs, their checkpoints, retention and compaction.
@@ -104,12 +105,7 @@ final class LogsStart {
     /** All logs are recovered now. A start that fails earlier must not mark the folder as cleanly closed. */
     void recovered() {
         if (local != null) {
-            local.image().topics().values().stream()
-                    .filter(topic -> TopicNames.isInternal(topic.name()))
-                    .flatMap(topic -> topic.partitions().stream())
-                    .flatMap(partition -> logs.log(partition).stream())
-                    .filter(log -> log.hasLostRecords() && log.outOfService().isEmpty())
-                    .forEach(this::noteLostState);
+            logsWithLosses(true).forEach(this::noteLostState);
         }
         if (local != null && folder.mayHave(FolderFeature.SHARE_GROUPS)) { // other folders keep their older format
             LostRecords.beginEpochs(context.config.brokerId(), local, logs, folder.lostLastWrites());
@@ -129,6 +125,25 @@ final class LogsStart {
         } else if (log.partition().topic().equals(TopicNames.TRANSACTION_STATE)) {
             return; // the file has to stay until the coordinator has stored the loss
         }
+        forgetLostRecords(log);
+    }
+
+    /** No committed offset is past the end of a log that has lost records any more. In a cluster, the controller has to know first. */
+    void forgetLostRecords() {
+        if (local != null) {
+            logsWithLosses(false).forEach(LogsStart::forgetLostRecords);
+        }
+    }
+
+    private Stream<PartitionLog> logsWithLosses(boolean isInternal) {
+        return local.image().topics().values().stream()
+                .filter(topic -> TopicNames.isInternal(topic.name()) == isInternal)
+                .flatMap(topic -> topic.partitions().stream())
+                .flatMap(partition -> logs.log(partition).stream())
+                .filter(log -> log.hasLostRecords() && log.outOfService().isEmpty());
+    }
+
+    private static void forgetLostRecords(PartitionLog log) {
         try {
             log.forgetLostRecords();
         } catch (IOException e) {

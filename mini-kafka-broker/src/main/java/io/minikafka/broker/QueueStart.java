@@ -18,6 +18,7 @@ import io.minikafka.broker.queue.QueueContext;
 import io.minikafka.broker.queue.Queues;
 import io.minikafka.broker.records.BatchWriter;
 import io.minikafka.broker.request.HandlerSet;
+import io.minikafka.broker.security.Authorizer;
 import io.minikafka.broker.topic.GroupSettings;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.netty.util.concurrent.EventExecutor;
@@ -37,6 +38,7 @@ public final class QueueStart implements Supplier<Queues> {
     private final TopicRegistry registry;
     private final GroupCoordinator groups;
     private final BatchWriter writer;
+    private final Authorizer authorizer;
     private final ClusterStart cluster; // null for a single broker
     private final PartitionLeaders leaders;
     private final EventExecutor owner;
@@ -49,12 +51,14 @@ public final class QueueStart implements Supplier<Queues> {
             TopicRegistry registry,
             GroupCoordinator groups,
             BatchWriter writer,
+            Authorizer authorizer,
             ClusterStart cluster) {
         this.context = context;
         this.metadata = metadata;
         this.registry = registry;
         this.groups = groups;
         this.writer = writer;
+        this.authorizer = authorizer;
         this.cluster = cluster;
         this.leaders = new PartitionLeaders(context.config.brokerId(), metadata);
         this.owner = context.threads.start("mini-kafka-queues");
@@ -113,6 +117,7 @@ public final class QueueStart implements Supplier<Queues> {
                     metadata,
                     leaders,
                     new GroupSettings(metadata, context.config.settings()),
+                    authorizer,
                     store(),
                     cluster == null
                             ? own

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.disk.PowerLossDisk;
+import io.minikafka.common.error.BrokerException;
 import io.minikafka.doubles.RawClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -155,6 +157,43 @@ final class QueuePowerCutTest extends BrokerTestBase {
         stop();
         startAgain();
         assertThat(committed("ahead")).isEqualTo(kept);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theOffsetAlsoGoesBackIfTheFirstStartAfterTheLossIsKilled(boolean isPowerCut) throws IOException {
+        write("old");
+        client.call("offsetCommit", "{groupId:'ahead',partitions:[{topic:'jobs',partition:0,offset:20}]}")
+                .result();
+        if (!isPowerCut) {
+            stop();
+        }
+        PowerLossDisk lossy = disk.cutToSynced(folder.resolve("lossy"));
+        Files.write(segment(lossy), new byte[0]);
+        lossy = new PowerLossDisk(SEED, lossy.root());
+
+        boolean wasKilled = true;
+        for (int writes = 0; wasKilled; writes++) {
+            stop();
+            disk = lossy.cutToSynced(folder.resolve("life" + ++lives));
+            wasKilled = startAndKillAfter(writes);
+            disk = new PowerLossDisk(SEED, disk.root());
+            startAgain();
+
+            assertThat(committed("ahead")).as("killed after %s writes", writes).isZero();
+        }
+    }
+
+    /** Returns false if the broker started and stopped with fewer writes. */
+    private boolean startAndKillAfter(int writes) throws IOException {
+        disk.cutAfter(writes);
+        try {
+            TestBroker.start(disk, BrokerClock.system(), data(), "offsets.topic.num.partitions=1")
+                    .close();
+        } catch (BrokerException | IOException e) {
+            assertThat(disk.isCut()).as(e.toString()).isTrue();
+        }
+        return disk.isCut();
     }
 
     @Test

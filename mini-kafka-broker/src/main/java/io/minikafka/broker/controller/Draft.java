@@ -116,7 +116,7 @@ final class Draft {
     /** @param all the configs of all groups, of which only those of {@code group} have changed */
     void putConfigs(String group, GroupConfigs all) {
         groupConfigs = all;
-        configChanges.add(new MetadataChange.PutGroupConfigs(group, all.of(group)));
+        configChanges.add(new MetadataChange.PutGroupConfigs(group, all.stored(group)));
     }
 
     Map<String, MirrorImage> mirrors() {

@@ -281,6 +281,14 @@ public final class CoordinatorRuntime<S extends CoordinatorShard> {
         }
     }
 
+    /** Completes when the logs of all shards are {@linkplain ShardLog#settled settled}. */
+    public CompletableFuture<Void> settled() {
+        return thread.call(() -> CompletableFuture.allOf(running.values().stream()
+                        .map(shard -> shard.log.settled())
+                        .toArray(CompletableFuture<?>[]::new)))
+                .thenCompose(all -> all);
+    }
+
     /** Ends all shards and writes nothing. Requests are refused from then on. */
     public CompletableFuture<Void> close() {
         return thread.call(() -> {

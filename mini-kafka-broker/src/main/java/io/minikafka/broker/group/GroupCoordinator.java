@@ -92,6 +92,11 @@ public final class GroupCoordinator {
                 }));
     }
 
+    /** Completes when all that the loaded shards have written so far is settled. */
+    public CompletableFuture<Void> settled() {
+        return runtime.settled();
+    }
+
     /**
      * This broker leads a partition of {@code __consumer_offsets} in a new epoch. Its groups go on where their last coordinator
      * has stopped; the sessions of all members begin anew.

@@ -99,21 +99,15 @@ final class GroupShard implements CoordinatorShard {
         }
     }
 
+    /** If the offsets cannot be stored, the load fails. */
     private void moveBackAfterLoss(Group group) {
-        try {
-            int moved = group.offsets().moveBackTo(context.logEnds().afterLoss());
-            if (moved > 0) {
-                context.log().sync();
-                LOG.warn(
-                        "group {}: {} offsets were moved back to the end of logs that have lost records",
-                        group.id(),
-                        moved);
-            }
-        } catch (BrokerException e) {
+        int moved = group.offsets().moveBackTo(context.logEnds().afterLoss());
+        if (moved > 0) {
+            context.log().sync();
             LOG.warn(
-                    "group {}: offsets were moved back to the end of logs that have lost records, but that is not stored: {}",
+                    "group {}: {} offsets were moved back to the end of logs that have lost records",
                     group.id(),
-                    e.getMessage());
+                    moved);
         }
     }
 

@@ -74,7 +74,7 @@ final class LogLoader {
             LeaderEpochs epochs = loadEpochs(segments, trustedUpTo);
             LogRecovery recovery = new LogRecovery(partition, segments, epochs, producers, config, context);
             OpenedLog found = recovery.run(lastStop, checkpoints);
-            if (found.lostRecords() && LossMark.isNeeded(partition, checkpoints.replicated())) {
+            if (found.lostRecords()) {
                 new LossMark(files, folder).leave(); // before the recovery point is lowered, which would hide the loss
             }
             reportLostEnd(found, checkpoints);

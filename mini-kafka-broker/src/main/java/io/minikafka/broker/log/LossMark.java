@@ -9,7 +9,7 @@ import java.nio.file.StandardOpenOption;
 
 /**
  * The file {@code lost-records} in the folder of a replica. Recovery and {@link LogRepair} create it before they remove records
- * that may have been committed. It stays until the controller knows: if the broker dies before that, the next start finds no damage any more.
+ * that may have been committed. It stays until the controller knows, or the coordinators of a single broker: if the broker dies before that, the next start finds no damage any more.
  */
 final class LossMark {
     private static final String FILE = "lost-records";
@@ -20,11 +20,6 @@ final class LossMark {
     LossMark(FileSystem files, Path folder) {
         this.files = files;
         this.folder = folder;
-    }
-
-    /** Whether recovery leaves the mark for a log. A single broker needs it only so that no schema id is given out again. */
-    static boolean isNeeded(TopicPartition partition, boolean replicated) {
-        return replicated || hasSchemaIds(partition);
     }
 
     static boolean hasSchemaIds(TopicPartition partition) {

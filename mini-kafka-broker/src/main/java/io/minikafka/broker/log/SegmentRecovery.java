@@ -28,7 +28,6 @@ final class SegmentRecovery {
     private final long nowMs;
     private final long recoveryPoint;
     private final long gapsUpTo;
-    private final boolean replicated;
     private long scannedBytes;
     private boolean lostRecords;
     private Optional<Rest> rest = Optional.empty();
@@ -47,7 +46,6 @@ final class SegmentRecovery {
         this.files = context.files();
         this.nowMs = context.clock().millis();
         this.recoveryPoint = checkpoints.recoveryPoint();
-        this.replicated = checkpoints.replicated();
         this.gapsUpTo = config.compaction().isPresent() ? Long.MAX_VALUE : checkpoints.cleanedUpTo();
     }
 
@@ -205,9 +203,7 @@ final class SegmentRecovery {
         // A damaged length looks like an interrupted append, although the batch may have been acknowledged.
         if (!scanner.endsInBatch() || LossMark.hasSchemaIds(partition)) {
             lostRecords = true;
-            if (LossMark.isNeeded(partition, replicated)) {
-                new LossMark(files, appender.segment().path().getParent()).leave();
-            }
+            new LossMark(files, appender.segment().path().getParent()).leave();
         }
         appender.cutTail();
         appender.segment().channel().force(false); // a power cut must not bring the old bytes back after new ones

@@ -65,9 +65,7 @@ final class SetAsideSegments {
             keepRest(end, first);
         }
         report(end, rest, first.baseOffset(), next, replicated);
-        if (LossMark.isNeeded(partition, replicated)) {
-            new LossMark(files, folder).leave();
-        }
+        new LossMark(files, folder).leave();
         if (replicated) {
             takeOut(end, later, folder, -1);
             return end;

@@ -13,6 +13,13 @@ public final class GroupConfigs {
     public static final int MAX_GROUPS = 10_000;
 
     public static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
+
+    /**
+     * Stored like a config, but never shown or set by a client: the host and the principal of the user who has last named the dead-letter
+     * topic or decided what is copied to it. Absent if that user may read everything.
+     */
+    public static final String DEAD_LETTER_USER = "errors.deadletterqueue.user";
+
     public static final GroupConfigs EMPTY = new GroupConfigs(new TreeMap<>());
 
     private static final int MAX_ID_CHARS = 1000;
@@ -33,7 +40,7 @@ public final class GroupConfigs {
         }
     }
 
-    /** Sorted by group id; none of the maps is empty. */
+    /** All that is {@linkplain #stored stored}, sorted by group id; none of the maps is empty. */
     public Map<String, Map<String, String>> byGroup() {
         return byGroup;
     }
@@ -43,6 +50,17 @@ public final class GroupConfigs {
     }
 
     public Map<String, String> of(String group) {
+        Map<String, String> stored = stored(group);
+        if (!stored.containsKey(DEAD_LETTER_USER)) {
+            return stored;
+        }
+        SortedMap<String, String> configs = new TreeMap<>(stored);
+        configs.remove(DEAD_LETTER_USER);
+        return Collections.unmodifiableMap(configs);
+    }
+
+    /** The configs of the group with its {@link #DEAD_LETTER_USER}. */
+    public Map<String, String> stored(String group) {
         return byGroup.getOrDefault(group, Map.of());
     }
 

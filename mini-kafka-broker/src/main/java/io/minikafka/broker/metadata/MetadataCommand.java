@@ -252,7 +252,9 @@ public sealed interface MetadataCommand
     record AlterGroupConfigs(String group, Map<String, String> set, Set<String> unset) implements MetadataCommand {
         @Override
         public int format() {
-            return MetadataFormat.QUEUES;
+            return set.containsKey(GroupConfigs.DEAD_LETTER_USER)
+                    ? MetadataFormat.DEAD_LETTER_USERS
+                    : MetadataFormat.QUEUES;
         }
 
         @Override
@@ -284,8 +286,12 @@ public sealed interface MetadataCommand
                         "group " + group + ": " + GroupConfigs.DEAD_LETTER_TOPIC + " is " + named.get()
                                 + "; allowed: a topic that exists and has " + TopicImage.TAKES_DEAD_LETTERS + "=true");
             }
-            GroupConfigs after = image.groupConfigs()
-                    .with(Map.of(group, applyTo(image.groupConfigs().of(group))));
+            Map<String, String> stored =
+                    new TreeMap<>(applyTo(image.groupConfigs().stored(group)));
+            if (stored.getOrDefault(GroupConfigs.DEAD_LETTER_TOPIC, "").isBlank()) {
+                stored.remove(GroupConfigs.DEAD_LETTER_USER);
+            }
+            GroupConfigs after = image.groupConfigs().with(Map.of(group, stored));
             if (after.byGroup().size() > GroupConfigs.MAX_GROUPS) {
                 throw BrokerException.ofElement(
                         ErrorCode.POLICY_VIOLATION,

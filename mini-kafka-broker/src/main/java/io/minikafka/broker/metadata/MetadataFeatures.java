@@ -23,8 +23,8 @@ public final class MetadataFeatures {
         if (!image.brokerConfigs().isEmpty()) {
             features.add(FolderFeature.BROKER_CONFIGS);
         }
-        if (!image.groupConfigs().isEmpty()) {
-            features.add(FolderFeature.GROUP_CONFIGS);
+        for (Map<String, String> configs : image.groupConfigs().byGroup().values()) {
+            addGroup(configs, features);
         }
         for (MirrorImage mirror : image.mirrors().values()) {
             add(mirror, features);
@@ -52,8 +52,8 @@ public final class MetadataFeatures {
                 add(put.broker(), features);
             } else if (change instanceof MetadataChange.PutBrokerConfigs) {
                 features.add(FolderFeature.BROKER_CONFIGS);
-            } else if (change instanceof MetadataChange.PutGroupConfigs) {
-                features.add(FolderFeature.GROUP_CONFIGS);
+            } else if (change instanceof MetadataChange.PutGroupConfigs put) {
+                addGroup(put.configs(), features);
             } else if (change instanceof MetadataChange.PutMirror put) {
                 add(put.mirror(), features);
             } else if (change instanceof MetadataChange.PutFormat put) {
@@ -61,6 +61,13 @@ public final class MetadataFeatures {
             }
         }
         return features;
+    }
+
+    private static void addGroup(Map<String, String> configs, Set<FolderFeature> features) {
+        features.add(FolderFeature.GROUP_CONFIGS);
+        if (configs.containsKey(GroupConfigs.DEAD_LETTER_USER)) {
+            features.add(FolderFeature.DEAD_LETTER_USER);
+        }
     }
 
     private static void addFormat(int format, Set<FolderFeature> features) {

@@ -53,6 +53,9 @@ public final class MetadataFormat {
     /** The leaders of queues know the methods {@code reserveWorker} and {@code writeDeadLetter}. */
     public static final int QUEUE_PEERS = 9;
 
+    /** A group can have a {@link GroupConfigs#DEAD_LETTER_USER}. */
+    static final int DEAD_LETTER_USERS = 9;
+
     public static final int NEWEST = STORED_FORMAT;
 
     /** For each format of a data folder, from 1 on: the format that a broker needs for whatever such a folder may have. */

@@ -208,7 +208,7 @@ public final class MetadataJson {
         for (String group : configs.byGroup().keySet()) {
             out.writeStartObject();
             out.writeStringField("group", group);
-            TopicJson.writeConfigs(out, "configs", configs.of(group));
+            TopicJson.writeConfigs(out, "configs", configs.stored(group));
             out.writeEndObject();
         }
         out.writeEndArray();

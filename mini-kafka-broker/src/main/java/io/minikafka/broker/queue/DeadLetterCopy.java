@@ -3,9 +3,12 @@ package io.minikafka.broker.queue;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.queue.core.DeadRun;
+import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.ShareSettings;
 import io.minikafka.common.QueueHeaders;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.api.TopicIdPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -83,6 +86,9 @@ final class DeadLetterCopy {
         begun.clear();
         bytes = 0;
         TopicImage topic = topic();
+        if (settings.copyRecord()) {
+            settings.deadLetterUser().ifPresent(user -> requireNoExposure(user, topic.name()));
+        }
         long startNanos = System.nanoTime();
         do {
             try {
@@ -107,6 +113,19 @@ final class DeadLetterCopy {
                 .topic(name)
                 .orElseThrow(() -> BrokerException.ofElement(
                         ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "the dead-letter topic " + name + " does not exist"));
+    }
+
+    private void requireNoExposure(String user, String deadLetterTopic) {
+        Access access = Access.of(user, context.authorizer()).orElseThrow();
+        String source = log.partition().id().topic();
+        if (access.allows(AclOperation.READ, ResourceType.TOPIC, deadLetterTopic)
+                && !access.allows(AclOperation.READ, ResourceType.TOPIC, source)) {
+            throw BrokerException.ofElement(
+                    ErrorCode.TOPIC_AUTHORIZATION_FAILED,
+                    access.principal() + " has chosen the dead-letter topic " + deadLetterTopic
+                            + " and may read it, but may not read topic " + source
+                            + "; grant that permission, or let a user who has it name the dead-letter topic again");
+        }
     }
 
     /** If it throws, then for the record that is next. */

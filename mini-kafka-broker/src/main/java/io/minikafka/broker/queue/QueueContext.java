@@ -4,6 +4,7 @@ import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.group.QueueStore;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionLeaders;
+import io.minikafka.broker.security.Authorizer;
 import io.minikafka.broker.topic.GroupSettings;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.netty.util.concurrent.EventExecutor;
@@ -21,6 +22,7 @@ public record QueueContext(
         MetadataStore metadata,
         PartitionLeaders leaders,
         GroupSettings settings,
+        Authorizer authorizer,
         QueueStore store,
         Appender appender,
         OtherLeaders otherLeaders,

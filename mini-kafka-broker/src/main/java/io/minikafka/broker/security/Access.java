@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -57,9 +58,25 @@ public final class Access {
         return this == BROKER;
     }
 
-    /** Says whose access this is, for {@link Logins#forwarded} of another broker. */
+    /** Whether the client may read and write every topic, whatever ACLs there are. */
+    public boolean isUnrestricted() {
+        return authorizer == Authorizer.OFF || authorizer.isAdmin(principal);
+    }
+
+    /** Says whose access this is, for {@link #of}. */
+    public String user() {
+        return host + " " + principal;
+    }
+
+    /** The access of a {@link #user}, or empty if the text names none. */
+    public static Optional<Access> of(String user, Authorizer authorizer) {
+        String[] parts = user.split(" ", 2);
+        return parts.length == 2 ? Optional.of(new Access(parts[1], parts[0], authorizer)) : Optional.empty();
+    }
+
+    /** The {@link #user}, for {@link Logins#forwarded} of another broker. */
     public byte[] toBytes() {
-        return (host + " " + principal).getBytes(StandardCharsets.UTF_8);
+        return user().getBytes(StandardCharsets.UTF_8);
     }
 
     public String principal() {

@@ -76,6 +76,11 @@ public final class AclAuthorizer implements Authorizer {
                 || (allowsWithoutAcls && index.leavesNames());
     }
 
+    @Override
+    public boolean isAdmin(String principal) {
+        return isAdmin(principal, permissions);
+    }
+
     private boolean isAdmin(String principal, Permissions now) {
         return now.admins.contains(principal) || superUsers.contains(principal);
     }

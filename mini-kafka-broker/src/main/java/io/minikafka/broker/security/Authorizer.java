@@ -36,6 +36,11 @@ public interface Authorizer {
     /** Whether there can be a resource of this type for which {@link #allows} says yes. */
     boolean allowsAny(String principal, String host, AclOperation operation, ResourceType type);
 
+    /** Whether no ACL can keep the user from anything. */
+    default boolean isAdmin(String principal) {
+        return false;
+    }
+
     /** Writes a refused request to the audit log. Not to be called for what is only left out of a list. */
     void refused(String principal, String host, AclOperation operation, ResourceType type, String name);
 

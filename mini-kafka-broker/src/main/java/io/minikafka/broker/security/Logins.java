@@ -250,12 +250,10 @@ public final class Logins {
      * @param user by {@link Access#toBytes}
      */
     public Login forwarded(byte[] user) {
-        String[] parts = new String(user, StandardCharsets.UTF_8).split(" ", 2);
-        if (parts.length != 2) {
-            throw BrokerException.ofElement(
-                    ErrorCode.SASL_AUTHENTICATION_FAILED, "the broker does not say who asks it");
-        }
-        return new Login(new Access(parts[1], parts[0], authorizer), 0, now -> true);
+        Access access = Access.of(new String(user, StandardCharsets.UTF_8), authorizer)
+                .orElseThrow(() -> BrokerException.ofElement(
+                        ErrorCode.SASL_AUTHENTICATION_FAILED, "the broker does not say who asks it"));
+        return new Login(access, 0, now -> true);
     }
 
     private String nonce() {

@@ -16,6 +16,11 @@ public record UsersOnly(Authorizer users) implements Authorizer {
     }
 
     @Override
+    public boolean isAdmin(String principal) {
+        return users.isAdmin(principal);
+    }
+
+    @Override
     public void refused(String principal, String host, AclOperation operation, ResourceType type, String name) {
         users.refused(principal, host, operation, type, name);
     }

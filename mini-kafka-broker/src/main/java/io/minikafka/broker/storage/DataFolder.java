@@ -32,6 +32,7 @@ public final class DataFolder implements AutoCloseable {
     private final Object metaLock = new Object(); // guards the changes of meta.json, and the lock on it
     private volatile FolderMeta meta; // written with metaLock
     private final boolean stoppedCleanly;
+    private volatile boolean areLostWritesKnown;
     private volatile FolderOrigin origin; // written by the thread that starts the broker
 
     private DataFolder(
@@ -284,11 +285,17 @@ public final class DataFolder implements AutoCloseable {
         if (lostLastWrites()) {
             lock.noteBoot();
         }
+        areLostWritesKnown = true;
     }
 
-    /** Writes the clean-shutdown mark: the next start can trust the logs. This is the last write of a clean stop. */
+    /**
+     * Writes the clean-shutdown mark: the next start can trust the logs. This is the last write of a clean stop. It is left out while the
+     * next start still has to tell somebody of {@link #lostLastWrites}.
+     */
     public void markClean() throws IOException {
-        files.replace(path.resolve(CLEAN_MARK), new byte[0]);
+        if (areLostWritesKnown || !lostLastWrites()) {
+            files.replace(path.resolve(CLEAN_MARK), new byte[0]);
+        }
     }
 
     /** Lets another process use the folder. */

@@ -18,6 +18,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -55,7 +57,7 @@ public final class GroupChanges {
         command.deadLetterTopic().ifPresent(topic -> access.require(AclOperation.WRITE, ResourceType.TOPIC, topic));
         List<TopicImage> hidden = hiddenFromReaderOfDeadLetters(access, command, metadata.image());
         if (hidden.isEmpty()) {
-            return apply(command, mode);
+            return apply(withUser(access, command), mode);
         }
         return topicsOfQueue.apply(group).thenCompose(begun -> {
             for (TopicImage topic : hidden) {
@@ -64,8 +66,27 @@ public final class GroupChanges {
                     throw exposure(access, group, topic.name());
                 }
             }
-            return apply(command, mode);
+            return apply(withUser(access, command), mode);
         });
+    }
+
+    /** The group may begin to read other topics later. So the user is stored, and is checked again before each dead letter. */
+    private static AlterGroupConfigs withUser(Access access, AlterGroupConfigs command) {
+        if (!decidesDeadLetters(command)) {
+            return command;
+        }
+        Map<String, String> set = new TreeMap<>(command.set());
+        Set<String> unset = new TreeSet<>(command.unset());
+        if (access.isUnrestricted()) {
+            unset.add(GroupConfigs.DEAD_LETTER_USER);
+        } else {
+            set.put(GroupConfigs.DEAD_LETTER_USER, access.user());
+        }
+        return new AlterGroupConfigs(command.group(), set, unset);
+    }
+
+    private static boolean decidesDeadLetters(AlterGroupConfigs command) {
+        return command.deadLetterTopic().isPresent() || changes(command, GroupConfigKeys.COPY_RECORD);
     }
 
     private CompletableFuture<?> apply(AlterGroupConfigs command, Mode mode) {
@@ -79,7 +100,7 @@ public final class GroupChanges {
     /** If the change lets the user read the group's dead records, these are the topics that must not be their source. */
     private List<TopicImage> hiddenFromReaderOfDeadLetters(
             Access access, AlterGroupConfigs command, MetadataImage image) {
-        if (command.deadLetterTopic().isEmpty() && !changes(command, GroupConfigKeys.COPY_RECORD)) {
+        if (!decidesDeadLetters(command)) {
             return List.of();
         }
         Settings after = settings.parse(command.applyTo(image.groupConfigs().of(command.group())));

@@ -7,6 +7,7 @@ import io.minikafka.common.config.Settings;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,8 +40,11 @@ public final class GroupSettings {
             current = new Cache(configs, new ConcurrentHashMap<>());
             cache = current;
         }
-        Map<String, String> own = configs.of(group);
-        return current.parsed.computeIfAbsent(own.isEmpty() ? "" : group, name -> ShareSettings.of(parse(own)));
+        Map<String, String> stored = configs.stored(group);
+        return current.parsed.computeIfAbsent(
+                stored.isEmpty() ? "" : group,
+                name -> ShareSettings.of(
+                        parse(configs.of(group)), Optional.ofNullable(stored.get(GroupConfigs.DEAD_LETTER_USER))));
     }
 
     /** The group's own {@code consumer.session.timeout.ms}. */
@@ -62,7 +66,7 @@ public final class GroupSettings {
                 Set<String> groups = new HashSet<>(old.byGroup().keySet());
                 groups.addAll(now.byGroup().keySet());
                 groups.stream()
-                        .filter(group -> !old.of(group).equals(now.of(group)))
+                        .filter(group -> !old.stored(group).equals(now.stored(group)))
                         .forEach(listener);
             }
         });

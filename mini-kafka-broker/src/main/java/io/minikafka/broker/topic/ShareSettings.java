@@ -10,6 +10,7 @@ import java.util.Optional;
  *
  * @param offsetReset {@code latest}, {@code earliest} or {@code by_duration:…}; see {@link #startTimestamp}
  * @param backoffMs each step is at most {@link #LONGEST_WAIT_MS}
+ * @param deadLetterUser see {@link io.minikafka.broker.metadata.GroupConfigs#DEAD_LETTER_USER}
  * @param heartbeatIntervalMs at most a third of {@code sessionTimeoutMs}
  */
 public record ShareSettings(
@@ -25,6 +26,7 @@ public record ShareSettings(
         boolean orderedByKey,
         Optional<String> deadLetterTopic,
         boolean copyRecord,
+        Optional<String> deadLetterUser,
         int sessionTimeoutMs,
         int heartbeatIntervalMs) {
     /** What {@link #startTimestamp} returns for {@code latest} and {@code earliest}, as in Kafka's ListOffsets. */
@@ -33,7 +35,7 @@ public record ShareSettings(
     public static final long EARLIEST = -2;
     static final long LONGEST_WAIT_MS = Duration.ofDays(366).toMillis();
 
-    static ShareSettings of(Settings s) {
+    static ShareSettings of(Settings s, Optional<String> deadLetterUser) {
         int sessionMs = s.get(GroupConfigKeys.SHARE_SESSION_MS);
         return new ShareSettings(
                 s.get(GroupConfigKeys.OFFSET_RESET),
@@ -50,6 +52,7 @@ public record ShareSettings(
                 s.get(GroupConfigKeys.ORDERING).equals("key"),
                 Optional.of(s.get(GroupConfigKeys.DEAD_LETTER_TOPIC)).filter(name -> !name.isEmpty()),
                 s.get(GroupConfigKeys.COPY_RECORD),
+                deadLetterUser,
                 sessionMs,
                 Math.max(1, Math.min(s.get(GroupConfigKeys.SHARE_HEARTBEAT_MS), sessionMs / 3)));
     }

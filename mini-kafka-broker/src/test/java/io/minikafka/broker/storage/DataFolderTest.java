@@ -143,6 +143,7 @@ final class DataFolderTest {
         Files.writeString(lock, "process 7, broker 1\nan earlier boot\n");
         try (DataFolder afterPowerCut = open(1)) {
             assertThat(afterPowerCut.lostLastWrites()).isTrue();
+            afterPowerCut.markClean(); // as a start does that fails after the recovery of the logs
         }
         try (DataFolder afterAStartThatFailed = open(1)) {
             assertThat(afterAStartThatFailed.lostLastWrites()).isTrue();
@@ -262,6 +263,7 @@ final class DataFolderTest {
     @Test
     void theCleanMarkCountsForOneStart() throws IOException {
         try (DataFolder folder = open(1)) {
+            folder.lostWritesAreKnown();
             folder.markClean();
         }
         try (DataFolder folder = open(1)) {
