@@ -37,7 +37,7 @@ export async function addBacklogs(queues, groups, logs) {
 /** @param {string[]} ids of groups */
 async function loadTopics(ids) {
     for (const [id, { untilMs }] of known) if (untilMs < Date.now()) known.delete(id);
-    const groups = ids.filter((id) => !known.has(id));
+    const groups = ids.filter((id) => !known.has(id)).slice(0, 2000); // the limit of a request; the next refresh gets the rest
     if (groups.length === 0) return;
     /** @type {{groups: {name: string, configs?: {name: string, value: string}[], error?: import('./api.js').RpcError}[]}} */
     const described = await call('describeConfigs', { groups });

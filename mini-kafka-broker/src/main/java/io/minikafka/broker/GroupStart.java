@@ -102,7 +102,7 @@ final class GroupStart {
      * such an offset skips their records.
      */
     void awaitAfterLoss(GroupCoordinator groups) {
-        if (endsAfterLoss.isEmpty()) {
+        if (endsAfterLoss.keySet().stream().allMatch(partition -> TopicNames.isInternal(partition.topic()))) {
             return;
         }
         try {
@@ -110,7 +110,9 @@ final class GroupStart {
         } catch (CompletionException e) {
             throw new BrokerException(
                     ErrorCode.KAFKA_STORAGE_ERROR,
-                    "logs may have lost their last records, so the committed offsets have to be checked before producers write, but "
+                    "logs may have lost their last records, so the committed offsets have to be corrected before producers write."
+                            + " That needs an intact " + TopicNames.CONSUMER_OFFSETS
+                            + " and free disk space. Fix the following, and start the broker again: "
                             + BrokerException.of(e).getMessage(),
                     e);
         }

@@ -91,6 +91,12 @@ final class DeadLetterExposureTest {
         call("ann", "alterConfigs", NAMING);
         assertThat(call("ann", "describeConfigs", "{groups:['mailers']}").toString())
                 .doesNotContain("User:ann");
+        assertThat(reply(
+                                "ann",
+                                "alterConfigs",
+                                "{groups:[{name:'mailers',set:{'errors.deadletterqueue.user':'h User:admin'}}]}")
+                        .toString())
+                .contains("INVALID_CONFIG");
 
         call(
                 "ann",

@@ -28,6 +28,7 @@ final class ManyGroupConfigsTest {
 
             assertThat(groups.get(1_999).get("configs")).isNotEmpty();
             assertThat(groups.get(2_000).path("error").toString()).contains("2001 groups", "allowed: 2000");
+            assertThat(groups.get(2_000).at("/error/code").asInt()).isEqualTo(42);
         }
     }
 }

@@ -1,10 +1,12 @@
 package io.minikafka.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.broker.clock.BrokerClock;
+import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.disk.PowerLossDisk;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.doubles.RawClient;
@@ -182,6 +184,23 @@ final class QueuePowerCutTest extends BrokerTestBase {
 
             assertThat(committed("ahead")).as("killed after %s writes", writes).isZero();
         }
+    }
+
+    @Test
+    void aStartThatCannotStoreTheOffsetIsRefusedUntilThereIsRoom() throws IOException {
+        write("old");
+        client.call("offsetCommit", "{groupId:'ahead',partitions:[{topic:'jobs',partition:0,offset:20}]}")
+                .result();
+        disk = disk.cutToSynced(folder.resolve("lossy"));
+        stop();
+        FaultyDisk full = new FaultyDisk(disk);
+        full.leaveRoomFor(0);
+
+        assertThatThrownBy(() -> TestBroker.start(full, BrokerClock.system(), data()))
+                .hasMessageContainingAll("start the broker again", "No space left");
+        startAgain();
+
+        assertThat(committed("ahead")).isZero();
     }
 
     /** Returns false if the broker started and stopped with fewer writes. */

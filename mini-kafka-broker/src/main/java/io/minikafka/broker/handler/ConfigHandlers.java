@@ -119,7 +119,7 @@ public final class ConfigHandlers implements HandlerSet {
             described.add(describe(group, () -> {
                 if (described.size() >= MAX_DESCRIBED_GROUPS) {
                     throw BrokerException.ofElement(
-                            ErrorCode.INVALID_REQUEST,
+                            ErrorCode.KAFKA_INVALID_REQUEST,
                             "the request names " + groups.size() + " groups; allowed: " + MAX_DESCRIBED_GROUPS);
                 }
                 return configs.group(access, AclOperation.DESCRIBE_CONFIGS, group);

@@ -83,6 +83,9 @@ record LocalGroups(OwnCluster cluster) {
 
     /** The first offset that the group has not finished, or {@link Long#MAX_VALUE} if no client works with the group here. */
     CompletableFuture<Long> neededFrom(MirrorImage mirror, String group, TopicPartition partition) {
+        if (isOutdated(coordinator(group))) { // it cannot tell whether a queue is used
+            return CompletableFuture.completedFuture(0L);
+        }
         return read(mirror, group)
                 .thenApply(state -> isUsed(state)
                         ? Optional.ofNullable(state.offsets().get(partition))

@@ -60,7 +60,7 @@ public final class Access {
 
     /** Whether the client may read and write every topic, whatever ACLs there are. */
     public boolean isUnrestricted() {
-        return authorizer == Authorizer.OFF || authorizer.isAdmin(principal);
+        return authorizer.isAdmin(principal);
     }
 
     /** Says whose access this is, for {@link #of}. */

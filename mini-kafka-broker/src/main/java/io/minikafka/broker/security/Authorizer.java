@@ -18,6 +18,11 @@ public interface Authorizer {
         }
 
         @Override
+        public boolean isAdmin(String principal) {
+            return true;
+        }
+
+        @Override
         public void refused(String principal, String host, AclOperation operation, ResourceType type, String name) {}
 
         @Override

@@ -77,7 +77,10 @@ public final class DataFolder implements AutoCloseable {
                 lock.noteBoot();
             }
             files.syncFolder(path); // also for folders of partitions that were created right before a crash
-            return new DataFolder(path, new ReservingFileSystem(files, path), lock, meta, stoppedCleanly, origin);
+            DataFolder folder =
+                    new DataFolder(path, new ReservingFileSystem(files, path), lock, meta, stoppedCleanly, origin);
+            folder.areLostWritesKnown = isNew; // the next start has nothing to tell of a new directory
+            return folder;
         } catch (IOException | RuntimeException e) {
             if (lock != null) {
                 lock.close();

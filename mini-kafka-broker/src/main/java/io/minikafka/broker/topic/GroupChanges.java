@@ -71,8 +71,8 @@ public final class GroupChanges {
     }
 
     /** The group may begin to read other topics later. So the user is stored, and is checked again before each dead letter. */
-    private static AlterGroupConfigs withUser(Access access, AlterGroupConfigs command) {
-        if (!decidesDeadLetters(command)) {
+    static AlterGroupConfigs withUser(Access access, AlterGroupConfigs command) {
+        if (!decidesDeadLetters(command) || command.unset().contains(GroupConfigs.DEAD_LETTER_TOPIC)) {
             return command;
         }
         Map<String, String> set = new TreeMap<>(command.set());

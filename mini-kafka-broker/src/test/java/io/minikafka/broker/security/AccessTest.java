@@ -62,6 +62,14 @@ final class AccessTest {
     }
 
     @Test
+    void withoutAclsNoUserIsRestrictedAlsoInAClusterWithAKey() {
+        assertThat(new Access("User:ann", "127.0.0.1", new UsersOnly(Authorizer.OFF)).isUnrestricted())
+                .isTrue();
+        assertThat(new Access("User:ann", "127.0.0.1", new UsersOnly(authorizer)).isUnrestricted())
+                .isFalse();
+    }
+
+    @Test
     void aClientCannotFillTheMemoryWithDecisions() {
         authorizer.readable.add("orders");
         for (int i = 0; i < 1000; i++) {

@@ -263,7 +263,6 @@ final class DataFolderTest {
     @Test
     void theCleanMarkCountsForOneStart() throws IOException {
         try (DataFolder folder = open(1)) {
-            folder.lostWritesAreKnown();
             folder.markClean();
         }
         try (DataFolder folder = open(1)) {

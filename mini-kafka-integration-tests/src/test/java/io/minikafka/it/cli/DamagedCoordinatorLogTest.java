@@ -1,6 +1,7 @@
 package io.minikafka.it.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.Broker;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -87,16 +89,38 @@ final class DamagedCoordinatorLogTest extends CliTestBase {
         return output;
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "__consumer_offsets, listGroups, " + IN_A_RECORD,
-        "__consumer_offsets, listGroups, " + LAST_OFFSET_DELTA,
-        "__transaction_state, listTransactions, " + IN_A_RECORD,
-        "__schemas, listSchemas, " + IN_A_RECORD
-    })
-    void isRefusedAndNamedUntilTheLossIsAccepted(String topic, String list, int damagedByte) throws Exception {
-        Path partition = data.resolve(topic + "-0");
-        Path segment = partition.resolve("00000000000000000000.log");
+    @Test
+    void afterAPowerCutDamagedOffsetsStopTheStartUntilTheLossIsAccepted() throws Exception {
+        Path partition = data.resolve("__consumer_offsets-0");
+        writeAndDamage("__consumer_offsets", IN_A_RECORD);
+        Files.delete(data.resolve("clean-shutdown"));
+        Files.writeString(data.resolve(".lock"), "process 1, broker 1\nan earlier boot\n");
+
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThatThrownBy(this::start)
+                    .hasMessageContainingAll("start the broker again", "accept-loss " + partition);
+        }
+        acceptLoss(partition, 0);
+        start();
+
+        awaitResponse("listGroups", "{}", "after");
+    }
+
+    @Test
+    void aLossInAnotherInternalTopicDoesNotStopTheStart() throws Exception {
+        start();
+        write("__schemas", "first", "result");
+        broker.close();
+        writeAndDamage("__consumer_offsets", IN_A_RECORD);
+        Files.createFile(data.resolve("__schemas-0/lost-records"));
+
+        start();
+
+        write("__consumer_offsets", "after", "accept-loss");
+    }
+
+    private void writeAndDamage(String topic, int damagedByte) throws IOException {
+        Path segment = data.resolve(topic + "-0/00000000000000000000.log");
         start();
         ok(run("topics", "create", "orders", "--bootstrap-server", TestBroker.addressOf(broker)));
         write(topic, "before", "result");
@@ -107,6 +131,18 @@ final class DamagedCoordinatorLogTest extends CliTestBase {
         ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(segment));
         bytes.put(position + damagedByte, (byte) 0x80);
         Files.write(segment, bytes.array());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "__consumer_offsets, listGroups, " + IN_A_RECORD,
+        "__consumer_offsets, listGroups, " + LAST_OFFSET_DELTA,
+        "__transaction_state, listTransactions, " + IN_A_RECORD,
+        "__schemas, listSchemas, " + IN_A_RECORD
+    })
+    void isRefusedAndNamedUntilTheLossIsAccepted(String topic, String list, int damagedByte) throws Exception {
+        Path partition = data.resolve(topic + "-0");
+        writeAndDamage(topic, damagedByte);
 
         start();
         write(topic, "after", "accept-loss " + partition);
