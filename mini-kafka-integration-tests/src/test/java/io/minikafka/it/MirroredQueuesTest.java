@@ -172,6 +172,24 @@ final class MirroredQueuesTest extends MirrorTestBase {
     }
 
     @Test
+    void aCopyThatHasMissedRecordsBeginsAgainOnlyWhenTheOpenJobsAreFinished() throws Throwable {
+        create();
+        awaitStart("mail", 2);
+        awaitRound();
+        QueueCalls.accept(here, "mail", QueueCalls.receive(here, "mail", 1).get("c"));
+
+        restartTarget(() -> {
+            produceJson(there, "jobs", 0, "missed");
+            there.call("deleteRecords", "{partitions:[{topic:'jobs',partition:0,offset:5}]}")
+                    .result();
+        });
+
+        eventually(() -> assertThat(mirror().toString()).contains("let the workers finish them"));
+        QueueCalls.accept(here, "mail", QueueCalls.receive(here, "mail", 1).get("d"));
+        eventually(() -> assertThat(QueueCalls.startOffset(here)).isEqualTo(5));
+    }
+
+    @Test
     void aQueueThatIsOnlyCopiedKeepsNoJobThatTheSourceHasDeleted() throws IOException {
         create();
         awaitStart("mail", 2);

@@ -17,6 +17,7 @@ import io.minikafka.common.record.RecordBatches;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
@@ -34,6 +35,9 @@ final class PartitionCopy {
     private static final long START_INTERVAL_MS = 1_000;
     /** Records that come so soon after the copy has had everything were written just now, whatever their timestamps say. */
     private static final long LIVE_MS = 2_000;
+
+    /** Longer than the pause before a retry, after which the answer is used. */
+    private static final long JOBS_ANSWER_VALID_MS = 2 * MAX_RETRY_MS;
 
     final Partition partition;
     private final int leaderEpoch;
@@ -55,6 +59,9 @@ final class PartitionCopy {
     private long windowStart;
     private long windowBytes;
     private long nextStartMoveMs = Long.MIN_VALUE;
+    private CompletableFuture<Long>
+            firstOpenJob; // null unless the coordinators are being asked, or their answer is unused
+    private long askedForJobsMs;
     private long lastContactMs = UNKNOWN;
     private long caughtUpMs = UNKNOWN;
     private long reportedEnd = UNKNOWN;
@@ -188,6 +195,7 @@ final class PartitionCopy {
         CopyRules decided = rules;
         rules = null;
         if (write.restartAt() != UNKNOWN) {
+            requireNoOpenJobs(nowMs);
             long skipped = write.restartAt() - partition.log().logEndOffset();
             log.restartAt(write.restartAt());
             if (write.isLoss()) {
@@ -214,7 +222,10 @@ final class PartitionCopy {
         }
         tombstones.copied(partition.log().logEndOffset(), part.highWatermark(), askedMs);
         if (rules.isChecked() && part.startOffset() > partition.logStartOffset() && nowMs >= nextStartMoveMs) {
-            followStart(part.startOffset(), nowMs);
+            firstOpenJob(nowMs).ifPresent(first -> {
+                nextStartMoveMs = nowMs + START_INTERVAL_MS;
+                log.followStart(Math.min(part.startOffset(), first));
+            });
         }
         error = "";
         retryMs = FIRST_RETRY_MS;
@@ -222,21 +233,29 @@ final class PartitionCopy {
         caughtUpMs = partition.log().logEndOffset() >= part.highWatermark() ? lastContactMs : caughtUpMs;
     }
 
-    /** A failure deletes nothing, and a later fetch tries again. */
-    @SuppressWarnings("FutureReturnValueIgnored")
-    private void followStart(long offset, long nowMs) {
-        nextStartMoveMs = Long.MAX_VALUE;
-        openJobs.first(mirror, partition.id())
-                .thenAccept(firstOpen -> log.followStart(Math.min(offset, firstOpen)))
-                .whenComplete((moved, failure) -> {
-                    nextStartMoveMs = nowMs + START_INTERVAL_MS;
-                    if (failure != null) {
-                        LOG.debug(
-                                "{}: the start of the copy cannot follow that of the source now",
-                                partition.id(),
-                                failure);
-                    }
-                });
+    /** A restart of the copy would empty the log. */
+    private void requireNoOpenJobs(long nowMs) {
+        long end = partition.log().logEndOffset();
+        if (end > partition.logStartOffset() && firstOpenJob(nowMs).orElse(0) < end) {
+            throw BrokerException.ofElement(
+                    ErrorCode.OFFSET_OUT_OF_RANGE,
+                    "the source has deleted records before they were copied, and the copy begins again only when no queue"
+                            + " that is used here has unfinished records in it; let the workers finish them, or delete the queue here");
+        }
+    }
+
+    /** Empty until the coordinators have answered, so a later fetch has to ask again. */
+    private OptionalLong firstOpenJob(long nowMs) {
+        if (firstOpenJob == null || nowMs - askedForJobsMs > JOBS_ANSWER_VALID_MS) {
+            firstOpenJob = openJobs.first(mirror, partition.id());
+            askedForJobsMs = nowMs;
+        }
+        if (!firstOpenJob.isDone()) {
+            return OptionalLong.empty();
+        }
+        long first = firstOpenJob.join();
+        firstOpenJob = null;
+        return OptionalLong.of(first);
     }
 
     private void checkTombstones(ByteBuffer batches, long askedMs) {
