@@ -124,7 +124,7 @@ final class DeadLetterCopy {
                     ErrorCode.TOPIC_AUTHORIZATION_FAILED,
                     access.principal() + " has chosen the dead-letter topic " + deadLetterTopic
                             + " and may read it, but may not read topic " + source
-                            + "; grant that permission, or let a user who has it name the dead-letter topic again");
+                            + "; name a dead-letter topic that this user may not read, or grant READ if the user may see these records");
         }
     }
 

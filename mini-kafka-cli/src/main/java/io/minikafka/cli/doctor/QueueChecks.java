@@ -88,7 +88,7 @@ final class QueueChecks {
                         CHECK,
                         queue.groupId + " cannot copy " + Amount.count(total(queue, QueueCount.DEAD), "dead record")
                                 + " to its dead-letter topic: " + error,
-                        "repair that topic, or name another one in errors.deadletterqueue.topic.name of the group; the"
+                        "remove that cause, or name another topic in errors.deadletterqueue.topic.name of the group; the"
                                 + " broker keeps the records and goes on trying"))
                 .toList();
     }
