@@ -49,12 +49,19 @@ final class GivenSettings {
                     .map(String::strip);
         }
 
+        /** Kafka's default for both names of the id is -1. */
+        boolean meansNoId() {
+            return Synonyms.settingOf(name).equals("broker.id") && text.strip().equals("-1");
+        }
+
         String shown() {
             return name + (isSecret(name) ? "" : "=" + text) + " from " + origin;
         }
     }
 
-    void addLayer(List<Value> layer) {
+    void addLayer(List<Value> all) {
+        all.stream().filter(Value::meansNoId).forEach(value -> overrides.add(value.shown() + " gives no id"));
+        List<Value> layer = all.stream().filter(value -> !value.meansNoId()).toList();
         for (Value value : layer) {
             String setting = Synonyms.settingOf(value.name());
             for (Value weaker : List.copyOf(values.values())) {
@@ -110,7 +117,7 @@ final class GivenSettings {
         return sources;
     }
 
-    /** A line for the log about each value that another one has replaced. */
+    /** A line for the log about each value that another one has replaced, or that means no value. */
     List<String> overrides() {
         return List.copyOf(overrides);
     }
@@ -128,6 +135,7 @@ final class GivenSettings {
                 .map(key -> key.isSecret())
                 .findFirst()
                 .or(() -> KafkaTable.broker().find(name).map(row -> row.isSecret()))
+                .or(() -> KafkaTable.formerBroker().find(name).map(row -> row.isSecret()))
                 .orElse(true);
     }
 }

@@ -105,16 +105,9 @@ final class KafkaNamesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"log.retention.days", "log.retention", "log.retention.mb", "log.message.format.version"})
+    @CsvSource({"log.retention.days", "log.retention", "log.retention.mb"})
     void noHintLeadsToAnotherSetting(String name) {
         assertThatThrownBy(() -> config(name + "=1")).hasMessage(name + " is not a setting");
-    }
-
-    @Test
-    void aSettingOfZooKeeperLeadsToNoOtherSetting() {
-        assertThatThrownBy(() -> config("zookeeper.connect=1"))
-                .hasMessageStartingWith("zookeeper.connect is not a setting; as in Kafka 4, there is no ZooKeeper")
-                .hasMessageNotContaining("did you mean");
     }
 
     @Test

@@ -34,6 +34,10 @@ final class KafkaSettingsDocTest {
             expected.append(lines("broker", KafkaTable.broker(), fate, brokerDefaults));
             expected.append(lines("topic", KafkaTable.topic(), fate, TopicConfig.defaults(Map.of())));
         }
+        for (Fate fate : Fate.values()) {
+            expected.append(lines("broker, former", KafkaTable.formerBroker(), fate, Map.of()));
+            expected.append(lines("topic, former", KafkaTable.formerTopic(), fate, Map.of()));
+        }
 
         if (Boolean.getBoolean("minikafka.writeDocs")) {
             Files.writeString(Papers.file(FILE), expected);

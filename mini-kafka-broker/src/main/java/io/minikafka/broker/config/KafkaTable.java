@@ -43,6 +43,16 @@ public final class KafkaTable {
         return OfTopic.TABLE;
     }
 
+    /** The broker configs of earlier releases, which Kafka has removed. */
+    public static KafkaTable formerBroker() {
+        return OfFormerBroker.TABLE;
+    }
+
+    /** The topic configs of earlier releases, which Kafka has removed. */
+    public static KafkaTable formerTopic() {
+        return OfFormerTopic.TABLE;
+    }
+
     public Optional<KafkaSetting> find(String name) {
         return Optional.ofNullable(rows.get(name));
     }
@@ -99,5 +109,13 @@ public final class KafkaTable {
 
     private static final class OfTopic {
         static final KafkaTable TABLE = read("kafka-topic-configs.txt");
+    }
+
+    private static final class OfFormerBroker {
+        static final KafkaTable TABLE = read("kafka-former-broker-configs.txt");
+    }
+
+    private static final class OfFormerTopic {
+        static final KafkaTable TABLE = read("kafka-former-topic-configs.txt");
     }
 }

@@ -14,9 +14,26 @@ import java.util.stream.Stream;
 public final class Synonyms {
     private static final String AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 
+    /** The two that Kafka had with ZooKeeper apply the same rules. */
+    private static final List<String> AUTHORIZERS =
+            List.of(AUTHORIZER, "kafka.security.authorizer.AclAuthorizer", "kafka.security.auth.SimpleAclAuthorizer");
+
+    /** Former names of addresses, each with the setting that replaces it. */
+    private static final Map<String, String> SUCCESSORS =
+            Map.of("host.name", "listeners", "advertised.host.name", "advertised.listeners");
+
+    private static final String TIMESTAMP_DIFFERENCE = "log.message.timestamp.difference.max.ms";
+
+    /** A former name that stands for two settings. Each overrides it, from whichever source it comes. */
+    static final List<Synonym> SPLIT = List.of(
+            new Synonym(TIMESTAMP_DIFFERENCE, "log.message.timestamp.before.max.ms", Parser.int64(0, Long.MAX_VALUE)),
+            new Synonym(TIMESTAMP_DIFFERENCE, "log.message.timestamp.after.max.ms", Parser.int64(0, Long.MAX_VALUE)));
+
     /** A setting goes over its synonyms, and these over those after them, as in Kafka. */
     static final List<Synonym> ALL = List.of(
             new Synonym("node.id", "broker.id", new Parser<>("integer from 0 to 2147483647", Synonyms::id)),
+            new Synonym("host.name", "host", Parser.word()),
+            new Synonym("advertised.host.name", "advertised.host", Parser.word()),
             new Synonym("log.dirs", "data.dir", folder()),
             new Synonym("log.dir", "data.dir", folder()),
             new Synonym("log.retention.minutes", "log.retention.ms", retention(TimeUnit.MINUTES)),
@@ -26,7 +43,10 @@ public final class Synonyms {
             new Synonym(
                     "authorizer.class.name",
                     "authorization",
-                    new Parser<>(AUTHORIZER + " or nothing. The broker loads no plugins", Synonyms::authorization)));
+                    new Parser<>(
+                            AUTHORIZER
+                                    + ", Kafka's former AclAuthorizer or SimpleAclAuthorizer, or nothing. The broker loads no plugins",
+                            Synonyms::authorization)));
 
     private Synonyms() {}
 
@@ -43,6 +63,17 @@ public final class Synonyms {
                                 .filter(synonym -> synonym.setting().equals(setting))
                                 .map(Synonym::name))
                 .toList();
+    }
+
+    static boolean isSynonym(String name) {
+        return find(name).isPresent() || name.equals(TIMESTAMP_DIFFERENCE);
+    }
+
+    /** As in Kafka, the former name of an address applies only if it has a value and its successor has none. */
+    static boolean isReplaced(String name, Map<String, String> given) {
+        return SUCCESSORS.containsKey(name)
+                && (given.get(name).isBlank()
+                        || !given.getOrDefault(SUCCESSORS.get(name), "").isBlank());
     }
 
     private static Optional<Synonym> find(String name) {
@@ -79,7 +110,7 @@ public final class Synonyms {
     }
 
     private static String authorization(String className) {
-        require(className.isEmpty() || className.equals(AUTHORIZER));
+        require(className.isEmpty() || AUTHORIZERS.contains(className));
         return className.isEmpty() ? "off" : "acl";
     }
 

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Turns the settings that a user has given, with Kafka's names among them, into those of the broker's keys. */
 public final class Translation {
@@ -24,21 +25,20 @@ public final class Translation {
     private final Map<String, String> givenNames = new HashMap<>();
     private final Map<String, String> others = new HashMap<>();
     private final List<String> withoutEffect = new ArrayList<>();
+    private final Map<String, List<String>> formerByReason = new TreeMap<>();
     private final List<String> overrides = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
 
     private Translation() {}
 
-    /** Reads Kafka's table only for a name that is neither a key nor a synonym. */
+    /** Reads Kafka's tables only for a name that is neither a key nor a synonym. */
     public static Translation of(List<Key<?>> keys, Map<String, String> given) {
         Translation translation = new Translation();
         keys.forEach(key -> translation.keys.put(key.name(), key));
         new TreeMap<>(given).forEach(translation::add);
-        for (Synonym synonym : Synonyms.ALL) {
-            if (given.containsKey(synonym.name())) {
-                translation.add(synonym, given);
-            }
-        }
+        Stream.concat(Synonyms.ALL.stream(), Synonyms.SPLIT.stream())
+                .filter(synonym -> given.containsKey(synonym.name()))
+                .forEach(synonym -> translation.add(synonym, given));
         return translation;
     }
 
@@ -69,6 +69,8 @@ public final class Translation {
             notes.add("These settings of Kafka have no effect here (docs/kafka-settings.md says why): "
                     + String.join(", ", withoutEffect));
         }
+        formerByReason.forEach((reason, names) ->
+                notes.add(String.join(", ", names) + (names.size() == 1 ? " has" : " have") + " no effect. " + reason));
         return notes;
     }
 
@@ -79,7 +81,7 @@ public final class Translation {
             if (key != null && key.meaning().startsWith("Without effect:")) {
                 withoutEffect.add(name);
             }
-        } else if (Synonyms.settingOf(name).equals(name)) {
+        } else if (!Synonyms.isSynonym(name)) {
             addByTable(name, value);
         }
     }
@@ -87,7 +89,11 @@ public final class Translation {
     private void addByTable(String name, String value) {
         Optional<KafkaSetting> row = KafkaTable.broker().find(name).filter(found -> found.fate() != Fate.OBEYED);
         if (row.isEmpty()) {
-            problems.add(name + " is not a setting" + hint(name));
+            KafkaTable.formerBroker()
+                    .find(name)
+                    .ifPresentOrElse(
+                            former -> addFormer(former, value),
+                            () -> problems.add(name + " is not a setting" + hint(name)));
             return;
         }
         row.get().problem(value).ifPresent(problems::add);
@@ -95,12 +101,18 @@ public final class Translation {
         others.put(name, row.get().isSecret() ? "" : value);
     }
 
+    private void addFormer(KafkaSetting row, String value) {
+        row.problem(value).ifPresent(problems::add);
+        formerByReason.computeIfAbsent(row.reason(), none -> new ArrayList<>()).add(row.name());
+    }
+
     private String hint(String name) {
-        if (name.startsWith("zookeeper.")) {
-            return "; as in Kafka 4, there is no ZooKeeper: remove it, and see docs/cluster.md for several brokers";
+        if (KafkaTable.topic().find(name).isPresent()) {
+            return "; it is a config of topics, and docs/config.md names the setting for its default";
         }
         Set<String> names = new HashSet<>(keys.keySet());
         KafkaTable.broker().rows().forEach(row -> names.add(row.name()));
+        KafkaTable.formerBroker().rows().forEach(row -> names.add(row.name()));
         return Nearest.setting(name, names)
                 .map(near -> "; did you mean " + near + "?")
                 .orElse("");
@@ -108,11 +120,17 @@ public final class Translation {
 
     private void add(Synonym synonym, Map<String, String> given) {
         String name = synonym.name();
+        if (Synonyms.isReplaced(name, given)) {
+            addFormer(KafkaTable.formerBroker().find(name).orElseThrow(), given.get(name));
+            return;
+        }
         String value;
         try {
             value = synonym.convert(given.get(name));
         } catch (ConfigException e) {
-            problems.add(e.getMessage());
+            if (!problems.contains(e.getMessage())) { // a name for two settings is converted twice
+                problems.add(e.getMessage());
+            }
             return;
         }
         String stronger = settings.putIfAbsent(synonym.setting(), value);

@@ -202,7 +202,7 @@ public final class Variables {
         boolean isForBroker = isInImage || prefix.equals(BITNAMI);
         if (given.name().equals("broker.id") && given.value().strip().equals("-1")) {
             ignored.put(given.variable(), " (-1 means no id)");
-        } else if (isOfKafka(given.name())) {
+        } else if (isOfKafka(given.name()) || (isForBroker && isFormer(given.name()))) {
             kafka.merge(given.name(), given, this::choose);
         } else if (keys.contains(given.name())) {
             ignored.put(given.variable(), " (" + variableOf(given.name(), OWN) + " is one)");
@@ -236,7 +236,7 @@ public final class Variables {
     }
 
     private void addOwn(Variable given) {
-        if (keys.contains(given.name()) || isOfKafka(given.name())) {
+        if (keys.contains(given.name()) || isOfKafka(given.name()) || isFormer(given.name())) {
             own.add(given);
         } else {
             Set<String> names = kafkaNames();
@@ -273,6 +273,11 @@ public final class Variables {
     private static boolean isOfKafka(String name) {
         return name.startsWith(Translation.LISTENER_PREFIX)
                 || KafkaTable.broker().find(name).isPresent();
+    }
+
+    private static boolean isFormer(String name) {
+        return !ZooKeeperVariables.READ_NAMES.contains(name)
+                && KafkaTable.formerBroker().find(name).isPresent();
     }
 
     private static Set<String> kafkaNames() {

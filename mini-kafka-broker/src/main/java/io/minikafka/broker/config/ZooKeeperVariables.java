@@ -12,6 +12,9 @@ import java.util.regex.Pattern;
 public final class ZooKeeperVariables {
     public static final List<String> CONNECT = List.of("KAFKA_ZOOKEEPER_CONNECT", "KAFKA_CFG_ZOOKEEPER_CONNECT");
 
+    /** The former settings of Kafka whose variables follow the rules of this class. */
+    static final List<String> READ_NAMES = List.of("zookeeper.connect", "host.name", "advertised.host.name");
+
     private static final List<String> REPLICAS = List.of(
             "default.replication.factor",
             "min.insync.replicas",

@@ -137,6 +137,7 @@ public record TopicConfig(
         }
         KafkaTable.topic()
                 .find(name)
+                .or(() -> KafkaTable.formerTopic().find(name))
                 .filter(setting -> setting.fate() == KafkaSetting.Fate.REFUSED)
                 .flatMap(setting -> setting.problem(value))
                 .ifPresent(problem -> {
