@@ -58,6 +58,10 @@
             <directory>../docs</directory>
             <outputDirectory>docs</outputDirectory>
         </fileSet>
+        <fileSet> <!-- for the libraries whose jars bring no licence file -->
+            <directory>licenses</directory>
+            <outputDirectory>licenses</outputDirectory>
+        </fileSet>
         <fileSet>
             <directory>target/licenses</directory>
             <outputDirectory>licenses</outputDirectory>

@@ -10,9 +10,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -31,6 +33,9 @@ final class ArchiveTest {
     private static final Pattern LINK = Pattern.compile("\\]\\((?!https?:)([^)#]+)(#[^)]*)?\\)");
     /** The column "Package" of the table in NOTICE. */
     private static final Pattern PACKAGE = Pattern.compile("(?m)^\\S.{24} ([a-z][\\w.]+)  ");
+
+    /** The columns "Licence" and "Text in licenses". */
+    private static final Pattern LICENCE = Pattern.compile("(?m)^.{50}(\\S.{24}) (\\S+) +https://\\S+$");
 
     @TempDir
     private static Path folder;
@@ -109,6 +114,34 @@ final class ArchiveTest {
                     .isEmpty();
         }
         assertThat(home.resolve("licenses/jackson-core/META-INF/NOTICE")).exists();
+    }
+
+    @Test
+    void itHasTheLicenceTextOfEachLibrary() throws IOException {
+        String notice = Files.readString(home.resolve("NOTICE"));
+        String table = notice.substring(notice.indexOf("\nLibrary "));
+        List<MatchResult> rows = LICENCE.matcher(table).results().toList();
+        Map<String, String> phrases = Map.of(
+                "Apache", "Apache License",
+                "BSD", "Redistribution and use in source and binary forms",
+                "MIT", "Permission is hereby granted",
+                "EPL", "Eclipse Public License - v 2.0");
+
+        assertThat(rows)
+                .hasSameSizeAs(
+                        table.lines().filter(line -> line.contains("https://")).toList());
+        for (MatchResult row : rows) {
+            StringBuilder text = new StringBuilder();
+            try (Stream<Path> files = Files.walk(home.resolve("licenses").resolve(row.group(2)))) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    text.append(Files.readString(file, StandardCharsets.ISO_8859_1));
+                }
+            }
+            assertThat(text.toString().replaceAll("\\s+", " "))
+                    .as(row.group())
+                    .contains(phrases.get(row.group(1).split("[- ]", 2)[0]))
+                    .containsIgnoringCase("copyright");
+        }
     }
 
     @Test
