@@ -109,7 +109,10 @@ final class BuiltInImports {
             case "confluent/type/variant.proto" -> CONFLUENT + message("Variant", "bytes metadata value");
             case "confluent/meta.proto" ->
                 "syntax = 'proto3'; package confluent; " + OPTIONS
-                        + message("Meta", "string doc, map<string,string> params, repeated:string tags")
+                        + message(
+                                "Meta",
+                                "string doc, map<string,string> params, repeated:string tags, repeated:Rule rules")
+                        + message("Rule", "string name doc expr sql")
                         + meta("File", "file") + meta("Message", "message") + meta("Field", "field")
                         + meta("Enum", "enum") + meta("EnumValue", "enum_value");
             case "google/protobuf/cpp_features.proto" ->

@@ -45,7 +45,7 @@ public final class ProtobufFormat implements Format {
         FileDescriptor linked = linker.link();
         Symbols symbols = Symbols.NONE;
         if (parser.hasCustomOptions()) {
-            symbols = Symbols.of(linked);
+            symbols = Symbols.forOptions(linked);
             parser.applyCustomOptions(symbols);
             linked = linker.link(); // features may be among them
         }
@@ -72,7 +72,7 @@ public final class ProtobufFormat implements Format {
             throw new FormatException("the descriptor has " + file.getEdition() + "; allowed: 2023 and 2024");
         }
         weigh(file, heap); // it is linked, and then its text
-        Symbols symbols = Symbols.of(
+        Symbols symbols = Symbols.forOptions(
                 new Linker(file, name -> find(name, references), (name, reason) -> new FormatException(reason)).link());
         FileDescriptorProto sent = symbols.interpret(file.buildPartial());
         String text = ProtoPrinter.print(sent, symbols);

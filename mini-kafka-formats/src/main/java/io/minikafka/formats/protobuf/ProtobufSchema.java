@@ -91,7 +91,9 @@ final class ProtobufSchema extends ParsedSchema {
         FileDescriptorProto.Builder moved = descriptor.toBuilder();
         moved.getMessageTypeBuilderList().forEach(ProtobufSchema::moveEntriesToTheEnd);
         FileDescriptorProto result = moved.buildPartial();
-        return result.equals(descriptor) ? Optional.empty() : Optional.of(ProtoPrinter.print(result, Symbols.of(file)));
+        return result.equals(descriptor)
+                ? Optional.empty()
+                : Optional.of(ProtoPrinter.print(result, Symbols.forOptions(file)));
     }
 
     private static void moveEntriesToTheEnd(DescriptorProto.Builder message) {

@@ -34,6 +34,24 @@ record Symbols(ExtensionRegistry registry, TypeRegistry types, int mostFields) {
         return new Symbols(registry, types.build(), mostFields);
     }
 
+    /**
+     * The same, with Confluent's options unless the file has others of their names or numbers. Kafka Connect's {@code ProtobufConverter}
+     * writes them without an import.
+     */
+    static Symbols forOptions(FileDescriptor file) {
+        Symbols symbols = of(file);
+        ExtensionRegistry registry = symbols.registry;
+        for (FieldDescriptor option :
+                BuiltInImports.find("confluent/meta.proto").orElseThrow().getExtensions()) {
+            if (registry.findImmutableExtensionByName(option.getFullName()) == null
+                    && registry.findImmutableExtensionByNumber(option.getContainingType(), option.getNumber())
+                            == null) {
+                registry.add(option, DynamicMessage.getDefaultInstance(option.getMessageType()));
+            }
+        }
+        return symbols;
+    }
+
     private static void add(
             List<FileDescriptor> files,
             ExtensionRegistry registry,
