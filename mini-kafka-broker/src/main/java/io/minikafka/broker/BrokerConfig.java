@@ -248,6 +248,7 @@ public record BrokerConfig(
 
     /** The same, with the source of each property. */
     static BrokerConfig of(Map<String, String> given, Map<String, ConfigSource> sources) {
+        requireWholePem(given);
         Map<String, String> resolved = new HashMap<>(given);
         References.resolve(resolved);
         resolved.replaceAll(SettingText::toNumber);
@@ -298,6 +299,14 @@ public record BrokerConfig(
 
     Topics.Spec offsetsTopic() {
         return new Topics.Spec(TopicNames.CONSUMER_OFFSETS, offsetsPartitions, offsetsReplicas, Map.of());
+    }
+
+    /** Otherwise each line of a private key would be shown as the name of an unknown setting. */
+    private static void requireWholePem(Map<String, String> given) {
+        if (given.keySet().stream().anyMatch(name -> name.contains("-----"))) {
+            throw new ConfigException("a setting has PEM text of several lines, which are read as further settings;"
+                    + " end each line but the last with a backslash");
+        }
     }
 
     /** Names the problems of Kafka's names together with those of the keys. */

@@ -21,6 +21,9 @@ final class ListenerKeys {
     /** Begins the name of a setting for one listener. */
     static final String OVERRIDE = "listener.name.";
 
+    static final List<String> ALL_MECHANISMS =
+            List.of(SaslConfig.PLAIN, "SCRAM-SHA-256", "SCRAM-SHA-512", SaslConfig.OAUTHBEARER);
+
     private static final Pattern ENDPOINT =
             Pattern.compile("([\\w.-]+)://(?:\\[([\\w.:%-]+)]|([\\w.:%-]*)):(\\d{1,5})");
     private static final Parser<List<Endpoint>> ENDPOINTS =
@@ -54,17 +57,22 @@ final class ListenerKeys {
             "PLAINTEXT",
             new Parser<>(PROTOCOLS, text -> SecurityProtocol.valueOf(normal(text))),
             "In place of inter.broker.listener.name: the listener that has the name of this protocol");
+    static final Key<Long> MAX_REAUTH_MS = new Key<>(
+            "connections.max.reauth.ms",
+            "0",
+            Parser.int64(-1, Long.MAX_VALUE),
+            "How long a login with SASL is valid in Kafka's protocol, in ms; 0 or -1 for no limit. Kafka's clients log in again"
+                    + " on the same connection; a later request of another client closes it");
     static final Key<List<String>> MECHANISMS = new Key<>(
             "sasl.enabled.mechanisms",
             "",
-            Parser.anyNumberOf(
-                    Parser.oneOf(SaslConfig.PLAIN, "SCRAM-SHA-256", "SCRAM-SHA-512", SaslConfig.OAUTHBEARER)),
+            Parser.anyNumberOf(Parser.oneOf(ALL_MECHANISMS.toArray(String[]::new))),
             "How clients may log in with SASL. None means SCRAM, and where nobody else can read the connection also the"
                     + " others");
 
     /** In the order of {@code docs/config.md}. */
-    static final List<Key<?>> KEYS =
-            List.of(LISTENERS, ADVERTISED, PROTOCOL_MAP, INTER_BROKER_NAME, INTER_BROKER_PROTOCOL, MECHANISMS);
+    static final List<Key<?>> KEYS = List.of(
+            LISTENERS, ADVERTISED, PROTOCOL_MAP, INTER_BROKER_NAME, INTER_BROKER_PROTOCOL, MECHANISMS, MAX_REAUTH_MS);
 
     private ListenerKeys() {}
 

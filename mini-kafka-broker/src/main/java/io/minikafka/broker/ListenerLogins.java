@@ -7,20 +7,26 @@ import io.minikafka.broker.security.ScramCredential;
 import io.minikafka.broker.security.SecurityConfig;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Secret;
+import io.minikafka.common.config.Settings;
 import io.minikafka.common.sasl.ScramMechanism;
 import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Finds the users that one listener with SASL has besides those of the broker: in its settings, and in the JAAS file. */
+/**
+ * Finds the users that one listener with SASL has besides those of the broker: in its settings, and in the JAAS file. Also finds how
+ * long logins are valid there.
+ */
 final class ListenerLogins {
     static final String PLAIN_JAAS = "plain.sasl.jaas.config";
 
     /** Begins the name of a setting whose rest is the name of a user, and whose value is the password. */
     static final String USER = "user.";
 
+    private static final String MAX_REAUTH_MS = ListenerKeys.MAX_REAUTH_MS.name();
     private static final List<String> SCRAM_JAAS =
             List.of("scram-sha-256.sasl.jaas.config", "scram-sha-512.sasl.jaas.config");
 
@@ -28,15 +34,27 @@ final class ListenerLogins {
 
     /** Whether this class reads a setting of a listener, given without its prefix. */
     static boolean reads(String name) {
-        return name.equals(PLAIN_JAAS) || SCRAM_JAAS.contains(name) || (name.startsWith(USER) && !name.equals(USER));
+        return name.equals(PLAIN_JAAS)
+                || SCRAM_JAAS.contains(name)
+                || (name.startsWith(USER) && !name.equals(USER))
+                || name.equals(MAX_REAUTH_MS)
+                || ListenerKeys.ALL_MECHANISMS.stream()
+                        .map(ListenerLogins::maxReauthOf)
+                        .anyMatch(name::equals);
     }
 
     /**
      * As in Kafka, the JAAS line of a listener replaces the JAAS file.
      *
      * @param own the settings of the listener, without their prefix
+     * @param maxReauthMs the broker's, which applies unless the listener has its own
      */
-    static SaslConfig of(String listener, List<String> mechanisms, Map<String, String> own, SecurityConfig security) {
+    static SaslConfig of(
+            String listener,
+            List<String> mechanisms,
+            Map<String, String> own,
+            SecurityConfig security,
+            long maxReauthMs) {
         SCRAM_JAAS.stream().filter(own::containsKey).forEach(name -> JaasLine.requireScram(name, own.get(name)));
         Map<String, Secret> plainUsers = new HashMap<>();
         String file = System.getProperty(JaasFile.PROPERTY);
@@ -58,7 +76,30 @@ final class ListenerLogins {
                 scramUsers.put(user, ScramCredential.ofPassword(password, new SecureRandom()));
             }
         });
-        return new SaslConfig(mechanisms, Map.copyOf(plainUsers), Map.copyOf(scramUsers));
+        return new SaslConfig(
+                mechanisms, Map.copyOf(plainUsers), Map.copyOf(scramUsers), maxReauthMs(own, maxReauthMs));
+    }
+
+    /** The setting for a mechanism overrides that of the listener. */
+    private static Map<String, Long> maxReauthMs(Map<String, String> own, long ofBroker) {
+        long ofListener = maxReauthMs(own.get(MAX_REAUTH_MS), ofBroker);
+        Map<String, Long> limits = new HashMap<>();
+        for (String mechanism : ListenerKeys.ALL_MECHANISMS) {
+            limits.put(mechanism, Math.max(0, maxReauthMs(own.get(maxReauthOf(mechanism)), ofListener)));
+        }
+        return Map.copyOf(limits);
+    }
+
+    /** @param text null if the setting is not given */
+    private static long maxReauthMs(String text, long otherwise) {
+        return text == null
+                ? otherwise
+                : Settings.parse(List.of(ListenerKeys.MAX_REAUTH_MS), Map.of(MAX_REAUTH_MS, text))
+                        .get(ListenerKeys.MAX_REAUTH_MS);
+    }
+
+    private static String maxReauthOf(String mechanism) {
+        return mechanism.toLowerCase(Locale.ROOT) + "." + MAX_REAUTH_MS;
     }
 
     /** In Kafka, admin is a name like any other. Here it is that of the first user, who may do everything. */

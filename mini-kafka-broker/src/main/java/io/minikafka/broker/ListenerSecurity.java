@@ -4,6 +4,7 @@ import io.minikafka.broker.network.SecurityProtocol;
 import io.minikafka.broker.security.SaslConfig;
 import io.minikafka.broker.security.SecurityConfig;
 import io.minikafka.broker.tls.TlsConfig;
+import io.minikafka.broker.tls.TlsOffer;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Settings;
@@ -27,8 +28,13 @@ final class ListenerSecurity {
     private static final String TLS_REQUIRED = "tls.required";
     private static final String CLIENT_AUTH = "ssl.client.auth";
     private static final String CLUSTER_KEY = "cluster.keystore.location";
-    private static final Set<String> CERTIFICATE =
-            Set.of("ssl.certificate.location", "ssl.key.location", "ssl.keystore.location");
+    private static final Set<String> CERTIFICATE = Set.of(
+            "ssl.certificate.location",
+            "ssl.key.location",
+            "ssl.keystore.location",
+            "ssl.keystore.key",
+            "ssl.keystore.certificate.chain");
+    private static final Set<String> TRUSTED = Set.of("ssl.truststore.location", "ssl.truststore.certificates");
 
     private final Settings s;
     private final Map<String, String> given;
@@ -58,7 +64,8 @@ final class ListenerSecurity {
                     String.join(", ", unused) + " cannot be obeyed; allowed after " + ListenerKeys.OVERRIDE
                             + " and the name of a listener in lower case: with SSL, the settings of certificates and "
                             + CLIENT_AUTH
-                            + "; with SASL, " + ListenerKeys.MECHANISMS.name() + ", " + ListenerLogins.PLAIN_JAAS
+                            + "; with SASL, " + ListenerKeys.MECHANISMS.name() + ", "
+                            + ListenerKeys.MAX_REAUTH_MS.name() + ", " + ListenerLogins.PLAIN_JAAS
                             + " and " + ListenerLogins.USER + "NAME"
                             + ". See docs/listeners.md");
         }
@@ -66,9 +73,10 @@ final class ListenerSecurity {
                 && all.stream().noneMatch(listener -> listener.protocol().hasTls())) {
             checkWithoutTls();
         }
-        if (given.containsKey(ListenerKeys.MECHANISMS.name())
-                && all.stream().noneMatch(listener -> listener.protocol().hasLogins())) {
-            warnings.accept(ListenerKeys.MECHANISMS.name() + " has no effect, because no listener has logins");
+        if (all.stream().noneMatch(listener -> listener.protocol().hasLogins())) {
+            select(List.of(ListenerKeys.MECHANISMS, ListenerKeys.MAX_REAUTH_MS), given)
+                    .keySet()
+                    .forEach(name -> warnings.accept(name + " has no effect, because no listener has logins"));
         }
         return List.copyOf(all);
     }
@@ -120,6 +128,11 @@ final class ListenerSecurity {
 
     private ListenerConfig unnamed(ListenerAddresses.Place place) {
         TlsConfig tls = TlsConfig.of(s);
+        if (tls.mode() == TlsConfig.Mode.OFF) {
+            select(List.of(TlsOffer.ENABLED_PROTOCOLS, TlsOffer.CIPHER_SUITES), given)
+                    .keySet()
+                    .forEach(name -> warnings.accept(name + " has no effect, because tls is off"));
+        }
         SecurityProtocol protocol = SecurityProtocol.of(tls.mode() != TlsConfig.Mode.OFF, shared.hasLogins());
         return listener(place, protocol, tls, Map.of());
     }
@@ -152,6 +165,11 @@ final class ListenerSecurity {
                     "Clients of " + place.bound() + " may send passwords or tokens without TLS, where others can read"
                             + " them (" + ListenerKeys.MECHANISMS.name() + ")");
         }
+        if (protocol.hasTls() && !tls.offer().unsupported().isEmpty()) {
+            warnings.accept("Clients of " + place.bound()
+                    + " cannot use these versions and cipher suites of TLS, which the broker" + " never offers: "
+                    + String.join(", ", tls.offer().unsupported()));
+        }
         return new ListenerConfig(
                 place.bound().listener,
                 place.bound().host,
@@ -179,6 +197,9 @@ final class ListenerSecurity {
         if (hasOwnCertificate) {
             settings.keySet().removeAll(CERTIFICATE);
         }
+        if (TRUSTED.stream().anyMatch(own::containsKey)) {
+            settings.keySet().removeAll(TRUSTED);
+        }
         if (hasOwnCertificate || !isGiven(TLS, "auto")) {
             settings.put(TLS, "on");
         }
@@ -203,6 +224,7 @@ final class ListenerSecurity {
                 off.mode(),
                 off.isRequired(),
                 off.provider(),
+                off.offer(),
                 off.own(),
                 off.clientAuth(),
                 off.trusted(),
@@ -234,7 +256,7 @@ final class ListenerSecurity {
             throw new ConfigException(ListenerKeys.MECHANISMS.name()
                     + " has OAUTHBEARER, which needs sasl.oauthbearer.jwks.endpoint.url");
         }
-        return ListenerLogins.of(listener, mechanisms, own, shared);
+        return ListenerLogins.of(listener, mechanisms, own, shared, s.get(ListenerKeys.MAX_REAUTH_MS));
     }
 
     private boolean isGiven(String name, String value) {

@@ -273,6 +273,10 @@ final class BrokerConfigTest {
                 "53",
                 "schema.registry.max.bytes",
                 "5400000"));
+        properties.putAll(
+                Map.of("ssl.enabled.protocols", "TLSv1.3,TLSv1", "ssl.cipher.suites", "TLS_AES_256_GCM_SHA384"));
+        properties.putAll(Map.of(
+                "ssl.keystore.key", "", "ssl.keystore.certificate.chain", "", "ssl.truststore.certificates", ""));
         GroupDefaults.KEYS.forEach(key -> properties.put(key.name(), "540")); // see GroupSettingsTest
         assertThat(properties.keySet())
                 .containsExactlyInAnyOrderElementsOf(BrokerConfig.KEYS.stream()
@@ -292,7 +296,8 @@ final class BrokerConfigTest {
                         + "maxConnections=9, maxConnectionsPerIp=8, maxIdle=PT0.077S]");
         assertThat(config.tls().toString()) // without the passwords
                 .isEqualTo(
-                        "TlsConfig[mode=ON, isRequired=false, provider=Optional[JDK], own=Optional[/keys], clientAuth=REQUIRE, "
+                        "TlsConfig[mode=ON, isRequired=false, provider=Optional[JDK], "
+                                + "offer=TlsOffer[suites=[TLS_AES_256_GCM_SHA384], unsupported=[TLSv1]], own=Optional[/keys], clientAuth=REQUIRE, "
                                 + "trusted=Optional[/trusted (PKCS12)], "
                                 + "clientNames=CertificateNames[rules=[Rule[pattern=CN=(.*), replacement=$1, letters=L]]], clusterKey=Optional[/cluster.p12]]");
         assertThat(config.security().jsonWebTokens().orElseThrow().toString())

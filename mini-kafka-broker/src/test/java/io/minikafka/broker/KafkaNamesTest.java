@@ -91,9 +91,7 @@ final class KafkaNamesTest {
             remote.log.storage.system.enable=true | allowed: false. There is no tiered storage.
             authorizer.class.name=my.Authorizer   | authorizer.class.name is "my.Authorizer"; allowed: org.apache
             principal.builder.class=my.Names      | The broker loads no plugins
-            ssl.enabled.protocols=TLSv1.3         | The broker always speaks TLS 1.2 and 1.3.
-            connections.max.reauth.ms=3600000     | connections.max.reauth.ms is "3600000"; allowed: 0.
-            ssl.keystore.key=hush                 | ssl.keystore.key is set; allowed: nothing.
+            delegation.token.secret.key=hush      | delegation.token.secret.key is set; allowed: nothing.
             log.retention.hour=1                  | log.retention.hour is not a setting; did you mean log.retention.hours?
             """)
     void whatWouldPromiseTooMuchIsRefusedWithItsOwnName(String settings, String message) {

@@ -169,4 +169,16 @@ final class ListenersTest {
                     .isEqualTo(new AdvertisedAddress(endpoint.host, endpoint.port));
         }
     }
+
+    @Test
+    void theLimitOfALoginIsThatOfItsMechanismOrElseOfItsListenerOrElseOfTheBroker() {
+        Listeners listeners = of(TWO + "listener.security.protocol.map=IN:SASL_PLAINTEXT,OUT:SASL_PLAINTEXT"
+                + " connections.max.reauth.ms=1h listener.name.out.connections.max.reauth.ms=2000"
+                + " listener.name.out.scram-sha-512.connections.max.reauth.ms=3s"
+                + " listener.name.out.plain.connections.max.reauth.ms=-1");
+
+        assertThat(listeners.first().sasl().maxReauthMs().values()).containsOnly(3_600_000L);
+        assertThat(listeners.all().get(1).sasl().maxReauthMs())
+                .isEqualTo(Map.of("PLAIN", 0L, "SCRAM-SHA-256", 2000L, "SCRAM-SHA-512", 3000L, "OAUTHBEARER", 2000L));
+    }
 }

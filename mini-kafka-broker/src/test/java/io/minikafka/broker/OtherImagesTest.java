@@ -194,6 +194,28 @@ final class OtherImagesTest {
     }
 
     @Test
+    void pemTextOverridesBitnamisMountedFiles() throws IOException {
+        write("opt/bitnami/kafka/config/certs/kafka.truststore.jks", "");
+
+        BrokerConfig config = config("KAFKA_CFG_LISTENERS=SSL://:9092&KAFKA_CFG_SSL_KEYSTORE_KEY=a"
+                + "&KAFKA_CFG_SSL_KEYSTORE_CERTIFICATE_CHAIN=b&KAFKA_CFG_SSL_TRUSTSTORE_CERTIFICATES=c");
+
+        assertThat(config.tls().own().orElseThrow().files()).isEmpty();
+        assertThat(config.tls().trusted().orElseThrow().files()).isEmpty();
+    }
+
+    @Test
+    void aVariableLimitsTheLoginsOfTheListenerSaslSsl() {
+        BrokerConfig config = config("KAFKA_LISTENERS=SASL_SSL://:9092&KAFKA_SSL_KEYSTORE_FILENAME=a.jks"
+                + "&KAFKA_LISTENER_NAME_SASL_SSL_CONNECTIONS_MAX_REAUTH_MS=1"
+                + "&KAFKA_LISTENER_NAME_SASL_SSL_OAUTHBEARER_CONNECTIONS_MAX_REAUTH_MS=2");
+
+        assertThat(config.listeners().first().sasl().maxReauthMs())
+                .containsEntry("PLAIN", 1L)
+                .containsEntry("OAUTHBEARER", 2L);
+    }
+
+    @Test
     void aListenerOfAnotherImageDemandsNoCertificateOfClients() {
         BrokerConfig config =
                 config("KAFKA_LISTENERS=SSL://:9092&KAFKA_SSL_KEYSTORE_FILENAME=a.jks&KAFKA_CFG_NODE_ID=1");

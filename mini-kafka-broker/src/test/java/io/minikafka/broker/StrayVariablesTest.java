@@ -134,7 +134,7 @@ final class StrayVariablesTest {
 
     @Test
     void aValueThatABrokerCouldHaveIsStillRefused() {
-        assertThatThrownBy(() -> parse("tls=auto", "KAFKA_SSL_CIPHER_SUITES=TLS_AES_256_GCM_SHA384")
+        assertThatThrownBy(() -> parse("tls=auto", "KAFKA_SSL_CIPHER_SUITES=TLS_RSA_WITH_AES_128_CBC_SHA")
                         .config())
                 .hasMessageContaining("ssl.cipher.suites is from KAFKA_SSL_CIPHER_SUITES");
     }

@@ -38,7 +38,7 @@ public final class Bitnami {
             + "|TLS_(TYPE|TRUSTSTORE_FILE|(\\w+_)?CLIENT_AUTH)))(_FILE)?");
 
     private static final List<String> CERTIFICATE =
-            List.of("ssl.keystore.location", "ssl.certificate.location", "ssl.key.location", "tls");
+            List.of("ssl.keystore.location", "ssl.certificate.location", "ssl.key.location", "ssl.keystore.key", "tls");
 
     private final Map<String, String> variables = new HashMap<>();
     private final List<Path> configDirectories;
@@ -230,7 +230,9 @@ public final class Bitnami {
         }
         get(TRUSTSTORE)
                 .map(file -> new Variable(TRUSTSTORE, "ssl.truststore.location", file))
-                .or(() -> certificate("kafka.truststore." + type, "ssl.truststore.location"))
+                .or(() -> given.containsKey("ssl.truststore.certificates")
+                        ? Optional.empty()
+                        : certificate("kafka.truststore." + type, "ssl.truststore.location"))
                 .ifPresent(defaults::add);
         get("KAFKA_CERTIFICATE_PASSWORD")
                 .ifPresent(

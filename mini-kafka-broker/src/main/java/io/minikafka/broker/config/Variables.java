@@ -296,7 +296,9 @@ public final class Variables {
                 .replace('_', '.')
                 .replace("...", "-")
                 .replace("..", "_")
-                .replaceFirst("^(listener\\.name\\.sasl)\\.(plaintext|ssl(?=\\.(ssl|sasl|plain|scram)))", "$1_$2");
+                .replaceFirst(
+                        "^(listener\\.name\\.sasl)\\.(plaintext|ssl(?=\\.(ssl|sasl|plain|scram|oauthbearer|connections)))",
+                        "$1_$2");
     }
 
     private static String variableOf(String name, String prefix) {

@@ -145,6 +145,11 @@ final class KafkaConnection implements FrameService<ByteBuf> {
             turn.answer(this::refuseStranger);
             return;
         }
+        if (isLoginOverdue() && (api == null || api.whenServed != WhenServed.BEFORE_LOGIN)) {
+            frame.release();
+            turn.answer(() -> disconnect(head, "the client has not logged in again within connections.max.reauth.ms"));
+            return;
+        }
         boolean isWithheld = api != null && !api.isOfferedIn(client.scope());
         if (api != null && !isWithheld && api.serves(head.version())) {
             if (KafkaCall.isLarge(api, frame)) {
@@ -167,6 +172,11 @@ final class KafkaConnection implements FrameService<ByteBuf> {
         } else {
             turn.answer(() -> disconnect(head, "the broker does not offer this API in this version"));
         }
+    }
+
+    /** As in Kafka, no timer closes the connection: clients only log in again when they have a request to send. */
+    private boolean isLoginOverdue() {
+        return client.mayLogIn() && client.login().isOverdue();
     }
 
     /** Has another thread read the request. */

@@ -87,7 +87,7 @@ final class SaslApi {
     private void authenticate(SaslAuthenticateRequest request, KafkaCall<SaslAuthenticateResponse> call) {
         call.client().login().next(request.authBytes).whenComplete((answer, failure) -> {
             if (failure == null) {
-                call.reply(answer(answer));
+                call.reply(answer(answer, call.client().login().maxReauthMs()));
             } else {
                 call.fail(BrokerException.of(failure));
                 call.hangUp();
@@ -95,12 +95,17 @@ final class SaslApi {
         });
     }
 
-    private SaslAuthenticateResponse answer(SaslLogin.Answer checked) {
+    private SaslAuthenticateResponse answer(SaslLogin.Answer checked, long maxReauthMs) {
         SaslAuthenticateResponse answer = new SaslAuthenticateResponse();
         answer.authBytes = checked.token();
         answer.sessionLifetimeMs = checked.login()
-                .map(login -> logins.orElseThrow().lifetimeMs(login))
+                .map(login -> shorter(logins.orElseThrow().lifetimeMs(login), maxReauthMs))
                 .orElse(0L);
         return answer;
+    }
+
+    /** A lifetime of 0 has no end. */
+    private static long shorter(long oneMs, long otherMs) {
+        return oneMs == 0 || otherMs == 0 ? Math.max(oneMs, otherMs) : Math.min(oneMs, otherMs);
     }
 }

@@ -9,6 +9,7 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** The login of a client over its connection. Its other requests wait while a token is checked. On the client's event loop. */
 public final class ClientLogin {
@@ -21,6 +22,9 @@ public final class ClientLogin {
     private SaslLogin next; // null unless another token is expected
     private boolean checking;
     private boolean loggedIn;
+    private String begunMechanism = "";
+    private long loggedInNanos;
+    private long maxReauthMs; // of the last login that succeeded
 
     ClientLogin(Client client) {
         this.client = client;
@@ -44,6 +48,7 @@ public final class ClientLogin {
     public void begin(Logins with, String mechanism) {
         client.assertOnLoop();
         logins = with;
+        begunMechanism = mechanism;
         next = null;
         next = client.access().isBroker()
                 ? with.beginForwarded(mechanism)
@@ -52,6 +57,16 @@ public final class ClientLogin {
 
     private SaslConfig sasl() {
         return client.listener().logins().sasl();
+    }
+
+    /** The limit of {@code connections.max.reauth.ms} for the current login; 0 if it has none. Only Kafka's protocol obeys it. */
+    public long maxReauthMs() {
+        return maxReauthMs;
+    }
+
+    /** Whether the current login is older than {@link #maxReauthMs}. */
+    public boolean isOverdue() {
+        return maxReauthMs > 0 && System.nanoTime() - loggedInNanos > TimeUnit.MILLISECONDS.toNanos(maxReauthMs);
     }
 
     /** Whether a token is being checked. */
@@ -112,6 +127,8 @@ public final class ClientLogin {
     private void finish(Login login) {
         client.loggedIn(login.access());
         loggedIn = true;
+        loggedInNanos = System.nanoTime();
+        maxReauthMs = sasl().maxReauthMs().getOrDefault(begunMechanism, 0L);
         logins.keep(login, client.channel());
         whenLoggedIn.run();
     }

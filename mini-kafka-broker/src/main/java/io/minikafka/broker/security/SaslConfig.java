@@ -11,13 +11,15 @@ import java.util.Map;
  * @param mechanisms those that the operator has enabled; none for all that are safe on the connection
  * @param plainUsers the passwords of further users, who can log in with PLAIN at this listener only
  * @param scramUsers the keys of those among them who can log in with SCRAM, too
+ * @param maxReauthMs for each mechanism, how long a login is valid in Kafka's protocol; 0 or no entry for no limit
  */
 public record SaslConfig(
         List<String> mechanisms,
         Map<String, Secret> plainUsers,
-        Map<String, Map<ScramMechanism, ScramCredential>> scramUsers) {
+        Map<String, Map<ScramMechanism, ScramCredential>> scramUsers,
+        Map<String, Long> maxReauthMs) {
     public static final String PLAIN = "PLAIN";
     public static final String OAUTHBEARER = "OAUTHBEARER";
 
-    public static final SaslConfig DEFAULT = new SaslConfig(List.of(), Map.of(), Map.of());
+    public static final SaslConfig DEFAULT = new SaslConfig(List.of(), Map.of(), Map.of(), Map.of());
 }

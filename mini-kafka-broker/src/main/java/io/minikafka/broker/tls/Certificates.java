@@ -3,6 +3,7 @@ package io.minikafka.broker.tls;
 import io.minikafka.broker.security.Audit;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.tls.TlsRecords;
+import io.minikafka.common.tls.TrustStore;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.OpenSsl;
@@ -10,6 +11,7 @@ import io.netty.handler.ssl.OpenSslContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,18 +35,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Certificates {
     private static final Logger LOG = LoggerFactory.getLogger(Certificates.class);
-
-    /** All of them keep what was sent secret even if the key is stolen later. */
-    private static final List<String> CIPHERS = List.of(
-            "TLS_AES_128_GCM_SHA256",
-            "TLS_AES_256_GCM_SHA384",
-            "TLS_CHACHA20_POLY1305_SHA256",
-            "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256",
-            "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
-            "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384",
-            "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384",
-            "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256",
-            "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256");
 
     private static final FileTime MISSING = FileTime.fromMillis(Long.MIN_VALUE);
 
@@ -151,8 +141,7 @@ public final class Certificates {
         for (Path file : files.files()) {
             found.put(file, time(file));
         }
-        if (config.trusted().isPresent()) {
-            Path file = config.trusted().get().file();
+        for (Path file : config.trusted().map(TrustStore::files).orElse(List.of())) {
             found.put(file, time(file));
         }
         return found;
@@ -165,11 +154,18 @@ public final class Certificates {
 
     private Loaded load() throws IOException, GeneralSecurityException {
         KeyFiles.Identity own = files.read();
+        TlsOffer offer = config.offer();
+        if (!offer.fits(own.key().getAlgorithm())) {
+            throw new IOException(
+                    files + ": the key is an " + own.key().getAlgorithm() + " key, and " + TlsOffer.CIPHER_SUITES.name()
+                            + " leaves only suites for other keys: " + String.join(", ", offer.suites()));
+        }
         SslContextBuilder builder = SslContextBuilder.forServer(own.key(), own.certificates())
-                .sslProvider(config.provider().orElse(null))
+                .sslProvider(
+                        offer.needsJava() ? SslProvider.JDK : config.provider().orElse(null))
                 .clientAuth(config.clientAuth())
-                .protocols("TLSv1.3", "TLSv1.2")
-                .ciphers(CIPHERS);
+                .protocols(offer.protocols())
+                .ciphers(offer.suites());
         if (config.trusted().isPresent()) {
             builder.trustManager(config.trusted().get().trustManagers());
         }

@@ -1,5 +1,6 @@
 package io.minikafka.broker.tls;
 
+import io.minikafka.common.config.Secret;
 import io.minikafka.common.tls.KeyStoreFile;
 import io.minikafka.common.tls.PemKey;
 import io.minikafka.common.tls.TrustStore;
@@ -80,6 +81,28 @@ public sealed interface KeyFiles {
         @Override
         public String toString() { // without the password
             return file.toString();
+        }
+    }
+
+    /** PEM text in two settings, in place of files. */
+    record Inline(Secret chain, Secret key, Secret keyPassword) implements KeyFiles {
+        @Override
+        public List<Path> files() {
+            return List.of();
+        }
+
+        @Override
+        public Identity read() throws IOException {
+            List<X509Certificate> certificates =
+                    x509(TrustStore.certificates(TlsConfig.CHAIN_TEXT.name(), chain.value()));
+            PrivateKey read =
+                    PemKey.read(TlsConfig.KEY_TEXT.name(), key.value(), keyPassword.value(), certificates.get(0));
+            return matching(new Identity(read, certificates), this);
+        }
+
+        @Override
+        public String toString() {
+            return TlsConfig.CHAIN_TEXT.name() + " and " + TlsConfig.KEY_TEXT.name();
         }
     }
 

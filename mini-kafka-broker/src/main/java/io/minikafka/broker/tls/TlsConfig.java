@@ -27,6 +27,7 @@ public record TlsConfig(
         Mode mode,
         boolean isRequired,
         Optional<SslProvider> provider,
+        TlsOffer offer,
         Optional<KeyFiles> own,
         ClientAuth clientAuth,
         Optional<TrustStore> trusted,
@@ -76,6 +77,13 @@ public record TlsConfig(
             new Key<>("ssl.keystore.type", "PKCS12", Parser.word(), TYPE_MEANING);
     private static final Key<Secret> KEYSTORE_PASSWORD =
             new Key<>("ssl.keystore.password", "", Parser.secret(), "Password of that file; PEM files have none");
+    static final Key<Secret> KEY_TEXT =
+            new Key<>("ssl.keystore.key", "", Parser.secret(), "The private key as PEM text, in place of a file");
+    static final Key<Secret> CHAIN_TEXT = new Key<>(
+            "ssl.keystore.certificate.chain",
+            "",
+            Parser.secret(),
+            "The certificate of that key and those that have signed it, as PEM text");
     private static final Key<String> CLIENT_AUTH = new Key<>(
             "ssl.client.auth",
             "none",
@@ -87,6 +95,11 @@ public record TlsConfig(
             new Key<>("ssl.truststore.type", "PEM", Parser.word(), TYPE_MEANING);
     private static final Key<Secret> TRUSTSTORE_PASSWORD =
             new Key<>("ssl.truststore.password", "", Parser.secret(), "Password of that file; PEM and JKS need none");
+    private static final Key<Secret> TRUSTED_TEXT = new Key<>(
+            "ssl.truststore.certificates",
+            "",
+            Parser.secret(),
+            "The trusted certificates as PEM text, in place of that file");
 
     private static final Key<CertificateNames> CLIENT_NAMES = new Key<>(
             "ssl.principal.mapping.rules",
@@ -108,16 +121,21 @@ public record TlsConfig(
             MODE,
             REQUIRED,
             PROVIDER,
+            TlsOffer.ENABLED_PROTOCOLS,
+            TlsOffer.CIPHER_SUITES,
             CERTIFICATE,
             KEY,
             KEY_PASSWORD,
             KEYSTORE,
             KEYSTORE_TYPE,
             KEYSTORE_PASSWORD,
+            KEY_TEXT,
+            CHAIN_TEXT,
             CLIENT_AUTH,
             TRUSTSTORE,
             TRUSTSTORE_TYPE,
             TRUSTSTORE_PASSWORD,
+            TRUSTED_TEXT,
             CLIENT_NAMES,
             CLUSTER_KEY);
 
@@ -133,41 +151,71 @@ public record TlsConfig(
         Optional<KeyFiles> keystore = path(s, KEYSTORE)
                 .map(file -> new KeyFiles.Keystore(
                         file, s.get(KEYSTORE_TYPE), s.get(KEYSTORE_PASSWORD).value(), keyPassword));
-        Optional<TrustStore> trusted = s.get(TRUSTSTORE).isEmpty()
-                ? Optional.empty()
-                : Optional.of(new TrustStore(
-                        Path.of(s.get(TRUSTSTORE)),
-                        s.get(TRUSTSTORE_TYPE),
-                        s.get(TRUSTSTORE_PASSWORD).value()));
+        Optional<KeyFiles> inline = inline(s);
+        Optional<TrustStore> trusted = trusted(s);
         Mode mode = Mode.valueOf(s.get(MODE).toUpperCase(Locale.ROOT));
         ClientAuth clientAuth = clientAuth(s.get(CLIENT_AUTH));
         boolean hasPair = certificate.isPresent() && key.isPresent();
-        boolean hasAny = certificate.isPresent() || key.isPresent() || keystore.isPresent();
-        if (mode == Mode.ON && hasPair == keystore.isPresent()) {
+        boolean hasFile = certificate.isPresent() || key.isPresent() || keystore.isPresent();
+        if (inline.isPresent() && hasFile) {
+            throw new ConfigException(
+                    KEY_TEXT.name() + " is set, and so is a file with a key or certificate; allowed: one of them");
+        }
+        if (mode == Mode.ON && inline.isEmpty() && hasPair == keystore.isPresent()) {
             throw new ConfigException("tls is on, so it needs a certificate: ssl.certificate.location with"
                     + " ssl.key.location, or ssl.keystore.location, not both; tls=auto makes one");
         }
-        if (mode != Mode.ON && hasAny) {
+        if (mode != Mode.ON && (hasFile || inline.isPresent())) {
             throw new ConfigException(
                     "a certificate is set, but tls is " + s.get(MODE) + "; allowed with a certificate: tls=on");
         }
         if (clientAuth != ClientAuth.NONE && trusted.isEmpty()) {
-            throw new ConfigException("ssl.client.auth needs ssl.truststore.location, which says whom to trust");
+            throw new ConfigException(
+                    "ssl.client.auth needs ssl.truststore.location or ssl.truststore.certificates, which says whom to trust");
         }
         if (mode == Mode.OFF && path(s, CLUSTER_KEY).isPresent()) {
             throw new ConfigException("cluster.keystore.location is set, but tls is off; allowed with it: auto or on");
         }
-        Optional<KeyFiles> own =
-                hasPair ? Optional.of(new KeyFiles.Pem(certificate.get(), key.get(), keyPassword)) : keystore;
+        Optional<KeyFiles> own = hasPair
+                ? Optional.of(new KeyFiles.Pem(certificate.get(), key.get(), keyPassword))
+                : keystore.or(() -> inline);
         return new TlsConfig(
                 mode,
                 s.get(REQUIRED),
                 s.get(PROVIDER).equals("jdk") ? Optional.of(SslProvider.JDK) : Optional.empty(),
+                TlsOffer.of(s),
                 own,
                 clientAuth,
                 trusted,
                 s.get(CLIENT_NAMES),
                 path(s, CLUSTER_KEY));
+    }
+
+    private static Optional<KeyFiles> inline(Settings s) {
+        boolean hasKey = !s.get(KEY_TEXT).value().isEmpty();
+        if (hasKey == s.get(CHAIN_TEXT).value().isEmpty()) {
+            throw new ConfigException(
+                    "only one of " + KEY_TEXT.name() + " and " + CHAIN_TEXT.name() + " is set; allowed: both or none");
+        }
+        return hasKey
+                ? Optional.of(new KeyFiles.Inline(s.get(CHAIN_TEXT), s.get(KEY_TEXT), s.get(KEY_PASSWORD)))
+                : Optional.empty();
+    }
+
+    private static Optional<TrustStore> trusted(Settings s) {
+        String text = s.get(TRUSTED_TEXT).value();
+        if (text.isEmpty()) {
+            return path(s, TRUSTSTORE)
+                    .map(file -> new TrustStore(
+                            file,
+                            s.get(TRUSTSTORE_TYPE),
+                            s.get(TRUSTSTORE_PASSWORD).value()));
+        }
+        if (path(s, TRUSTSTORE).isPresent()) {
+            throw new ConfigException(
+                    TRUSTED_TEXT.name() + " and " + TRUSTSTORE.name() + " are set; allowed: one of them");
+        }
+        return Optional.of(TrustStore.inline(TRUSTED_TEXT.name(), text));
     }
 
     private static ClientAuth clientAuth(String text) {

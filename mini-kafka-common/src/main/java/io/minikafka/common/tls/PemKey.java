@@ -28,6 +28,12 @@ public final class PemKey {
         return read(TlsFile.read(file), password, certificate);
     }
 
+    /** The same for the PEM text of a setting. An exception names the setting, and never shows its value. */
+    public static PrivateKey read(String setting, String pem, String password, Certificate certificate)
+            throws IOException {
+        return read(TlsFile.inline(setting, pem), password, certificate);
+    }
+
     static PrivateKey read(TlsFile file, String password, Certificate certificate) throws IOException {
         TlsFile.Block block = file.blocks().stream()
                 .filter(each -> each.label.endsWith(PKCS8))

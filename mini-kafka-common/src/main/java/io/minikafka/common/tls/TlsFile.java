@@ -66,9 +66,9 @@ final class TlsFile {
         }
     }
 
-    /** The value of a setting, in place of a file. */
+    /** The value of a setting, in place of a file. In a variable, its line breaks are often escaped as in a properties file. */
     static TlsFile inline(String setting, String value) {
-        return new TlsFile(setting, value.getBytes(StandardCharsets.UTF_8));
+        return new TlsFile(setting, value.replaceAll("\\\\[nr]", "\n").getBytes(StandardCharsets.UTF_8));
     }
 
     @Override

@@ -12,13 +12,14 @@ import javax.net.ssl.TrustManagerFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A file with certificates that are trusted, and whatever they have signed. */
+/** A file or a setting with certificates that are trusted, and whatever they have signed. */
 public final class TrustStore {
     public static final String PEM = "PEM";
 
     private static final Logger LOG = LoggerFactory.getLogger(TrustStore.class);
 
-    private final Path file;
+    private final Path file; // null if the certificates are in a setting
+    private final TlsFile inline; // null if they are in a file
     private final String type;
     private final String password;
 
@@ -27,13 +28,24 @@ public final class TrustStore {
      * @param password may be empty, unless the certificates are encrypted
      */
     public TrustStore(Path file, String type, String password) {
+        this(file, null, type, password);
+    }
+
+    private TrustStore(Path file, TlsFile inline, String type, String password) {
         this.file = file;
+        this.inline = inline;
         this.type = type;
         this.password = password;
     }
 
-    public Path file() {
-        return file;
+    /** The certificates in the PEM text of a setting. */
+    public static TrustStore inline(String setting, String pem) {
+        return new TrustStore(null, TlsFile.inline(setting, pem), PEM, "");
+    }
+
+    /** The file, if the certificates are in one. */
+    public List<Path> files() {
+        return file == null ? List.of() : List.of(file);
     }
 
     /** Reads the file. An {@link IOException} names it, and what is wrong with it. */
@@ -44,7 +56,7 @@ public final class TrustStore {
     }
 
     private KeyStore load() throws IOException, GeneralSecurityException {
-        TlsFile content = TlsFile.read(file);
+        TlsFile content = file == null ? inline : TlsFile.read(file);
         Optional<KeyStore> keystore = content.keystore(type, password);
         if (keystore.isPresent()) {
             return withCertificates(keystore.get());
@@ -92,8 +104,13 @@ public final class TrustStore {
         return TlsFile.read(file).certificates();
     }
 
+    /** The same for the PEM text of a setting. */
+    public static List<Certificate> certificates(String setting, String pem) throws IOException {
+        return TlsFile.inline(setting, pem).certificates();
+    }
+
     @Override
     public String toString() { // without the password
-        return file + " (" + type + ")";
+        return (file == null ? inline : file) + " (" + type + ")";
     }
 }
