@@ -106,8 +106,8 @@ public record BrokerConfig(
     static final Key<Long> QUEUED_MAX_BYTES = new Key<>(
             "queued.max.request.bytes",
             "-1",
-            Parser.int64(-1, Long.MAX_VALUE),
-            "Memory outside the heap for requests that are read and for answers that clients have not read, in bytes; -1 for"
+            Parser.int64(Long.MIN_VALUE, Long.MAX_VALUE),
+            "Memory outside the heap for requests that are read and for answers that clients have not read, in bytes; 0 or less for"
                     + " two thirds of what the Java virtual machine may use (-XX:MaxDirectMemorySize, or as much as the heap)."
                     + " When it is used up, further requests wait, and clients that hold it and do not go on are"
                     + " disconnected");
@@ -124,8 +124,8 @@ public record BrokerConfig(
     static final Key<Long> MAX_IDLE_MS = new Key<>(
             "connections.max.idle.ms",
             "600000",
-            Parser.int64(-1, Long.MAX_VALUE),
-            "An idle connection is closed after this time, in ms; -1 for never");
+            Parser.int64(Long.MIN_VALUE, Long.MAX_VALUE),
+            "An idle connection is closed after this time, in ms; a negative number for never");
     static final Key<Boolean> AUTO_CREATE = new Key<>(
             "auto.create.topics.enable",
             "true",

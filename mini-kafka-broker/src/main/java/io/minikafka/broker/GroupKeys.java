@@ -31,8 +31,8 @@ final class GroupKeys {
     private static final Key<Integer> MIN_SESSION_MS = new Key<>(
             "group.min.session.timeout.ms",
             "1000",
-            Parser.int32(1, Integer.MAX_VALUE),
-            "Shortest session timeout that a group member may request, in ms. In a cluster it is at least"
+            Parser.int32(Integer.MIN_VALUE, Integer.MAX_VALUE),
+            "Shortest session timeout that a group member may request, in ms; less than 1 counts as 1. In a cluster it is at least"
                     + " broker.session.timeout.ms, so that no session ends during a failover");
     private static final Key<Integer> MAX_SESSION_MS = new Key<>(
             "group.max.session.timeout.ms",
@@ -100,7 +100,7 @@ final class GroupKeys {
                     + MAX_SESSION_MS.name() + ", which is " + s.get(MAX_SESSION_MS));
         }
         return new GroupConfig(
-                s.get(MIN_SESSION_MS),
+                Math.max(1, s.get(MIN_SESSION_MS)),
                 s.get(MAX_SESSION_MS),
                 s.get(CONSUMER_SESSION_MS),
                 s.get(HEARTBEAT_MS),

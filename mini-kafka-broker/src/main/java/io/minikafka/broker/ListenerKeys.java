@@ -60,8 +60,8 @@ final class ListenerKeys {
     static final Key<Long> MAX_REAUTH_MS = new Key<>(
             "connections.max.reauth.ms",
             "0",
-            Parser.int64(-1, Long.MAX_VALUE),
-            "How long a login with SASL is valid in Kafka's protocol, in ms; 0 or -1 for no limit. Kafka's clients log in again"
+            Parser.int64(Long.MIN_VALUE, Long.MAX_VALUE),
+            "How long a login with SASL is valid in Kafka's protocol, in ms; 0 or less for no limit. Kafka's clients log in again"
                     + " on the same connection; a later request of another client closes it");
     static final Key<List<String>> MECHANISMS = new Key<>(
             "sasl.enabled.mechanisms",

@@ -47,7 +47,7 @@ public final class ProducerConfig {
     public static final Key<Long> LINGER_MS = new Key<>(
             "linger.ms",
             "5",
-            Parser.int64(0, MAX_MS),
+            Parser.int64(0, Long.MAX_VALUE),
             "How long a batch that is not full waits for more records, in ms");
     public static final Key<Integer> BATCH_SIZE = new Key<>(
             "batch.size",
@@ -63,7 +63,7 @@ public final class ProducerConfig {
     public static final Key<Long> MAX_BLOCK_MS = new Key<>(
             "max.block.ms",
             "60000",
-            Parser.int64(0, MAX_MS),
+            Parser.int64(0, Long.MAX_VALUE),
             "Longest wait of send() for metadata and buffer memory, and of partitionsFor(), in ms");
     public static final Key<Integer> MAX_REQUEST_SIZE = new Key<>(
             "max.request.size",
@@ -174,11 +174,11 @@ public final class ProducerConfig {
         this.keySerializer = settings.get(KEY_SERIALIZER);
         this.valueSerializer = settings.get(VALUE_SERIALIZER);
         this.acks = settings.get(ACKS).equals("all") ? -1 : Integer.parseInt(settings.get(ACKS));
-        this.lingerNanos = TimeUnit.MILLISECONDS.toNanos(settings.get(LINGER_MS));
+        this.lingerNanos = TimeUnit.MILLISECONDS.toNanos(Math.min(MAX_MS, settings.get(LINGER_MS)));
         this.bufferMemory = settings.get(BUFFER_MEMORY);
         this.maxRequestSize = settings.get(MAX_REQUEST_SIZE);
         this.batchSize = (int) Math.min(settings.get(BATCH_SIZE), Math.min(bufferMemory, maxRequestSize));
-        this.maxBlockMs = settings.get(MAX_BLOCK_MS);
+        this.maxBlockMs = Math.min(MAX_MS, settings.get(MAX_BLOCK_MS));
         this.maxInFlight = settings.get(MAX_IN_FLIGHT);
         this.deliveryTimeoutMs = settings.get(DELIVERY_TIMEOUT_MS);
         this.retries = acks == 0 ? 0 : settings.get(RETRIES);

@@ -12,6 +12,9 @@ import java.util.Optional;
 
 /** The settings that all clients share. Immutable. */
 public final class ClientConfig {
+    /** Longer times count as these 100 years, which still fit into a long as nanoseconds. */
+    private static final long MAX_MS = Duration.ofDays(36_500).toMillis();
+
     public static final Key<List<InetSocketAddress>> BOOTSTRAP_SERVERS = new Key<>(
             "bootstrap.servers",
             null,
@@ -30,15 +33,15 @@ public final class ClientConfig {
     public static final Key<Long> RETRY_BACKOFF_MS = new Key<>(
             "retry.backoff.ms",
             "100",
-            Parser.int64(0, 3_600_000),
+            Parser.int64(0, Long.MAX_VALUE),
             "Wait between two retries, in ms; the first retry comes after 20 ms, and from the twelfth on the wait doubles");
     public static final Key<Long> RETRY_BACKOFF_MAX_MS = new Key<>(
-            "retry.backoff.max.ms", "1000", Parser.int64(0, 3_600_000), "Longest wait between two retries, in ms");
+            "retry.backoff.max.ms", "1000", Parser.int64(0, Long.MAX_VALUE), "Longest wait between two retries, in ms");
     public static final Key<Long> METADATA_MAX_AGE_MS = new Key<>(
             "metadata.max.age.ms",
             "300000",
-            Parser.int64(1, Long.MAX_VALUE / 1_000_000),
-            "Age at which metadata is refreshed, in ms, to find new partitions");
+            Parser.int64(0, Long.MAX_VALUE),
+            "Age at which metadata is refreshed, in ms, to find new partitions; 0 means retry.backoff.ms");
     public static final Key<Integer> CONNECTION_SETUP_TIMEOUT_MS = new Key<>(
             "socket.connection.setup.timeout.ms",
             "10000",
@@ -76,9 +79,10 @@ public final class ClientConfig {
         this.bootstrapServers = settings.get(BOOTSTRAP_SERVERS);
         this.clientId = settings.get(CLIENT_ID);
         this.requestTimeout = Duration.ofMillis(settings.get(REQUEST_TIMEOUT_MS));
-        this.retryBackoffMs = settings.get(RETRY_BACKOFF_MS);
-        this.retryBackoffMaxMs = Math.max(retryBackoffMs, settings.get(RETRY_BACKOFF_MAX_MS));
-        this.metadataMaxAgeMs = settings.get(METADATA_MAX_AGE_MS);
+        this.retryBackoffMs = Math.min(MAX_MS, settings.get(RETRY_BACKOFF_MS));
+        this.retryBackoffMaxMs = Math.max(retryBackoffMs, Math.min(MAX_MS, settings.get(RETRY_BACKOFF_MAX_MS)));
+        long maxAgeMs = Math.min(MAX_MS, settings.get(METADATA_MAX_AGE_MS));
+        this.metadataMaxAgeMs = maxAgeMs == 0 ? Math.max(1, retryBackoffMs) : maxAgeMs;
         this.connectionSetupTimeout = Duration.ofMillis(settings.get(CONNECTION_SETUP_TIMEOUT_MS));
         this.receiveMaxBytes = settings.get(RECEIVE_MAX_BYTES);
         this.tls = ClientTls.of(settings);
