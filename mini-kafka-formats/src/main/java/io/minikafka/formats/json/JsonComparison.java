@@ -58,9 +58,10 @@ final class JsonComparison {
         return List.copyOf(reasons);
     }
 
-    /** Whether two schemas have the same text, and so has all that they refer to. */
+    /** Whether two schemas have the same text apart from their documentation, and so has all that they refer to. */
     static boolean same(Subschema one, Subschema other) {
-        return one.node.equals(other.node) && sameTargets(one, other, one.node, other.node, new HashSet<>());
+        return Annotations.equalWithout(one.node, other.node)
+                && sameTargets(one, other, one.node, other.node, new HashSet<>());
     }
 
     private static boolean sameTargets(
@@ -73,7 +74,8 @@ final class JsonComparison {
             Subschema mine = one.part(left).part("$ref");
             Subschema theirs = other.part(right).part("$ref");
             if (seen.add(new Question(mine, theirs, null))
-                    && !(mine.node.equals(theirs.node) && sameTargets(one, other, mine.node, theirs.node, seen))) {
+                    && !(Annotations.equalWithout(mine.node, theirs.node)
+                            && sameTargets(one, other, mine.node, theirs.node, seen))) {
                 return false;
             }
         }
@@ -188,9 +190,32 @@ final class JsonComparison {
             return YES;
         }
         if (keyword.equals("oneOf") && !written.isEmpty()) {
-            return all(written, part -> allows(part, kind, 0) ? oneChoice(choices, part, written, kind, at) : YES);
+            return exclusiveChoices(choices, written, kind, at);
         }
         return oneChoice(choices, writer, keyword.equals("oneOf") ? List.of() : null, kind, at);
+    }
+
+    /** Both have a oneOf. The choices that the reader has kept exclude each other already, so only the added ones can overlap with them. */
+    private List<Supplier<String>> exclusiveChoices(
+            List<Subschema> choices, List<Subschema> written, Kind kind, DataPath at) {
+        List<Subschema> added = new ArrayList<>();
+        int kept = 0;
+        for (Subschema choice : choices) {
+            Validation.take(1);
+            if (kept < written.size() && same(choice, written.get(kept))) {
+                kept++;
+            } else {
+                added.add(choice);
+            }
+        }
+        Set<Subschema> unchanged = new HashSet<>(written.subList(0, kept));
+        return all(
+                written,
+                part -> !allows(part, kind, 0)
+                                || (unchanged.contains(part)
+                                        && added.stream().allMatch(choice -> disjoint(choice, part, kind, 0)))
+                        ? YES
+                        : oneChoice(choices, part, written, kind, at));
     }
 
     /** Finds a choice that reads. For a oneOf, {@code siblings} are the writer's choices that exclude each other; else null. */

@@ -61,7 +61,7 @@ final class JsonSchema extends ParsedSchema {
         });
     }
 
-    /** Empty lists, repeated entries and the form of examples do no harm, and other registries take them. */
+    /** Empty lists, repeated entries, the form of examples and a fragment in an $id do no harm, and other registries take them. */
     private static void checkKeywords(JsonNode tree) {
         String draft = META_SCHEMAS
                 .getDialect(tree.path("$schema").asText(Validation.DEFAULT_DRAFT))
@@ -70,7 +70,11 @@ final class JsonSchema extends ParsedSchema {
                         META_SCHEMAS.getSchema(SchemaLocation.of(draft)),
                         tree,
                         error -> List.of("minItems", "uniqueItems").contains(error.getKeyword())
-                                || error.getInstanceLocation().toString().endsWith("/examples"))
+                                || error.getInstanceLocation().toString().endsWith("/examples")
+                                || (error.getKeyword().equals("pattern")
+                                        && error.getInstanceLocation()
+                                                .toString()
+                                                .endsWith("/$id")))
                 .ifPresent(error -> {
                     throw new FormatException(
                             "the text is no JSON Schema of " + draft + ": " + Validation.describe(error));

@@ -186,8 +186,12 @@ final class Validation {
     }
 
     private static Dialect dialect(String id) {
-        // Many generators write the address without a draft.
-        String named = id.matches("https?://json-schema\\.org/schema#?") ? DEFAULT_DRAFT : id;
+        // Many generators write the address without a draft, or that of a newer draft in the style of the older ones.
+        String named = id.matches("https?://json-schema\\.org/schema#?")
+                ? DEFAULT_DRAFT
+                : id.replaceFirst(
+                        "^https?://json-schema\\.org/(?:draft[/-])?(2019-09|2020-12)/schema#?$",
+                        "https://json-schema.org/draft/$1/schema");
         SpecificationVersion draft = SpecificationVersion.fromDialectId(named)
                 .orElseThrow(() -> new SchemaException("the $schema is " + id
                         + "; allowed: the drafts 4, 6, 7, 2019-09 and 2020-12 of json-schema.org"));
