@@ -214,6 +214,7 @@ final class Group {
             checkEmpty("they are no consumers, so the broker cannot tell which topics they read");
         }
         Set<String> subscribed = members.subscribedTopics();
+        boolean mayReadAny = members.hasUnknownSubscription();
         List<OffsetCommit.Committed> results = new ArrayList<>();
         List<TopicPartition> deleted = new ArrayList<>();
         for (TopicPartition partition : partitions) {
@@ -225,6 +226,11 @@ final class Group {
                 refused = Optional.of(RpcError.of(new BrokerException(
                         ErrorCode.GROUP_SUBSCRIBED_TO_TOPIC,
                         "members of group " + id + " subscribe to " + partition.topic())));
+            } else if (mayReadAny) {
+                refused = Optional.of(RpcError.of(BrokerException.ofElement(
+                        ErrorCode.GROUP_SUBSCRIBED_TO_TOPIC,
+                        "the broker cannot read the subscription of a member of group " + id + ", which may include "
+                                + partition.topic())));
             } else if (offsets.of(partition).isPresent()) {
                 deleted.add(partition);
             }

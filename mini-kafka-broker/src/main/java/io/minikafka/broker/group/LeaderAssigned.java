@@ -102,7 +102,7 @@ final class LeaderAssigned implements Members {
                 member.identity(),
                 GroupType.CLASSIC,
                 members.generation().id(),
-                new GroupDescription.Subscription(topics(member), Optional.empty()),
+                new GroupDescription.Subscription(topics(member).orElseGet(TreeSet::new), Optional.empty()),
                 partitions(members, member),
                 partitions(members, member),
                 Optional.of(new GroupDescription.ClassicBytes(metadata, member.assignment())));
@@ -130,15 +130,23 @@ final class LeaderAssigned implements Members {
     @Override
     public SortedSet<String> subscribedTopics() {
         SortedSet<String> subscribed = new TreeSet<>();
-        members.members().values().forEach(member -> subscribed.addAll(topics(member)));
+        members.members()
+                .values()
+                .forEach(member -> subscribed.addAll(topics(member).orElseGet(TreeSet::new)));
         return subscribed;
     }
 
+    @Override
+    public boolean hasUnknownSubscription() {
+        return members.members().values().stream()
+                .anyMatch(member -> topics(member).isEmpty());
+    }
+
     /** Of the protocol that it prefers: a rebalance has not chosen one yet, and consumers send the same topics for each. */
-    private SortedSet<String> topics(ClassicMember member) {
+    private Optional<SortedSet<String>> topics(ClassicMember member) {
         return members.generation().protocolType().equals(ConsumerProtocol.TYPE)
-                ? ConsumerProtocol.topics(member.protocols().get(0).metadata()).orElseGet(TreeSet::new)
-                : new TreeSet<>();
+                ? ConsumerProtocol.topics(member.protocols().get(0).metadata())
+                : Optional.empty();
     }
 
     @Override

@@ -41,7 +41,13 @@ interface Members {
     /** The member id of each partition's owner. */
     Map<TopicPartition, String> owners();
 
+    /** The topics of the subscriptions that the broker can read. */
     SortedSet<String> subscribedTopics();
+
+    /** Whether a member may read any topic, because the broker cannot read its subscription. */
+    default boolean hasUnknownSubscription() {
+        return false;
+    }
 
     /**
      * Checks whether the sender may commit an offset of this partition.

@@ -465,4 +465,22 @@ final class ClassicGroupTest extends ClassicTestBase {
         assertThat(harness.committed(order(0))).isEqualTo(5);
         assertThat(harness.committed(refund)).isEqualTo(-1);
     }
+
+    @Test
+    void aMemberWhoseSubscriptionIsUnreadableMayReadAnyTopic() {
+        harness.setTopic("refunds", 1);
+        TopicPartition refund = new TopicPartition("refunds", 0);
+        harness.commit("", -1, 5, refund);
+        ClassicTestMember unreadable = member();
+        unreadable.metadata = Optional.of(Bytes.EMPTY);
+        stable(member(), unreadable);
+
+        var results = harness.coordinator
+                .deleteOffsets(Access.BROKER, GROUP, List.of(refund))
+                .join()
+                .partitions;
+
+        assertThat(results.get(0).error.map(error -> error.code)).contains(ErrorCode.GROUP_SUBSCRIBED_TO_TOPIC);
+        assertThat(harness.committed(refund)).isEqualTo(5);
+    }
 }

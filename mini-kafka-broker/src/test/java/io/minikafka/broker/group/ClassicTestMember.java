@@ -42,6 +42,7 @@ final class ClassicTestMember {
     List<String> assignors = List.of("range");
     List<String> topics = List.of("orders");
     Collection<TopicPartition> owned = List.of();
+    Optional<Bytes> metadata = Optional.empty(); // in place of the subscription
     int sessionTimeoutMs = 10_000;
     int rebalanceTimeoutMs = 60_000;
     int generation = -1;
@@ -66,7 +67,7 @@ final class ClassicTestMember {
 
     void sendJoin() {
         List<Protocol> protocols = assignors.stream()
-                .map(name -> new Protocol(name, subscription(topics, owned)))
+                .map(name -> new Protocol(name, metadata.orElseGet(() -> subscription(topics, owned))))
                 .toList();
         MemberIdentity identity = new MemberIdentity(id, instanceId, "app", connection.host());
         ClassicMember member =
