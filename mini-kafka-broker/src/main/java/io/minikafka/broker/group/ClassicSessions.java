@@ -54,7 +54,7 @@ final class ClassicSessions {
         timer.cancel();
     }
 
-    /** Members and pending ids that were silent for too long, and pending ids whose connection was closed. */
+    /** Members and pending ids that were silent for too long. */
     Set<String> expired(ClassicMembers members, ClassicWaits waits) {
         Set<String> expired = new HashSet<>();
         for (ClassicMember member : members.members().values()) {
@@ -62,13 +62,19 @@ final class ClassicSessions {
                 expired.add(member.id());
             }
         }
-        members.pending().forEach((id, sessionTimeoutMs) -> {
-            if (leftNanos(id, sessionTimeoutMs, clock.nanos()) <= 0
-                    || !joining.get(id).isOpen()) {
+        members.pending().forEach((id, pending) -> {
+            if (leftNanos(id, pending.sessionTimeoutMs(), clock.nanos()) <= 0) {
                 expired.add(id);
             }
         });
         return expired;
+    }
+
+    /** The pending ids whose connection was closed. */
+    Set<String> disconnected() {
+        Set<String> ids = new HashSet<>(joining.keySet());
+        ids.removeIf(id -> joining.get(id).isOpen());
+        return ids;
     }
 
     /** Sets the timer to the next moment at which the group may change by itself. */
@@ -80,9 +86,13 @@ final class ClassicSessions {
                 least = Math.min(least, leftNanos(member));
             }
         }
-        for (Map.Entry<String, Integer> pending : members.pending().entrySet()) {
-            least = Math.min(least, leftNanos(pending.getKey(), pending.getValue(), now));
-            least = Math.min(least, RETRY_NANOS); // checks whether its connection was closed
+        for (Map.Entry<String, ClassicMembers.PendingId> pending :
+                members.pending().entrySet()) {
+            least = Math.min(
+                    least, leftNanos(pending.getKey(), pending.getValue().sessionTimeoutMs(), now));
+            if (pending.getValue().isAwaited()) {
+                least = Math.min(least, RETRY_NANOS); // checks whether its connection was closed
+            }
         }
         if (least == Long.MAX_VALUE) {
             timer.cancel();

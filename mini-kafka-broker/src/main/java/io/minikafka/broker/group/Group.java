@@ -336,7 +336,7 @@ final class Group {
      * @return whether there may be more to remove
      */
     boolean expire(int most) {
-        if (isShareGroup() || members.size() > 0 || !offsets.pending().isEmpty() || isEmptySinceUnknown()) {
+        if (isShareGroup() || !members.isUnused() || !offsets.pending().isEmpty() || isEmptySinceUnknown()) {
             return false;
         }
         if (id.endsWith(Redrive.SUFFIX) && offsets.size() > 0) {

@@ -253,6 +253,7 @@ final class LeaderAssigned implements Members {
     @Override
     public void close(BrokerException reason) {
         sessions.close();
+        members = rules.without(members, members.pending().keySet(), nowNanos()); // they would keep a deleted group
         memory.set(0);
         waits.fail(reason);
     }
@@ -321,7 +322,8 @@ final class LeaderAssigned implements Members {
 
     private void onTimer() {
         Set<String> expired = sessions.expired(members, waits);
-        update(rules.without(members, expired, nowNanos()), ClassicCauses.expired(expired, members));
+        ClassicMembers awaiting = members.notAwaiting(sessions.disconnected());
+        update(rules.without(awaiting, expired, nowNanos()), ClassicCauses.expired(expired, members));
         answerWaiting();
     }
 

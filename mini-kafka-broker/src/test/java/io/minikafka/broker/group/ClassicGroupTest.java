@@ -10,6 +10,7 @@ import io.minikafka.broker.group.classic.JoinGroup.ClientSupport;
 import io.minikafka.broker.group.classic.JoinedGroup;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.DeleteGroups;
 import io.minikafka.common.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,6 +105,55 @@ final class ClassicGroupTest extends ClassicTestBase {
         harness.clock.advanceMs(300);
 
         assertThat(first.joined().members()).hasSize(1);
+    }
+
+    /** It has got its member id, and has closed that connection. */
+    private static ClassicTestMember disconnectedWithId(GroupHarness harness) {
+        ClassicTestMember member = new ClassicTestMember(harness);
+        member.sendJoin();
+        member.id = member.joining.join().memberId();
+        member.connection.open = false;
+        member.connection = new TestConnection();
+        return member;
+    }
+
+    @Test
+    void aNewIdIsValidOnAnotherConnectionUntilItsSessionEnds() {
+        ClassicTestMember inTime = disconnectedWithId(harness);
+        ClassicTestMember late = disconnectedWithId(harness);
+        String id = inTime.id;
+
+        harness.clock.advanceMs(9_000);
+        inTime.sendJoin();
+        harness.clock.advanceMs(100);
+        assertThat(inTime.joined().memberId()).isEqualTo(id);
+
+        harness.clock.advanceMs(900);
+        assertRefused(ErrorCode.UNKNOWN_MEMBER_ID, () -> late.join().joined());
+    }
+
+    @Test
+    void idsOfClosedConnectionsKeepNoMemberOutOfAFullGroup() {
+        GroupHarness small = new GroupHarness(new GroupConfig(
+                1_000, 10_000, 7_000, 3_000, 100, new GroupConfig.Limits(1, 16, 64 << 20), GroupHarness.EXPIRY));
+        ClassicTestMember gone = disconnectedWithId(small);
+        small.clock.advanceMs(300);
+
+        ClassicTestMember next = new ClassicTestMember(small).join();
+        small.clock.advanceMs(100);
+
+        assertThat(next.joined().members()).hasSize(1);
+        assertRefused(ErrorCode.UNKNOWN_MEMBER_ID, () -> gone.join().joined());
+    }
+
+    @Test
+    void aGroupIsDeletedWithTheIdsThatNobodyHasJoinedWith() {
+        disconnectedWithId(harness);
+
+        var deleted = harness.coordinator.delete(Access.BROKER, new DeleteGroups.Request(List.of(GROUP)));
+
+        assertThat(deleted.join().groups.get(0).error).isEmpty();
+        assertThat(harness.coordinator.list(Access.BROKER).join().groups).isEmpty();
     }
 
     @Test

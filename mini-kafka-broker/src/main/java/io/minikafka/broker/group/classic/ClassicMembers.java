@@ -5,6 +5,7 @@ import io.minikafka.common.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,13 +17,13 @@ import java.util.Set;
  * The members of a classic group, and how far its rebalance is. Immutable.
  *
  * @param members by member id, in the order in which they joined first
- * @param pending ids that were given to members which have not joined with them yet, with their session timeouts in ms
+ * @param pending ids that were given to members which have not joined with them yet
  */
 public record ClassicMembers(
         State state,
         Generation generation,
         Map<String, ClassicMember> members,
-        Map<String, Integer> pending,
+        Map<String, PendingId> pending,
         Phase phase) {
 
     /** The states of Kafka's protocol, without {@code Dead}: such a group does not exist. */
@@ -59,6 +60,13 @@ public record ClassicMembers(
         }
     }
 
+    /**
+     * An id that is valid until its session ends.
+     *
+     * @param isAwaited whether a rebalance waits for it. It does not after the client has closed its connection
+     */
+    public record PendingId(int sessionTimeoutMs, boolean isAwaited) {}
+
     public ClassicMembers {
         members = Collections.unmodifiableMap(new LinkedHashMap<>(members));
         pending = Map.copyOf(pending);
@@ -83,6 +91,17 @@ public record ClassicMembers(
 
     public boolean isLeader(String memberId) {
         return generation.leader().equals(memberId);
+    }
+
+    boolean awaitsPendingId() {
+        return pending.values().stream().anyMatch(PendingId::isAwaited);
+    }
+
+    /** A rebalance no longer waits for these pending ids. They stay valid. */
+    public ClassicMembers notAwaiting(Set<String> pendingIds) {
+        Map<String, PendingId> next = new HashMap<>(pending);
+        next.replaceAll((id, one) -> pendingIds.contains(id) ? new PendingId(one.sessionTimeoutMs(), false) : one);
+        return withPending(next);
     }
 
     public Optional<ClassicMember> memberOfInstance(Optional<String> instanceId) {
@@ -183,7 +202,7 @@ public record ClassicMembers(
         return new ClassicMembers(state, generation, newMembers, pending, phase);
     }
 
-    ClassicMembers withPending(Map<String, Integer> newPending) {
+    ClassicMembers withPending(Map<String, PendingId> newPending) {
         return new ClassicMembers(state, generation, members, newPending, phase);
     }
 

@@ -1,6 +1,7 @@
 package io.minikafka.broker.group.classic;
 
 import io.minikafka.broker.group.classic.ClassicMembers.Generation;
+import io.minikafka.broker.group.classic.ClassicMembers.PendingId;
 import io.minikafka.broker.group.classic.ClassicMembers.Phase;
 import io.minikafka.broker.group.classic.ClassicMembers.State;
 import io.minikafka.common.error.BrokerException;
@@ -61,13 +62,13 @@ public final class ClassicRules {
         if (sameInstance.isPresent()) {
             return new Joining(replaced(now, sameInstance.get(), member.withId(newId), nowNanos), newId);
         }
-        checkSize(now);
+        ClassicMembers withRoom = withRoom(now);
         if (instanceId.isEmpty() && request.support() != JoinGroup.ClientSupport.BASIC) {
-            Map<String, Integer> pending = new HashMap<>(now.pending());
-            pending.put(newId, member.sessionTimeoutMs());
-            return new Joining(now.withPending(pending), newId);
+            Map<String, PendingId> pending = new HashMap<>(withRoom.pending());
+            pending.put(newId, new PendingId(member.sessionTimeoutMs(), true));
+            return new Joining(withRoom.withPending(pending), newId);
         }
-        return added(now, member.withId(newId), request, nowNanos);
+        return added(withRoom, member.withId(newId), request, nowNanos);
     }
 
     private static void checkProtocols(ClassicMembers now, JoinGroup request, String memberId) {
@@ -103,16 +104,23 @@ public final class ClassicRules {
         return member.protocols().stream().map(Protocol::name).toList();
     }
 
-    private void checkSize(ClassicMembers now) {
-        int size = now.members().size() + now.pending().size();
+    /** A full group drops the pending ids of closed connections, so that clients which have died keep nobody out. */
+    private ClassicMembers withRoom(ClassicMembers now) {
+        if (now.members().size() + now.pending().size() < maxSize) {
+            return now;
+        }
+        Map<String, PendingId> awaited = new HashMap<>(now.pending());
+        awaited.values().removeIf(id -> !id.isAwaited());
+        int size = now.members().size() + awaited.size();
         if (size >= maxSize) {
             throw new BrokerException(
                     ErrorCode.GROUP_MAX_SIZE_REACHED, "the group has " + size + " members; allowed: " + maxSize);
         }
+        return now.withPending(awaited);
     }
 
     private Joining added(ClassicMembers now, ClassicMember member, JoinGroup request, long nowNanos) {
-        Map<String, Integer> pending = new HashMap<>(now.pending());
+        Map<String, PendingId> pending = new HashMap<>(now.pending());
         pending.remove(member.id());
         Generation last = now.generation();
         ClassicMembers next = put(now.withPending(pending), member)
@@ -227,7 +235,7 @@ public final class ClassicRules {
 
     /** The group without these members and pending ids; the others have to join again. */
     public ClassicMembers without(ClassicMembers now, Collection<String> memberIds, long nowNanos) {
-        Map<String, Integer> pending = new HashMap<>(now.pending());
+        Map<String, PendingId> pending = new HashMap<>(now.pending());
         pending.keySet().removeAll(memberIds);
         Map<String, ClassicMember> rest = new LinkedHashMap<>(now.members());
         rest.keySet().removeAll(memberIds);
@@ -254,7 +262,7 @@ public final class ClassicRules {
             case EMPTY -> now;
             case PREPARING -> {
                 boolean allJoined = isComplete
-                        && now.pending().isEmpty()
+                        && !now.awaitsPendingId()
                         && nowNanos - now.phase().startNanos() >= 0;
                 yield allJoined || isOver || now.members().isEmpty() ? nextGeneration(now, nowNanos) : now;
             }
@@ -270,7 +278,7 @@ public final class ClassicRules {
             case EMPTY -> Optional.empty();
             case PREPARING ->
                 Optional.of(
-                        isComplete && now.pending().isEmpty()
+                        isComplete && !now.awaitsPendingId()
                                 ? now.phase().startNanos()
                                 : now.phase().endNanos());
             case COMPLETING, STABLE ->
