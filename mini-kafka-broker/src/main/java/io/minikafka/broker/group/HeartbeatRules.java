@@ -111,16 +111,7 @@ final class HeartbeatRules {
 
     /** The next process of a static member gets its partitions; nothing else moves. */
     private Outcome takeOver(Member predecessor, Member joining, Membership now, GroupTopics topics) {
-        int graceMs = 2
-                * context.config()
-                        .heartbeatIntervalMs(groupId, predecessor.subscription().sessionTimeoutMs());
-        if (!sessions.isGone(predecessor, graceMs)) {
-            throw new BrokerException(
-                    ErrorCode.UNRELEASED_INSTANCE_ID,
-                    "instance " + joining.identity().instanceId().orElse("") + " of group " + groupId
-                            + " is member " + predecessor.id() + ", whose connection is open or, after a restart of the"
-                            + " broker, has " + graceMs + " ms to come back");
-        }
+        requireGone(predecessor);
         Cause cause =
                 Cause.of(Cause.Kind.TOOK_OVER, joining.id(), joining.name() + " took over from " + predecessor.name());
         Membership next = now.succeeded(predecessor, joining, cause);
@@ -132,6 +123,29 @@ final class HeartbeatRules {
                 next.answered(joining, nowNanos()),
                 cause,
                 described(joining) + " took over from " + predecessor.id());
+    }
+
+    private void requireGone(Member predecessor) {
+        int sessionTimeoutMs = predecessor.subscription().sessionTimeoutMs();
+        if (sessions.holdsInstanceForSession(predecessor)) {
+            throw unreleased(
+                    predecessor,
+                    "which has not left and whose session has not ended; it ends after " + sessionTimeoutMs
+                            + " ms without a heartbeat");
+        }
+        int graceMs = 2 * context.config().heartbeatIntervalMs(groupId, sessionTimeoutMs);
+        if (!sessions.isGone(predecessor, graceMs)) {
+            throw unreleased(
+                    predecessor,
+                    "whose connection is open or, after a restart of the broker, has " + graceMs + " ms to come back");
+        }
+    }
+
+    private BrokerException unreleased(Member holder, String reason) {
+        return new BrokerException(
+                ErrorCode.UNRELEASED_INSTANCE_ID,
+                "instance " + holder.identity().instanceId().orElse("") + " of group " + groupId + " is member "
+                        + holder.id() + ", " + reason);
     }
 
     /**

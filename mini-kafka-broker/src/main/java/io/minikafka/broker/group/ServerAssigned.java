@@ -151,7 +151,7 @@ final class ServerAssigned implements Members {
     }
 
     private void heard(String memberId, MemberHeartbeat heartbeat, MemberConnection from, Optional<Member> before) {
-        sessions.heard(memberId, from);
+        sessions.heard(memberId, heartbeat.client(), from);
         if (heartbeat.memberEpoch() == MemberHeartbeat.LEAVE_FOR_RESTART) {
             sessions.released(memberId);
             return;

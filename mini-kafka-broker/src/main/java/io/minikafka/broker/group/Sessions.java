@@ -28,6 +28,7 @@ final class Sessions {
         private long heardNanos;
         private boolean notified;
         private boolean released;
+        private boolean outlivesConnection;
         private int seenUnderEpoch;
     }
 
@@ -36,8 +37,9 @@ final class Sessions {
         sessions.computeIfAbsent(memberId, id -> new Session()).heardNanos = clock.nanos();
     }
 
-    void heard(String memberId, MemberConnection from) {
+    void heard(String memberId, MemberHeartbeat.Client client, MemberConnection from) {
         Session session = sessions.computeIfAbsent(memberId, id -> new Session());
+        session.outlivesConnection = client == MemberHeartbeat.Client.KAFKA;
         session.heardNanos = clock.nanos();
         session.notified = false;
         session.released = false;
@@ -78,6 +80,12 @@ final class Sessions {
     /** A static member has stopped for a restart: the next process may take its place at once. */
     void released(String memberId) {
         sessions.get(memberId).released = true;
+    }
+
+    /** Whether a static member holds its instance id until it leaves or its session ends, as in Kafka's protocol. */
+    boolean holdsInstanceForSession(Member member) {
+        Session session = sessions.get(member.id());
+        return session.outlivesConnection && !session.released;
     }
 
     /** Whether the process of a static member seems to have ended, so that the next one may take its place. */

@@ -25,6 +25,7 @@ final class KafkaHeartbeatTest {
             new Subscription(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
     private final GroupHarness harness = new GroupHarness();
+    private TestConnection connection = new TestConnection();
 
     private ConsumerGroupHeartbeat.Result send(
             String memberId,
@@ -34,7 +35,7 @@ final class KafkaHeartbeatTest {
             Optional<Set<TopicPartition>> owned) {
         MemberIdentity identity = new MemberIdentity(memberId, instanceId, "app", "host");
         return GroupHarness.outcome(harness.coordinator.heartbeat(
-                GROUP, MemberHeartbeat.ofKafka(identity, epoch, subscription, owned), new TestConnection()));
+                GROUP, MemberHeartbeat.ofKafka(identity, epoch, subscription, owned), connection));
     }
 
     private ConsumerGroupHeartbeat.Result join(String memberId, Subscription subscription) {
@@ -166,7 +167,7 @@ final class KafkaHeartbeatTest {
         Optional<String> instance = Optional.of("i");
         send("a", 0, instance, topics("orders"), Optional.of(Set.of()));
         assertThatThrownBy(() -> send("b", 0, instance, topics("orders"), Optional.of(Set.of())))
-                .hasMessageContaining("whose connection is open");
+                .hasMessageContaining("whose session has not ended");
 
         assertThat(send("a", -2, instance, AS_BEFORE, Optional.empty()).memberEpoch)
                 .isEqualTo(-2);
@@ -174,6 +175,25 @@ final class KafkaHeartbeatTest {
         send("b", 0, instance, topics("orders"), Optional.of(Set.of()));
 
         assertThat(harness.owners()).hasSize(4).containsEntry(order(0), "b");
+    }
+
+    @Test
+    void aStaticMemberKeepsItsPlaceWithoutAConnectionUntilItsSessionEnds() {
+        Optional<String> instance = Optional.of("i");
+        send("a", 0, instance, topics("orders"), Optional.of(Set.of()));
+        connection.open = false;
+        connection = new TestConnection();
+        harness.clock.advanceMs(44_000);
+
+        ClassicTestBase.assertRefused(
+                ErrorCode.UNRELEASED_INSTANCE_ID,
+                () -> send("b", 0, instance, topics("orders"), Optional.of(Set.of())));
+        assertThat(send("a", 1, instance, AS_BEFORE, Optional.empty()).memberEpoch)
+                .isEqualTo(1);
+
+        harness.clock.advanceMs(45_000);
+        assertThat(send("b", 0, instance, topics("orders"), Optional.of(Set.of())).assignment)
+                .contains(orders(0, 1, 2, 3));
     }
 
     @Test
