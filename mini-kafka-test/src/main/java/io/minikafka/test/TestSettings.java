@@ -42,6 +42,7 @@ final class TestSettings {
                 "offsets.topic.num.partitions", "1",
                 "log.cleaner.backoff.ms", "300000", // a jump of the clock takes its time for each look
                 "offsets.retention.check.interval.ms", "3600000",
+                "group.consumer.heartbeat.interval.ms", "1000", // Kafka's clients learn of a rebalance by a heartbeat
                 "group.initial.rebalance.delay.ms", "0"));
         if (wanted.containsKey("node.id")) {
             settings.remove("broker.id");

@@ -38,8 +38,6 @@ final class ServerAssigned implements Members {
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     /** Kafka's clients learn of new assignments by heartbeats only, so they send more of them while partitions move. */
-    private static final int KAFKA_INTERVAL_MS = 1_000;
-
     private static final int KAFKA_RECONCILING_INTERVAL_MS = 100;
 
     private final String groupId;
@@ -182,10 +180,9 @@ final class ServerAssigned implements Members {
 
     private int intervalMs(MemberHeartbeat heartbeat, int sessionTimeoutMs) {
         int most = context.config().heartbeatIntervalMs(groupId, sessionTimeoutMs);
-        if (heartbeat.client() == MemberHeartbeat.Client.MINI_KAFKA) {
-            return most;
-        }
-        return Math.min(most, state == GroupState.RECONCILING ? KAFKA_RECONCILING_INTERVAL_MS : KAFKA_INTERVAL_MS);
+        return heartbeat.client() == MemberHeartbeat.Client.KAFKA && state == GroupState.RECONCILING
+                ? Math.min(most, KAFKA_RECONCILING_INTERVAL_MS)
+                : most;
     }
 
     @Override

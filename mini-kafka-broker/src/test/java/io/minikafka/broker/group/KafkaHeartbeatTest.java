@@ -85,7 +85,7 @@ final class KafkaHeartbeatTest {
 
     @Test
     void heartbeatsAreFrequentOnlyWhilePartitionsMove() {
-        assertThat(join("a", topics("orders")).heartbeatIntervalMs).isEqualTo(1_000);
+        assertThat(join("a", topics("orders")).heartbeatIntervalMs).isEqualTo(3_000);
 
         assertThat(join("b", topics("orders")).heartbeatIntervalMs).isEqualTo(100);
         ConsumerGroupHeartbeat.Result revoke = beat("a", 1);
@@ -96,7 +96,7 @@ final class KafkaHeartbeatTest {
         ConsumerGroupHeartbeat.Result assigned = beat("b", 2);
 
         assertThat(assigned.assignment.orElseThrow()).hasSize(2).doesNotContainAnyElementsOf(kept);
-        assertThat(assigned.heartbeatIntervalMs).isEqualTo(1_000);
+        assertThat(assigned.heartbeatIntervalMs).isEqualTo(3_000);
     }
 
     @Test
