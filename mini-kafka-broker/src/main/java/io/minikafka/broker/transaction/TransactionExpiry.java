@@ -23,7 +23,11 @@ import org.slf4j.LoggerFactory;
  */
 final class TransactionExpiry {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionExpiry.class);
-    private static final long INTERVAL_NANOS = TimeUnit.HOURS.toNanos(1);
+
+    /** The time between two checks is the expiration time, within these bounds. Each check reads all ids. */
+    private static final long MIN_INTERVAL_MS = 100;
+
+    private static final long MAX_INTERVAL_MS = TimeUnit.HOURS.toMillis(1);
 
     /** The number of ids that one step removes. Other tasks run before the next step. */
     private static final int STEP = 1_000;
@@ -63,11 +67,16 @@ final class TransactionExpiry {
                     changed(id.getKey(), id.getValue().metadata());
                 });
         hasEvicted = size > 0 && size + MAX_SIZE_OF_ONE > config.maxIds();
-        checkAfter(INTERVAL_NANOS);
+        checkAfter(intervalNanos());
     }
 
     void stop() {
         timer.cancel();
+    }
+
+    private long intervalNanos() {
+        long intervalMs = Math.min(config.expiration().toMillis(), MAX_INTERVAL_MS);
+        return TimeUnit.MILLISECONDS.toNanos(Math.max(intervalMs, MIN_INTERVAL_MS));
     }
 
     private void checkAfter(long delayNanos) {
@@ -84,10 +93,10 @@ final class TransactionExpiry {
         try {
             remove(expired);
             hasEvicted &= expired.isEmpty(); // the evicted ones were older
-            checkAfter(expired.size() < STEP ? INTERVAL_NANOS : 0);
+            checkAfter(expired.size() < STEP ? intervalNanos() : 0);
         } catch (BrokerException e) {
             LOG.warn("Expired transactional ids could not be removed; the next check will: {}", e.getMessage());
-            checkAfter(INTERVAL_NANOS);
+            checkAfter(intervalNanos());
         }
     }
 

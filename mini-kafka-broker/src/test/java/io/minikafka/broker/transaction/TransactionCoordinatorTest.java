@@ -33,6 +33,7 @@ final class TransactionCoordinatorTest {
     private final List<TransactionMarker> markers = new ArrayList<>();
     private CompletableFuture<Void> markerWritten = CompletableFuture.completedFuture(null);
     private long producerIds = 6;
+    private Duration expiration = Duration.ofDays(7);
     private TransactionCoordinator coordinator;
 
     @BeforeEach
@@ -43,8 +44,7 @@ final class TransactionCoordinatorTest {
     private void start(int maxIds) {
         clock.forgetTimers();
         TransactionContext context = new TransactionContext(
-                new TransactionConfig(
-                        TIMEOUT_MS, Duration.ofDays(7), maxIds, MAX_OPEN_PARTITIONS, TransactionConfig.MAX_EPOCH),
+                new TransactionConfig(TIMEOUT_MS, expiration, maxIds, MAX_OPEN_PARTITIONS, TransactionConfig.MAX_EPOCH),
                 new CoordinatorClock(clock, clock, ImmediateEventExecutor.INSTANCE),
                 ImmediateEventExecutor.INSTANCE,
                 (partition, marker) -> {
@@ -238,6 +238,20 @@ final class TransactionCoordinatorTest {
         assertThat(ids()).containsExactly("used");
         start();
         assertThat(refusal(coordinator.describe(Access.BROKER, "old"))).isEqualTo(ErrorCode.TRANSACTIONAL_ID_NOT_FOUND);
+    }
+
+    @Test
+    void idsAreCheckedAtLeastAsOftenAsTheyExpire() {
+        expiration = Duration.ofSeconds(5);
+        start();
+        clock.advanceMs(1);
+        init("old").join();
+
+        clock.advanceMs(4_999);
+        assertThat(ids()).containsExactly("old");
+        clock.advanceMs(5_000);
+
+        assertThat(ids()).isEmpty();
     }
 
     @Test
