@@ -145,6 +145,12 @@ final class Group {
         return journal.isStored() || !members.isUnused();
     }
 
+    void requireExists(ErrorCode otherwise) {
+        if (!exists()) {
+            throw new BrokerException(otherwise, "there is no group \"" + id + "\"");
+        }
+    }
+
     /** Answers a heartbeat. {@link Members#notifyMembers} is to follow when the answer is on its way. */
     ConsumerGroupHeartbeat.Result heartbeat(MemberHeartbeat heartbeat, MemberConnection from) {
         RequestChecks.heartbeat(heartbeat, context.config());

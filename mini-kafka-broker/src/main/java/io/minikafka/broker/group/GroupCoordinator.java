@@ -237,6 +237,12 @@ public final class GroupCoordinator {
     }
 
     public CompletableFuture<OffsetCommit.Result> commit(Access access, OffsetCommit.Request request) {
+        return commitOrRefuse(access, request, Optional.empty());
+    }
+
+    /** The same, but a member of a group that does not exist gets {@code withoutGroup} in place of UNKNOWN_MEMBER_ID. */
+    public CompletableFuture<OffsetCommit.Result> commitOrRefuse(
+            Access access, OffsetCommit.Request request, Optional<ErrorCode> withoutGroup) {
         return PermittedCommits.commit(
                 access,
                 request,
@@ -245,6 +251,9 @@ public final class GroupCoordinator {
                         request.groupId,
                         permitted.partitions.size(),
                         group -> {
+                            withoutGroup
+                                    .filter(error -> request.memberEpoch >= 0)
+                                    .ifPresent(group::requireExists);
                             group.offsets().usedBy(access.host());
                             return CompletableFuture.completedFuture(group.commit(permitted));
                         },

@@ -291,7 +291,8 @@ final class LeaderAssigned implements Members {
 
     /** Writes a complete rebalance, or the end of the last member. In between, a restart finds the generation before. */
     private void store(ClassicMembers next, Cause cause) {
-        boolean ended = next.state() == State.EMPTY && !stored.members().isEmpty();
+        boolean ended = next.state() == State.EMPTY
+                && next.generation().id() != stored.generation().id();
         boolean completed = next.state() == State.STABLE
                 && !(next.generation().equals(stored.generation())
                         && next.members().equals(stored.members()));

@@ -30,6 +30,9 @@ import java.util.stream.Collectors;
 
 /** The group protocol of KIP-848, in which the broker assigns the partitions. */
 final class ConsumerGroupApi {
+    /** From this version of a heartbeat on, a member chooses its id before it joins (KIP-1082). */
+    private static final int OWN_MEMBER_IDS = 1;
+
     private final GroupCoordinator groups;
     private final TopicRegistry topics;
 
@@ -54,6 +57,11 @@ final class ConsumerGroupApi {
     }
 
     private void heartbeat(ConsumerGroupHeartbeatRequest request, KafkaCall<ConsumerGroupHeartbeatResponse> call) {
+        if (request.memberId.isBlank() && (call.version() >= OWN_MEMBER_IDS || request.memberEpoch != 0)) {
+            throw new BrokerException(
+                    ErrorCode.KAFKA_INVALID_REQUEST,
+                    "MemberId is blank; allowed only for a member that joins with version 0");
+        }
         MemberIdentity member = new MemberIdentity(
                 request.memberId,
                 Optional.ofNullable(request.instanceId),

@@ -61,7 +61,7 @@ final class GroupAdminApi {
     private void list(ListGroupsRequest request, KafkaCall<ListGroupsResponse> call) {
         call.replyOffloadedWith(groups.listings(call.client().access()), listed -> {
             Set<GroupState> states = asked(request.statesFilter, GroupState.values(), GroupState::kafkaName);
-            Set<GroupType> types = asked(request.typesFilter, GroupType.values(), GroupType::kafkaName);
+            Set<GroupType> types = asked(request.typesFilter, GroupType.values(), GroupType::wireName);
             ListGroupsResponse answer = new ListGroupsResponse();
             answer.groups = listed.stream()
                     .filter(group -> states.contains(group.state()))
@@ -84,7 +84,7 @@ final class GroupAdminApi {
         answer.groupId = group.groupId();
         answer.protocolType = group.protocolType();
         answer.groupState = group.state().kafkaName();
-        answer.groupType = group.type().kafkaName();
+        answer.groupType = group.type().wireName();
         return answer;
     }
 

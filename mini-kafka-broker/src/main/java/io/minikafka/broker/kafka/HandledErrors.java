@@ -131,6 +131,9 @@ final class HandledErrors {
             METHOD_NOT_FOUND,
             INVALID_PARAMS);
 
+    /** The first version of an error that Apache Kafka sends in no version of the API. */
+    private static final int NO_VERSION = Integer.MAX_VALUE;
+
     private static final Map<KafkaApi, HandledErrors> TABLE = new EnumMap<>(KafkaApi.class);
 
     static {
@@ -150,7 +153,7 @@ final class HandledErrors {
     static Optional<ErrorCode> forClients(KafkaApi api, int version, ErrorCode error) {
         HandledErrors row = TABLE.get(api);
         ErrorCode sent = error;
-        while (sent != null && version < row.firstVersions.getOrDefault(sent, Integer.MAX_VALUE)) {
+        while (sent != null && version < row.firstVersions.getOrDefault(sent, NO_VERSION)) {
             sent = row.substitutes.get(sent);
         }
         return Optional.ofNullable(sent);
@@ -206,7 +209,7 @@ final class HandledErrors {
                         .substitute(UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID, INCONSISTENT_TOPIC_ID);
             case TXN_OFFSET_COMMIT -> // TransactionManager
                 ofCommit()
-                        .withTransactions(2)
+                        .withTransactions(NO_VERSION)
                         .substitute(COORDINATOR_LOAD_IN_PROGRESS, CONCURRENT_TRANSACTIONS)
                         .substitute(UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID, INCONSISTENT_TOPIC_ID)
                         .substitute(

@@ -33,6 +33,9 @@ final class OffsetCommitApi {
     /** From this version on topics have ids instead of names. */
     private static final int TOPIC_IDS = 10;
 
+    /** From this version on a member of a group that does not exist gets GROUP_ID_NOT_FOUND. */
+    private static final int GROUP_NOT_FOUND = 9;
+
     private final GroupCoordinator groups;
     private final TopicRegistry topics;
 
@@ -89,8 +92,10 @@ final class OffsetCommitApi {
                 request.generationIdOrMemberEpoch,
                 Optional.ofNullable(request.groupInstanceId),
                 partitions);
+        ErrorCode withoutGroup =
+                call.version() >= GROUP_NOT_FOUND ? ErrorCode.GROUP_ID_NOT_FOUND : ErrorCode.ILLEGAL_GENERATION;
         call.replyWith(
-                groups.commit(call.client().access(), commit),
+                groups.commitOrRefuse(call.client().access(), commit, Optional.of(withoutGroup)),
                 result -> committed(request, asked -> {
                     Integer index = sent.get(asked);
                     return index == null

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Collects the response to one ShareFetch. It names the partitions that have records, an error or acknowledgements. Threads: one at
- * a time.
+ * Collects the response to one ShareFetch. It names the partitions that have records, an error or acknowledgements, and all
+ * partitions of a session that begins. Threads: one at a time.
  */
 final class ShareFetchAnswer {
     private final KafkaCall<ShareFetchResponse> call;
@@ -31,6 +31,11 @@ final class ShareFetchAnswer {
 
     ShareFetchAnswer(KafkaCall<ShareFetchResponse> call) {
         this.call = call;
+    }
+
+    /** The response names the partition even if it has no records. */
+    void include(PartitionKey key) {
+        data(key);
     }
 
     /** The partition cannot be read. */

@@ -101,6 +101,9 @@ final class ShareFetchApi {
         Client client = call.client();
         ShareFetchAnswer answer = new ShareFetchAnswer(call);
         List<PartitionKey> keys = session.update(named(request), forgotten(request));
+        if (request.shareSessionEpoch == ShareSessions.OPENING_EPOCH) {
+            keys.forEach(answer::include);
+        }
         List<Partition> partitions = new ArrayList<>(keys.size());
         for (PartitionKey key : keys) {
             try {

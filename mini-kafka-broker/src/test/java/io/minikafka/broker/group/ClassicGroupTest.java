@@ -489,13 +489,30 @@ final class ClassicGroupTest extends ClassicTestBase {
     @Test
     void aGroupOfWhichNothingIsLeftIsForgotten() {
         int timers = harness.clock.timerCount();
-        ClassicTestMember member = member().join();
+        ClassicTestMember member = member();
+        member.sendJoin();
+        member.id = member.joining.join().memberId();
 
         assertThat(member.leave()).isEmpty();
 
         assertThat(harness.coordinator.list(Access.BROKER).join().groups).isEmpty();
+        assertThat(harness.clock.timerCount()).isEqualTo(timers);
+    }
+
+    @Test
+    void aGroupWhoseOnlyMemberLeavesDuringTheFirstRebalanceIsEmptyAndCanBeDeleted() {
+        int timers = harness.clock.timerCount();
+        ClassicTestMember member = member().join();
+
+        assertThat(member.leave()).isEmpty();
+
         assertRefused(ErrorCode.UNKNOWN_MEMBER_ID, member::joined);
         assertThat(harness.clock.timerCount()).isEqualTo(timers);
+        harness.restart();
+        assertThat(harness.described().state).isEqualTo("empty");
+        assertThat(harness.described().type).isEqualTo("classic");
+        var deleted = harness.coordinator.delete(Access.BROKER, new DeleteGroups.Request(List.of(GROUP)));
+        assertThat(deleted.join().groups.get(0).error).isEmpty();
     }
 
     @Test

@@ -11,6 +11,7 @@ import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
@@ -27,6 +28,8 @@ import org.apache.kafka.common.requests.DescribeGroupsRequest;
 import org.apache.kafka.common.requests.DescribeGroupsResponse;
 import org.apache.kafka.common.requests.FindCoordinatorRequest;
 import org.apache.kafka.common.requests.FindCoordinatorResponse;
+import org.apache.kafka.common.requests.ListGroupsRequest;
+import org.apache.kafka.common.requests.ListGroupsResponse;
 import org.apache.kafka.common.requests.ListPartitionReassignmentsRequest;
 import org.apache.kafka.common.requests.ListPartitionReassignmentsResponse;
 import org.apache.kafka.common.requests.OffsetFetchRequest;
@@ -143,6 +146,31 @@ final class KafkaGroupErrorsTest extends KafkaTestBase {
 
         assertThat(heartbeat("new", -1)).isEqualTo(Errors.NONE);
         assertThat(heartbeat("old", 1)).as("nobody has the instance").isEqualTo(Errors.UNKNOWN_MEMBER_ID);
+    }
+
+    private Errors joinWithoutMemberId(int version) throws IOException {
+        var request = new ConsumerGroupHeartbeatRequestData()
+                .setGroupId("billing")
+                .setSubscribedTopicNames(List.of("orders"));
+        var response = (ConsumerGroupHeartbeatResponse)
+                client.call(new ConsumerGroupHeartbeatRequest.Builder(request).build((short) version));
+        return Errors.forCode(response.data().errorCode());
+    }
+
+    @Test
+    void onlyTheFirstVersionOfAHeartbeatJoinsWithoutAMemberId() throws IOException {
+        assertThat(joinWithoutMemberId(1)).isEqualTo(Errors.INVALID_REQUEST);
+        assertThat(joinWithoutMemberId(0)).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void theTypeOfAListedGroupIsInLowerCase() throws IOException {
+        join("one");
+
+        var listed =
+                (ListGroupsResponse) client.call(new ListGroupsRequest.Builder(new ListGroupsRequestData()).build());
+
+        assertThat(listed.data().groups()).map(group -> group.groupType()).containsExactly("consumer");
     }
 
     /** The authorized operations of the group in the response to ConsumerGroupDescribe and to DescribeGroups. */

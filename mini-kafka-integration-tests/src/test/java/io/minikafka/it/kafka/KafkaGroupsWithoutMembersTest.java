@@ -86,6 +86,10 @@ final class KafkaGroupsWithoutMembersTest extends KafkaTestBase {
     }
 
     private Set<Errors> commit(String group, String member, int epoch, long offset) throws IOException {
+        return commit(group, member, epoch, offset, 9);
+    }
+
+    private Set<Errors> commit(String group, String member, int epoch, long offset, int version) throws IOException {
         var topic = new OffsetCommitRequestTopic()
                 .setName("orders")
                 .setPartitions(List.of(new OffsetCommitRequestPartition().setCommittedOffset(offset)));
@@ -94,7 +98,7 @@ final class KafkaGroupsWithoutMembersTest extends KafkaTestBase {
                 .setMemberId(member)
                 .setGenerationIdOrMemberEpoch(epoch)
                 .setTopics(List.of(topic));
-        return errors(OffsetCommitRequest.Builder.forTopicNames(request), 9);
+        return errors(OffsetCommitRequest.Builder.forTopicNames(request), version);
     }
 
     private OffsetFetchResponseGroup fetch(String group, String member) throws IOException {
@@ -139,6 +143,22 @@ final class KafkaGroupsWithoutMembersTest extends KafkaTestBase {
                 .as("the last member has left")
                 .containsExactly(Errors.NONE);
         assertThat(committed("billing", "made-up")).isEqualTo(3);
+    }
+
+    @Test
+    void aMemberOfAGroupThatDoesNotExistGetsTheErrorOfItsVersion() throws Exception {
+        assertThat(commit("billing", "gone", 1, 7, 8)).containsExactly(Errors.ILLEGAL_GENERATION);
+        assertThat(commit("billing", "gone", 1, 7, 9)).containsExactly(Errors.GROUP_ID_NOT_FOUND);
+        try (RawClient own = new RawClient(broker().address())) {
+            String commit =
+                    "{groupId:'billing',memberId:'gone',memberEpoch:1,partitions:[{topic:'orders',partition:0,offset:7}]}";
+            assertThat(own.call("offsetCommit", commit)
+                            .result()
+                            .at("/partitions/0/error/code")
+                            .asInt())
+                    .isEqualTo(Errors.UNKNOWN_MEMBER_ID.code());
+        }
+        assertThat(admin.listGroups().all().get()).isEmpty();
     }
 
     @Test

@@ -113,12 +113,22 @@ final class ShareSessionsTest extends KafkaTestBase {
     @Test
     void aSessionThatIsOpenedAgainKeepsItsRecordsOnlyOnTheSameConnection() throws IOException {
         assertThat(ann.acquire(0)).containsExactly("0-2#1");
-        assertThat(ann.fetch(ann.fetching(0, 0)).responses()).isEmpty();
+        assertThat(partition(ann.fetch(ann.fetching(0, 0))).acquiredRecords()).isEmpty();
         assertThat(ann.acknowledge(1, batch(0, 0, ACCEPT))).isEqualTo(NONE);
 
         try (RawShareWorker reconnected = worker("ann")) {
             assertThat(reconnected.acquire(0)).containsExactly("1-2#2");
         }
+    }
+
+    @Test
+    void onlyTheFetchThatOpensASessionNamesPartitionsWithoutRecords() throws IOException {
+        assertThat(ann.fetch(ann.fetching(0, 1)).responses())
+                .flatMap(topic -> topic.partitions())
+                .map(data -> data.partitionIndex() + " " + Errors.forCode(data.errorCode()))
+                .containsExactly("1 NONE");
+
+        assertThat(ann.fetch(ann.fetching(1)).responses()).isEmpty();
     }
 
     @Test
@@ -179,7 +189,7 @@ final class ShareSessionsTest extends KafkaTestBase {
         assertThat(ann.fetch(ann.fetching(0, 0, 1, 7).setMaxRecords(0)).responses())
                 .flatMap(topic -> topic.partitions())
                 .map(data -> data.partitionIndex() + " " + Errors.forCode(data.errorCode()))
-                .containsExactly("7 UNKNOWN_TOPIC_OR_PARTITION");
+                .containsExactlyInAnyOrder("0 NONE", "1 NONE", "7 UNKNOWN_TOPIC_OR_PARTITION");
         produce(1, "{value:'d'}");
 
         ShareFetchResponseData response = ann.fetch(ann.fetching(1)
