@@ -19,6 +19,7 @@ import io.minikafka.broker.http.HttpServer;
 import io.minikafka.broker.http.stream.StreamRoute;
 import io.minikafka.broker.kafka.KafkaService;
 import io.minikafka.broker.metadata.BrokerIdentity;
+import io.minikafka.broker.metadata.MetadataCommand.CreateTopic;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.metadata.ProducerIds;
@@ -268,10 +269,14 @@ final class BrokerStart {
     }
 
     private Topics serveTopics(BrokerIdentity identity, MetadataStore metadata, TopicRegistry registry) {
+        Map<String, String> given = config.settings().given();
         NewTopicSettings newTopics = new NewTopicSettings(
                 defaults,
                 config.defaultPartitions(),
                 cluster == null ? 1 : cluster.replicationFactor(),
+                new CreateTopic.Unset(
+                        !given.containsKey(BrokerConfig.NUM_PARTITIONS.name()),
+                        !given.containsKey(ClusterKeys.REPLICATION_FACTOR.name())),
                 config.topicNames());
         Topics topics = new Topics(metadata, registry, newTopics, RandomIds::next, context.clock);
         if (cluster == null || cluster.hasPartitions()) {

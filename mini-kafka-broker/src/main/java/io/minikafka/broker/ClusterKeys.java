@@ -127,6 +127,7 @@ final class ClusterKeys {
                 QuorumKeys.role(s),
                 brokers.isEmpty() ? controllers : addresses(brokers),
                 Duration.ofMillis(s.get(SESSION_TIMEOUT_MS)),
+                s.get(BrokerConfig.NUM_PARTITIONS),
                 s.get(REPLICATION_FACTOR),
                 Duration.ofMillis(Math.min(s.get(LAG_MAX_MS), Integer.MAX_VALUE)),
                 Math.min(s.get(FETCHERS), MOST_FETCHERS),

@@ -96,4 +96,52 @@ final class ClusterFormingTest {
             assertThat(quorum.get("observers").findValuesAsText("id")).containsExactly("2");
         }
     }
+
+    @Test
+    void theDefaultsOfTheControllerApplyWhereTheBrokerHasNone() throws IOException {
+        int port = FreePorts.choose(1).get(0);
+        String list = "controller.quorum.bootstrap.servers=localhost:" + port;
+        String names = "controller.listener.names=CONTROLLER";
+        String role = "process.roles=broker";
+
+        try (Broker controller = TestBroker.start(
+                        folder.resolve("controller"),
+                        list,
+                        names,
+                        "process.roles=controller",
+                        "port=" + port,
+                        "listeners=CONTROLLER://127.0.0.1:" + port,
+                        "num.partitions=5",
+                        "default.replication.factor=1");
+                Broker without = TestBroker.start(folder.resolve("two"), list, names, role, "broker.id=2");
+                Broker with = TestBroker.start(
+                        folder.resolve("three"),
+                        list,
+                        names,
+                        role,
+                        "broker.id=3",
+                        "num.partitions=1",
+                        "default.replication.factor=2");
+                RawClient two = new RawClient(without.address());
+                RawClient three = new RawClient(with.address())) {
+            assertThat(with.clusterId()).isEqualTo(controller.clusterId());
+            call(two, "createTopics", "{topics:[{name:'defaults'},{name:'chosen',partitions:2,replicationFactor:2}]}");
+            call(three, "createTopics", "{topics:[{name:'own'}]}");
+
+            assertThat(replicaCounts(two, "defaults")).containsExactly(1, 1, 1, 1, 1);
+            assertThat(replicaCounts(two, "automatic")).containsExactly(1, 1, 1, 1, 1);
+            assertThat(replicaCounts(two, "chosen")).containsExactly(2, 2);
+            assertThat(replicaCounts(three, "own")).containsExactly(2);
+        }
+    }
+
+    /** For each partition. A topic that does not exist is created automatically. */
+    private static List<Integer> replicaCounts(RawClient client, String topic) throws IOException {
+        return call(client, "metadata", "{topics:['" + topic + "'],autoCreate:true}")
+                .get("topics")
+                .findValues("replicas")
+                .stream()
+                .map(JsonNode::size)
+                .toList();
+    }
 }

@@ -15,6 +15,7 @@ import java.util.List;
  * @param role what this node does
  * @param brokers where to look for the cluster; not resolved
  * @param sessionTimeout after which a silent broker is fenced
+ * @param partitions of topics that do not set their number
  * @param replicationFactor of topics that do not set it; -1 follows the number of brokers
  * @param replicaLagMax after which a replica that is behind leaves the ISR
  * @param replicaFetchers how many threads copy from other brokers
@@ -27,6 +28,7 @@ public record ClusterConfig(
         NodeRole role,
         List<InetSocketAddress> brokers,
         Duration sessionTimeout,
+        int partitions,
         int replicationFactor,
         Duration replicaLagMax,
         int replicaFetchers,

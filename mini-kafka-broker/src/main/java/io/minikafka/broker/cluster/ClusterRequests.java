@@ -199,7 +199,7 @@ public final class ClusterRequests {
 
     public CompletableFuture<ChangeMetadata.Result> change(ChangeMetadata.Request request) {
         requireCluster(request.clusterId);
-        MetadataCommand command = CommandJson.read(request.command());
+        MetadataCommand command = withDefaults(CommandJson.read(request.command()));
         if (context.key().isEmpty()) {
             SourceSecrets.requireNone(command); // a broker of an earlier release sends them
         }
@@ -208,6 +208,13 @@ public final class ClusterRequests {
         boolean concernsOthers = !(command instanceof MetadataCommand.ReserveProducerIds); // for the sender only
         return (concernsOthers ? controller.askAndSpread(change) : controller.ask(change))
                 .thenApply(decided -> new ChangeMetadata.Result(decided.version(), decided.nextProducerId()));
+    }
+
+    private MetadataCommand withDefaults(MetadataCommand command) {
+        return command instanceof MetadataCommand.CreateTopic create
+                ? create.withDefaults(
+                        context.config().partitions(), context.config().replicationFactor())
+                : command;
     }
 
     /**

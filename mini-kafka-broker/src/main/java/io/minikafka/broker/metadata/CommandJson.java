@@ -22,7 +22,10 @@ public final class CommandJson {
 
     public static MetadataCommand read(JsonObject in) {
         if (in.has("createTopic")) {
-            return new CreateTopic(TopicJson.read(in.object("createTopic")));
+            return new CreateTopic(
+                    TopicJson.read(in.object("createTopic")),
+                    new CreateTopic.Unset(
+                            in.bool("defaultPartitions", false), in.bool("defaultReplicationFactor", false)));
         }
         if (in.has("createPartitions")) {
             return new CreatePartitions(
@@ -68,6 +71,8 @@ public final class CommandJson {
         if (command instanceof CreateTopic create) {
             out.writeFieldName("createTopic");
             TopicJson.write(out, create.topic());
+            out.writeBooleanField("defaultPartitions", create.unset().partitions());
+            out.writeBooleanField("defaultReplicationFactor", create.unset().replicationFactor());
         } else if (command instanceof CreatePartitions create) {
             out.writeStringField("createPartitions", create.name());
             out.writeNumberField("partitions", create.partitions());

@@ -61,8 +61,27 @@ public sealed interface MetadataCommand
                         + "; make the change there, or here after: mini-kafka mirror promote " + mirror);
     }
 
-    /** Creates a topic. The caller has checked its name and its counts. */
-    record CreateTopic(TopicImage topic) implements MetadataCommand {
+    /**
+     * Creates a topic. The caller has checked its name and its counts.
+     *
+     * @param unset the counts for which the controller's settings apply. A controller of an older release keeps those of the topic
+     */
+    record CreateTopic(TopicImage topic, Unset unset) implements MetadataCommand {
+        /** The counts that neither the client nor the settings of its broker have chosen. */
+        public record Unset(boolean partitions, boolean replicationFactor) {
+            public static final Unset NONE = new Unset(false, false);
+        }
+
+        public CreateTopic(TopicImage topic) {
+            this(topic, Unset.NONE);
+        }
+
+        /** The command with the controller's defaults in place of the unset counts. */
+        public CreateTopic withDefaults(int partitions, int replicationFactor) {
+            TopicImage sized = unset.partitions() ? topic.withPartitions(partitions, List.of()) : topic;
+            return new CreateTopic(unset.replicationFactor() ? sized.withReplicationFactor(replicationFactor) : sized);
+        }
+
         @Override
         public String name() {
             return topic.name();

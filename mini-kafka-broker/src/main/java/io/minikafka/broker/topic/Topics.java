@@ -4,6 +4,7 @@ import static io.minikafka.broker.metadata.BrokerConfigs.MIN_INSYNC_REPLICAS;
 
 import io.minikafka.broker.metadata.BrokerConfigs;
 import io.minikafka.broker.metadata.MetadataCommand;
+import io.minikafka.broker.metadata.MetadataCommand.CreateTopic.Unset;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionImage;
@@ -126,7 +127,16 @@ public final class Topics {
                 settings.configs().with(metadata.image().brokerConfigs()));
         return new MetadataCommand.CreateTopic(
                 image(spec, spec.partitions() == -1 ? settings.partitions() : spec.partitions())
-                        .withMirror(mirror));
+                        .withMirror(mirror),
+                unset(spec));
+    }
+
+    private Unset unset(Spec spec) {
+        return spec.replicas().isEmpty()
+                ? new Unset(
+                        spec.partitions() == -1 && settings.unset().partitions(),
+                        spec.replicationFactor() == -1 && settings.unset().replicationFactor())
+                : Unset.NONE;
     }
 
     private TopicImage image(Spec spec, int partitions) {

@@ -44,6 +44,7 @@ final class MembershipTest {
                     NodeRole.COMBINED,
                     List.of(),
                     SESSION,
+                    1,
                     -1,
                     SESSION,
                     1,

@@ -9,7 +9,7 @@ final class NewTopicSettingsTest {
     @ParameterizedTest
     @CsvSource({"-1, -1", "1, -1", "3, -1", "5, 5"})
     void internalTopicsGetNoFewerReplicasThanOthers(int ofOthers, int expected) {
-        assertThat(new NewTopicSettings(null, 1, ofOthers, null).internalReplicationFactor())
+        assertThat(new NewTopicSettings(null, 1, ofOthers, null, null).internalReplicationFactor())
                 .isEqualTo(expected);
     }
 }
