@@ -10,6 +10,8 @@ import io.minikafka.cli.terminal.Progress;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.api.RegisterSchema;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.schema.SchemaMode;
 import io.minikafka.common.schema.SchemaOption;
@@ -17,6 +19,7 @@ import io.minikafka.common.schema.SchemaVersion;
 import io.minikafka.common.schema.SubjectSettings;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,19 +75,26 @@ public final class SchemasImport implements Callable<Integer> {
         try (Session session = new Session(common)) {
             SchemaAdmin registry = session.admin().schemas();
             ImportPlan plan = ImportPlan.of(export, Export.of(session));
+            Map<String, String> failed = new LinkedHashMap<>();
             if (!dryRun) {
-                addVersions(session, plan);
+                addVersions(session, plan, failed);
                 plan.settings()
                         .forEach(
                                 (subject, own) -> session.get(registry.alterSubject(subject, own, SchemaOption.FORCE)));
+            }
+            if (!failed.isEmpty()) {
+                throw incomplete(List.copyOf(failed.values()), export.versions().size());
             }
             report(plan, export.versions().size() - plan.adds());
         }
         return ExitCode.OK;
     }
 
-    /** Only the subjects that get versions are in the mode IMPORT, and only meanwhile. */
-    private void addVersions(Session session, ImportPlan plan) {
+    /**
+     * Only the subjects that get versions are in the mode IMPORT, and only meanwhile. A version that the registry refuses
+     * is added to {@code failed} with the reason. Any other failure ends the import.
+     */
+    private void addVersions(Session session, ImportPlan plan, Map<String, String> failed) {
         SchemaAdmin registry = session.admin().schemas();
         Map<String, Optional<SchemaMode>> modes = new HashMap<>();
         Progress progress = new Progress(streams);
@@ -99,7 +109,10 @@ public final class SchemasImport implements Callable<Integer> {
                                 .mode
                                 .filter(mode ->
                                         mode != SchemaMode.IMPORT)); // an import that was killed has left this one
-                take(session, step);
+                String name = one.version + " " + one.subject;
+                if (!failed.containsKey(name)) {
+                    take(session, step).ifPresent(refusal -> failed.put(name, one + ": " + refusal));
+                }
                 int count = ++done;
                 progress.show(() -> Progress.bar(count, plan.steps().size()));
             }
@@ -112,32 +125,54 @@ public final class SchemasImport implements Callable<Integer> {
         }
     }
 
-    private void take(Session session, ImportPlan.Step step) {
+    private CliException incomplete(List<String> refusals, int versions) {
+        String next = "all other versions are imported, and another import skips them";
+        if (refusals.size() == 1) {
+            return new CliException(ExitCode.FAILED, refusals.get(0), next);
+        }
+        refusals.forEach(refusal -> streams.err().println(SafeText.of(refusal)));
+        return new CliException(
+                ExitCode.FAILED, refusals.size() + " versions of " + versions + " could not be imported", next);
+    }
+
+    /** Returns why the registry has refused the step. */
+    private Optional<String> take(Session session, ImportPlan.Step step) {
         SchemaAdmin registry = session.admin().schemas();
         SchemaVersion one = step.version();
         try {
             if (step.isDelete()) {
                 session.get(registry.deleteSchemas(one.subject, one.version));
-                return;
+                return Optional.empty();
             }
             SchemaVersion stored = session.call(new RegisterSchema.Request(
                             one.subject, one.schema, OptionalInt.of(one.id), OptionalInt.of(one.version), options(one)))
                     .version;
             if (stored.id != one.id || stored.version != one.version) {
-                throw new CliException(ExitCode.FAILED, "the registry has this schema as " + stored, "");
+                return Optional.of("the registry has this schema as " + stored);
             }
             if (!one.guid.isEmpty() && !one.guid.equals(stored.guid)) {
                 streams.err()
                         .println(SafeText.of(one + " had the guid " + one.guid + " and has " + stored.guid
                                 + " here; records that name the old one cannot be decoded"));
             }
+            return Optional.empty();
         } catch (CliException e) {
+            if (isRefusalOfTheRegistry(e)) {
+                return Optional.of(e.getMessage());
+            }
             throw new CliException(
                     e.exitCode(),
                     one + ": " + e.getMessage(),
                     "what came before it is imported, and another import skips that",
                     e);
         }
+    }
+
+    /** The registry's own errors have the numbers of its REST API. */
+    private static boolean isRefusalOfTheRegistry(Throwable failure) {
+        return failure instanceof BrokerException broker
+                ? broker.code().number() >= ErrorCode.SUBJECT_NOT_FOUND.number()
+                : failure.getCause() != null && isRefusalOfTheRegistry(failure.getCause());
     }
 
     private SchemaOption[] options(SchemaVersion one) {

@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.util.Base64;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -62,6 +63,35 @@ final class SchemaMeaningsTest extends CliTestBase {
                 .filteredOn(line -> line.path("subject").asText().equals("events-value"))
                 .extracting(line -> line.get("declaredIndexes").asBoolean())
                 .containsExactly(false, true);
+    }
+
+    @Test
+    void anImportGoesOnAfterARefusedVersionAndListsEach() {
+        String line = "{\"subject\":\"%s\",\"version\":%d,\"id\":%d,\"deleted\":%s,\"schema\":\"\\\"%s\\\"\"}\n";
+        String export = line.formatted("first", 1, 701, true, "nothing")
+                + line.formatted("first", 2, 702, false, "float")
+                + line.formatted("second", 1, 703, false, "neither")
+                + line.formatted("third", 1, 704, false, "double");
+
+        Ran partly = run(export, Terminals.NONE, "schemas", "import", "-");
+
+        assertThat(partly.status()).isEqualTo(1);
+        assertThat(partly.err()).contains("nothing", "neither", "2 versions of 4 could not be imported");
+        assertThat(importedIds()).containsExactlyInAnyOrder(702, 704);
+        ok(run(
+                export.replace("nothing", "bytes").replace("neither", "boolean"),
+                Terminals.NONE,
+                "schemas",
+                "import",
+                "-"));
+        assertThat(importedIds()).containsExactlyInAnyOrder(701, 702, 703, 704);
+    }
+
+    private List<Integer> importedIds() {
+        return ok(run("schemas", "export")).json().stream()
+                .map(version -> version.path("id").asInt())
+                .filter(id -> id > 700 && id < 705)
+                .toList();
     }
 
     @Test
