@@ -43,6 +43,16 @@ public final class TrustStore {
         return new TrustStore(null, TlsFile.inline(setting, pem), PEM, "");
     }
 
+    /**
+     * The file, or null if the certificates are in a setting.
+     *
+     * @deprecated use {@link #files}
+     */
+    @Deprecated
+    public Path file() {
+        return file;
+    }
+
     /** The file, if the certificates are in one. */
     public List<Path> files() {
         return file == null ? List.of() : List.of(file);
