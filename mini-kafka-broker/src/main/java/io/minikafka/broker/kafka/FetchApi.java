@@ -1,5 +1,6 @@
 package io.minikafka.broker.kafka;
 
+import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.records.PartitionReader;
 import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.WaitingFetch;
@@ -11,6 +12,7 @@ import io.minikafka.wire.message.FetchRequest.FetchTopic;
 import io.minikafka.wire.message.FetchResponse;
 import io.minikafka.wire.message.FetchResponse.FetchableTopicResponse;
 import io.minikafka.wire.message.FetchResponse.PartitionData;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
@@ -137,7 +139,13 @@ final class FetchApi {
                     session.close();
                 }
                 call.exchange().waitedUntil(startNanos);
-                call.exchange().reply(response, fetched.send());
+                Optional<FetchedOffsets> offsets = fetched.offsets();
+                if (offsets.isPresent()) {
+                    Cost cost = Cost.ofRecords(offsets.get().storedBytes());
+                    call.replyConverted(cost, response, fetched.send(), offsets.get()::translate);
+                } else {
+                    call.exchange().reply(response, fetched.send());
+                }
                 return true;
             }
         }

@@ -1,6 +1,7 @@
 package io.minikafka.broker.kafka;
 
 import io.minikafka.broker.log.LogRegion;
+import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.records.PartitionReader;
 import io.minikafka.broker.records.ReaderEpochs;
 import io.minikafka.broker.security.Access;
@@ -28,6 +29,7 @@ final class FetchedPartitions implements AutoCloseable {
     private final Function<BrokerException, Optional<CurrentLeader>> leaderIn;
     private final List<News> news = new ArrayList<>();
     private NamedLeaders leaders = NamedLeaders.NONE;
+    private FetchedOffsets offsets; // null unless __consumer_offsets was read
     private boolean failed;
     private boolean redirected;
 
@@ -113,12 +115,21 @@ final class FetchedPartitions implements AutoCloseable {
     private void read(SessionPartition partition, Partition log) {
         FetchPartition asked = partition.asked();
         ReaderEpochs.check(log, asked.currentLeaderEpoch);
-        LogRegion region = reader.read(log, asked.fetchOffset, asked.partitionMaxBytes, session.isolation());
+        boolean isOffsets = log.id().topic().equals(TopicNames.CONSUMER_OFFSETS);
+        if (isOffsets && offsets == null) {
+            offsets = new FetchedOffsets(codes);
+        }
+        LogRegion region = isOffsets
+                ? offsets.read(reader, log, asked, session.isolation())
+                : reader.read(log, asked.fetchOffset, asked.partitionMaxBytes, session.isolation());
         long highWatermark = log.highWatermark();
         long logStartOffset = log.logStartOffset();
         if (!region.isEmpty() || !partition.isTold(highWatermark, logStartOffset)) {
             PartitionData data = new PartitionData();
             data.records = region::sizeInBytes;
+            if (isOffsets) {
+                offsets.add(region, asked.fetchOffset, data);
+            }
             data.highWatermark = highWatermark;
             data.lastStableOffset = log.transactions().lastStableOffset(highWatermark);
             data.abortedTransactions = region.abortedTransactions().stream()
@@ -171,6 +182,11 @@ final class FetchedPartitions implements AutoCloseable {
             }
         }
         return response;
+    }
+
+    /** What has to be translated before the response is sent; empty if it has no records of {@code __consumer_offsets}. */
+    Optional<FetchedOffsets> offsets() {
+        return offsets == null || offsets.storedBytes() == 0 ? Optional.empty() : Optional.of(offsets);
     }
 
     /** Gives the regions away to be sent, and counts them as read. */

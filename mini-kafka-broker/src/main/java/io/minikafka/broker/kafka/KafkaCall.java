@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -231,6 +232,11 @@ final class KafkaCall<R> implements Responder<R> {
         connection.dispatcher().offload().replyWith(exchange, future, translation.andThen(this::written));
     }
 
+    /** Takes over the regions, and answers with what {@code conversion} makes of them where that does not delay others. */
+    void replyConverted(Cost cost, R answer, List<LogRegion> regions, UnaryOperator<List<LogRegion>> conversion) {
+        connection.dispatcher().offload().replyConverted(exchange, cost, answer, regions, conversion);
+    }
+
     void fail(BrokerException failure) {
         exchange.fail(failure);
     }
@@ -283,13 +289,22 @@ final class KafkaCall<R> implements Responder<R> {
         if (written != null) {
             turn.answer(written.readableBytes(), () -> connection.send(written));
         } else if (!silent) {
-            turn.answer(() -> connection.send(head, writer, answer, regions));
+            turn.answer(
+                    turn.hasToWait() ? bytesInMemory(regions) : 0,
+                    () -> connection.send(head, writer, answer, regions));
         } else if (firstError.isEmpty()) {
             turn.answer(connection::sendNothing);
         } else {
             turn.answer(() -> connection.disconnect(head, "a request without an answer failed: " + firstError.get()));
         }
         return firstError;
+    }
+
+    private static int bytesInMemory(List<LogRegion> regions) {
+        return regions.stream()
+                .filter(LogRegion::isInMemory)
+                .mapToInt(LogRegion::sizeInBytes)
+                .sum();
     }
 
     @Override

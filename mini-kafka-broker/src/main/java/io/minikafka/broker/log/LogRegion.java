@@ -12,7 +12,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * A range of whole batches in a file, ready for a file transfer to a socket. Its owner closes it after the transfer.
- * Until then the file stays open, even if the log is closed or deleted.
+ * Until then the file stays open, even if the log is closed or deleted. Batches that were made for one response are
+ * {@link #inMemory} instead.
  *
  * <p>Threads: one owner at a time, any thread.
  */
@@ -25,8 +26,9 @@ public final class LogRegion implements AutoCloseable {
 
     private static final LogRegion EMPTY = new LogRegion(null, null, 0, 0, 0, Transactions.NONE);
 
-    private final Segment segment; // null in the empty region only
+    private final Segment segment; // null in the empty region, and in memory
     private final FileChannel channel;
+    private final ByteBuffer memory; // null unless the region is in memory
     private final int position;
     private final int sizeInBytes;
     private final long offsetCount;
@@ -52,6 +54,27 @@ public final class LogRegion implements AutoCloseable {
         this.sizeInBytes = sizeInBytes;
         this.offsetCount = offsetCount;
         this.transactions = transactions;
+        this.memory = null;
+    }
+
+    private LogRegion(ByteBuffer memory) {
+        this.segment = null;
+        this.channel = null;
+        this.position = 0;
+        this.sizeInBytes = memory.remaining();
+        this.offsetCount = 0;
+        this.transactions = Transactions.NONE;
+        this.memory = memory;
+    }
+
+    /** Takes over batches that are in no file, so that they can be sent. The region counts no offsets, and closing it has no effect. */
+    public static LogRegion inMemory(ByteBuffer batches) {
+        return new LogRegion(batches);
+    }
+
+    /** Whether the bytes are in the heap. Then there is no {@link #channel}. */
+    public boolean isInMemory() {
+        return memory != null;
     }
 
     /** A region without bytes. Closing it has no effect. */
@@ -100,7 +123,7 @@ public final class LogRegion implements AutoCloseable {
     /** The open file, for positional reads only; the caller must not close it. The empty region has none. */
     public FileChannel channel() {
         if (channel == null) {
-            throw new IllegalStateException("an empty region has no file");
+            throw new IllegalStateException("a region that is empty or in memory has no file");
         }
         return channel;
     }
@@ -124,6 +147,9 @@ public final class LogRegion implements AutoCloseable {
      * @throws BrokerException KAFKA_STORAGE_ERROR naming the file, where it cannot be read or is too short
      */
     public void readFully(ByteBuffer target) {
+        if (memory != null) {
+            target.put(memory.duplicate());
+        }
         if (segment == null) {
             return;
         }

@@ -36,7 +36,12 @@ public final class PartitionReader implements AutoCloseable {
      * @return a borrow, until this reader is closed; empty if there is nothing, or no room left
      */
     public LogRegion read(Partition partition, long offset, int maxPartitionBytes, IsolationLevel isolation) {
-        int left = (int) Math.max(0, maxBytes - bytes);
+        return read(partition, offset, maxPartitionBytes, isolation, Integer.MAX_VALUE);
+    }
+
+    /** The same, as if the answer had room for at most {@code room} more bytes. */
+    public LogRegion read(Partition partition, long offset, int maxPartitionBytes, IsolationLevel isolation, int room) {
+        int left = (int) Math.max(0, Math.min(room, maxBytes - bytes));
         if ((left == 0 && bytes > 0) || isFull()) {
             return LogRegion.empty();
         }

@@ -4,6 +4,7 @@ import io.minikafka.broker.connection.EncryptedOutbox;
 import io.minikafka.broker.connection.SendBuffers;
 import io.minikafka.broker.log.LogRegion;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +43,7 @@ final class AnswerParts {
         if (size > AnswerWriter.COPY_UP_TO_BYTES || copiedBytes + size > maxCopiedBytes) {
             addBytes(length);
             copy = null;
-            parts.add(region);
+            parts.add(region.isInMemory() ? Unpooled.wrappedBuffer(region.readFully()) : region);
         } else {
             if (copy == null) {
                 int room = (int) Math.min(recordBytesLeft, maxCopiedBytes - copiedBytes);

@@ -3,12 +3,14 @@ package io.minikafka.broker.request;
 import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.connection.LoopShare;
 import io.minikafka.broker.connection.OffloadQueue;
+import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.overload.HeapBudgets;
 import io.minikafka.broker.overload.LargeRequestLimiter;
 import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.ApiRequest;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -16,6 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
+import java.util.function.UnaryOperator;
 
 /**
  * Offload: a worker's thread does what would hold up an event loop, and with it other clients: searches by time, records in JSON and
@@ -139,6 +142,34 @@ public final class Offload {
                     return making.apply(found);
                 },
                 worker.orInline(client.loopShare())));
+    }
+
+    /**
+     * Takes over the regions, and answers with what {@code conversion} makes of them on the worker's thread. Until then, the client gets
+     * no other response.
+     */
+    public <R> void replyConverted(
+            Exchange<R> exchange,
+            Cost cost,
+            R result,
+            List<LogRegion> regions,
+            UnaryOperator<List<LogRegion>> conversion) {
+        LoopShare share = exchange.client().loopShare();
+        cost.announceTo(share.readCost());
+        exchange.holdResponses();
+        exchange.beginWaiting();
+        worker.orInline(share).execute(() -> {
+            try {
+                if (exchange.endWaiting()) {
+                    exchange.reply(result, conversion.apply(regions));
+                } else {
+                    regions.forEach(LogRegion::close);
+                }
+            } catch (Throwable t) { // errors too: memory that ran out for one request is there for the next
+                regions.forEach(LogRegion::close);
+                failures.answer(exchange, t);
+            }
+        });
     }
 
     /**

@@ -25,6 +25,7 @@ public final class RecordBatchBuilder {
     private byte[] buffer;
     private int position = RecordBatch.HEADER_BYTES;
     private int recordCount;
+    private int offsetCount; // of the records, and those that were skipped
     private long baseTimestamp;
     private long maxTimestamp = RecordBatch.NO_TIMESTAMP;
     private int offsetOfMaxTimestamp = -1;
@@ -66,7 +67,7 @@ public final class RecordBatchBuilder {
         if (recordCount == 0) {
             return true;
         }
-        long body = bodyBytes(timestamp - baseTimestamp, recordCount, key, value, headers);
+        long body = bodyBytes(timestamp - baseTimestamp, offsetCount, key, value, headers);
         return position + Varint.sizeOf(body) + body <= limit;
     }
 
@@ -82,13 +83,13 @@ public final class RecordBatchBuilder {
             throw new IllegalStateException("the batch has been built");
         }
         long timestampDelta = recordCount == 0 ? 0 : timestamp - baseTimestamp;
-        long body = bodyBytes(timestampDelta, recordCount, key, value, headers);
+        long body = bodyBytes(timestampDelta, offsetCount, key, value, headers);
         ensureCapacity(position + Varint.sizeOf(body) + body);
         byte[] to = buffer;
         int at = Varint.write(to, position, (int) body);
         to[at++] = 0; // the record's attributes; format 2 defines none
         at = Varint.write(to, at, timestampDelta);
-        at = Varint.write(to, at, recordCount);
+        at = Varint.write(to, at, offsetCount);
         at = writeBytes(to, at, key);
         at = writeBytes(to, at, value);
         position = writeHeaders(to, at, headers);
@@ -97,9 +98,18 @@ public final class RecordBatchBuilder {
         }
         if (recordCount == 0 || timestamp > maxTimestamp) {
             maxTimestamp = timestamp;
-            offsetOfMaxTimestamp = recordCount;
+            offsetOfMaxTimestamp = offsetCount;
         }
-        return recordCount++;
+        recordCount++;
+        return offsetCount++;
+    }
+
+    /**
+     * Leaves the next offsets without records, as compaction does. The batch includes them, even if it has no record at all. Only
+     * consumers accept such a batch.
+     */
+    public void skipOffsets(int count) {
+        offsetCount += count;
     }
 
     public int recordCount() {
@@ -151,7 +161,7 @@ public final class RecordBatchBuilder {
 
     private ByteBuffer finish(
             long baseOffset, int leaderEpoch, int attributes, long producerId, short producerEpoch, int sequence) {
-        if (built || recordCount == 0) {
+        if (built || offsetCount == 0) {
             throw new IllegalStateException(built ? "the batch has been built" : "the batch has no records");
         }
         built = true;
@@ -161,7 +171,7 @@ public final class RecordBatchBuilder {
         batch.putInt(RecordBatch.LEADER_EPOCH_AT, leaderEpoch);
         batch.put(RecordBatch.MAGIC_AT, RecordBatch.MAGIC);
         batch.putShort(RecordBatch.ATTRIBUTES_AT, (short) (compression.id() | attributes));
-        batch.putInt(RecordBatch.LAST_OFFSET_DELTA_AT, recordCount - 1);
+        batch.putInt(RecordBatch.LAST_OFFSET_DELTA_AT, offsetCount - 1);
         batch.putLong(RecordBatch.BASE_TIMESTAMP_AT, baseTimestamp);
         batch.putLong(RecordBatch.MAX_TIMESTAMP_AT, maxTimestamp);
         batch.putLong(RecordBatch.PRODUCER_ID_AT, producerId);
