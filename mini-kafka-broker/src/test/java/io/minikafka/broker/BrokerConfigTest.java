@@ -289,7 +289,7 @@ final class BrokerConfigTest {
         assertThat(config.cluster().orElseThrow().toString())
                 .isEqualTo(
                         "ClusterConfig[name=orders, tag=green, rack=here, role=BROKER, brokers=[a/<unresolved>:1, b/<unresolved>:2], "
-                                + "sessionTimeout=PT1.043S, replicationFactor=2, replicaLagMax=PT1.044S, replicaFetchers=3, moveBytesPerSecond=1045, "
+                                + "sessionTimeout=PT1.043S, partitions=4, replicationFactor=2, replicaLagMax=PT1.044S, replicaFetchers=3, moveBytesPerSecond=1045, "
                                 + "elections=ElectionConfig[unclean=true, preferred=false]]");
         assertThat(config.network().toString())
                 .isEqualTo("NetworkConfig[host=::1, port=0, threads=5, maxRequestBytes=2048, maxQueuedBytes=4096, "
