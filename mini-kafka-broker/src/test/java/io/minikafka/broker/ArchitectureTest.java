@@ -67,7 +67,7 @@ final class ArchitectureTest {
             List.of("request", "transaction", "filter"),
             List.of("records"),
             List.of("queue"),
-            List.of("cluster", "rpc"),
+            List.of("cluster", "rpc", "restproxy"),
             List.of("handler", "http"),
             List.of("mirror"),
             List.of("kafka", "http.stream", "forward", "metrics"),

@@ -119,6 +119,29 @@ final class HttpLoginTest {
     }
 
     @Test
+    void theRestProxyNeedsALoginAndThePermissionToWrite() throws IOException {
+        result(ADMIN, "createTopics", "{topics:[{name:'orders'},{name:'logs'},{name:'secret'}]}");
+        result(ADMIN, "createUser", "{name:'ann',password:'annsLongPassword',read:['orders'],write:['logs']}");
+        String ann = basic("ann", "annsLongPassword");
+
+        assertThat(postRecord(ann, "logs").status()).isEqualTo(200);
+        for (String topic : new String[] {"orders", "secret", "missing"}) {
+            Response refused = postRecord(ann, topic);
+            assertThat(refused.status()).as(topic).isEqualTo(403);
+            assertThat(refused.json().get("error_code").asInt()).isEqualTo(40301);
+        }
+        assertThat(http.get("/topics", ann).json()).isEqualTo(RawClient.JSON.readTree("['logs','orders']"));
+        assertThat(http.get("/topics", "Accept: text/html, */*").status()).isEqualTo(401);
+        assertThat(postRecord("User-Agent: Fluent-Bit", "logs").status()).isEqualTo(401);
+    }
+
+    private Response postRecord(String header, String topic) throws IOException {
+        http.send(http.posted("/topics/" + topic, "application/vnd.kafka.json.v2+json", "{\"records\":[{\"value\":1}]}")
+                .replaceFirst("\r\n", "\r\n" + header + "\r\n"));
+        return http.read();
+    }
+
+    @Test
     void whoDoesNotLogInIsToldHowBeforeHisBodyIsRead() throws IOException {
         http.send(http.head("POST", "/rpc", "Content-Type: application/json", "Content-Length: 4000000") + "\r\n");
 

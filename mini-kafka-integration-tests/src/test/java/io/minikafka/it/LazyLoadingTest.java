@@ -233,6 +233,18 @@ final class LazyLoadingTest {
     }
 
     @Test
+    void theRestProxyIsLoadedWithItsFirstRequest() throws IOException {
+        try (RawHttp http = new RawHttp(broker.address())) {
+            assertThat(http.exchange("HEAD", "/topics/orders/stream").status()).isEqualTo(200);
+            assertThat(loaded()).doesNotContain("io.minikafka.broker.restproxy.", "RestProxyOverHttp");
+
+            assertThat(http.get("/topics").status()).isEqualTo(200);
+        }
+
+        assertThat(loaded()).contains("io.minikafka.broker.restproxy.");
+    }
+
+    @Test
     void httpIsLoadedWhenItIsFirstSpoken() throws IOException {
         assertThat(loaded()).doesNotContain(HTTP);
 

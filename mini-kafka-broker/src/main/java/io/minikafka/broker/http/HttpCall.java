@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +37,10 @@ public final class HttpCall {
     /** The first segments of the schema registry's paths. It has no associations, but its clients read the 404 that says so. */
     private static final Set<String> REGISTRY_PATHS =
             Set.of("subjects", "schemas", "compatibility", "config", "mode", "contexts", "associations");
+
+    /** The paths of Confluent's REST Proxy. They do not include {@code /topics/{topic}/stream}. */
+    private static final Pattern REST_PROXY_PATHS =
+            Pattern.compile("/topics(/[^/]+(/partitions(/.*)?)?)?/?|/(consumers|v3)(/.*)?");
 
     private final HttpConnection connection;
     private final HttpRequest head;
@@ -99,6 +104,15 @@ public final class HttpCall {
         }
         int slash = path.indexOf('/', 1);
         return REGISTRY_PATHS.contains(path.substring(1, slash < 0 ? path.length() : slash));
+    }
+
+    boolean isForRestProxy() {
+        return REST_PROXY_PATHS.matcher(rawPath()).matches();
+    }
+
+    /** Whether it is for one of Confluent's APIs, which have routing tables and a form of errors of their own. */
+    boolean isForConfluentApi() {
+        return isForRegistry() || isForRestProxy();
     }
 
     /** The decoded query parameters. */

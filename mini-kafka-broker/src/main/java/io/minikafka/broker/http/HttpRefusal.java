@@ -12,7 +12,7 @@ public final class HttpRefusal extends RuntimeException {
 
     private final transient HttpResponseStatus status;
     private final transient Map<CharSequence, String> headers;
-    private final int registryCode;
+    private final int errorCode;
 
     public HttpRefusal(HttpResponseStatus status, String message) {
         this(status, message, Map.of());
@@ -22,12 +22,12 @@ public final class HttpRefusal extends RuntimeException {
         this(status, message, headers, status.equals(HttpResponseStatus.FORBIDDEN) ? 40301 : status.code());
     }
 
-    private HttpRefusal(
-            HttpResponseStatus status, String message, Map<CharSequence, String> headers, int registryCode) {
+    /** @param errorCode what the response has as {@code error_code} in one of Confluent's APIs */
+    HttpRefusal(HttpResponseStatus status, String message, Map<CharSequence, String> headers, int errorCode) {
         super(message, null, false, false); // without a stack trace: it is a response, not a bug
         this.status = status;
         this.headers = headers;
-        this.registryCode = registryCode;
+        this.errorCode = errorCode;
     }
 
     /** With an error code of the schema registry, whose first three digits are the status. */
@@ -37,12 +37,12 @@ public final class HttpRefusal extends RuntimeException {
 
     /** The response in the form that the clients of the call's path read. */
     HttpAnswer answer(HttpCall call) {
-        if (!call.isForRegistry()) {
+        if (!call.isForConfluentApi()) {
             return answer();
         }
-        JsonObject body =
-                JsonObject.EMPTY.with("error_code", (long) registryCode).with("message", getMessage());
-        HttpAnswer answer = HttpAnswer.text(status, HttpAnswer.REGISTRY, Json.text(body));
+        JsonObject body = JsonObject.EMPTY.with("error_code", (long) errorCode).with("message", getMessage());
+        String type = call.isForRegistry() ? HttpAnswer.REGISTRY : HttpAnswer.REST_PROXY;
+        HttpAnswer answer = HttpAnswer.text(status, type, Json.text(body));
         headers.forEach(answer::with);
         return answer;
     }

@@ -54,7 +54,7 @@ public final class HttpServer implements ProtocolService {
         SameOrigin senderCheck = new SameOrigin(config.allowedHosts());
         this.router = new Router(
                 routes(rpc, streams, monitoring, senderCheck, httpLogins),
-                call -> RegistryRoutes.route(rpc, call),
+                call -> call.isForRegistry() ? RegistryRoutes.route(rpc, call) : RestProxyOverHttp.route(rpc, call),
                 senderCheck,
                 httpLogins);
         this.clock = clock;
@@ -102,7 +102,7 @@ public final class HttpServer implements ProtocolService {
         };
     }
 
-    /** What it serves besides the schema registry, for example {@code GET /topics/{…}/stream}. */
+    /** What it serves besides Confluent's APIs, for example {@code GET /topics/{…}/stream}. */
     public List<String> routes() {
         return router.routes().stream().map(Route::shown).toList();
     }

@@ -13,21 +13,25 @@ import java.util.stream.Stream;
 /** Finds the route of a request. The first row whose path matches decides, with the other methods of that path. Immutable. */
 final class Router {
     private final List<Route> routes;
-    private final Function<HttpCall, Route> registry;
+    private final Function<HttpCall, Route> confluentApis;
     private final SameOrigin sameOrigin;
     private final Optional<HttpLogins> logins;
 
-    /** A router without a schema registry. */
+    /** A router without Confluent's APIs. */
     Router(List<Route> routes, SameOrigin sameOrigin, Optional<HttpLogins> logins) {
         this(routes, call -> byMethod(call, List.of()), sameOrigin, logins);
     }
 
     /**
-     * @param registry finds the route of a call to the schema registry, which has a table of its own
+     * @param confluentApis finds the route of a call to the schema registry or the REST Proxy API, which have tables of their own
      * @param logins empty if the broker has none
      */
-    Router(List<Route> routes, Function<HttpCall, Route> registry, SameOrigin sameOrigin, Optional<HttpLogins> logins) {
-        this.registry = registry;
+    Router(
+            List<Route> routes,
+            Function<HttpCall, Route> confluentApis,
+            SameOrigin sameOrigin,
+            Optional<HttpLogins> logins) {
+        this.confluentApis = confluentApis;
         this.routes = List.copyOf(routes);
         this.sameOrigin = sameOrigin;
         this.logins = logins;
@@ -48,9 +52,9 @@ final class Router {
      * @throws HttpRefusal 404, 405, or a refusal of {@link SameOrigin}
      */
     RouteMatch route(HttpCall call) {
-        if (call.isForRegistry()) {
+        if (call.isForConfluentApi()) {
             sameOrigin.check(call, Route.Senders.SAME_ORIGIN);
-            return new RouteMatch(registry.apply(call), "");
+            return new RouteMatch(confluentApis.apply(call), "");
         }
         String path = call.path();
         List<Route> ofPath = ofPath(path);

@@ -92,6 +92,28 @@ final class SimpleClientsTest {
     }
 
     @Test
+    void theRestProxyOfAnyBrokerWritesRecordsThatGrowBeyondAnEnvelope() throws IOException {
+        createTopic("proxied");
+        String record = "{\"value\":\"" + "\\\"".repeat(50_000) + "\"}"; // twice as long in a produce request
+        String body = "{\"records\":[" + (record + ",").repeat(24) + record + "]}";
+
+        for (int broker : BROKERS) {
+            try (RawHttp http = new RawHttp(cluster.broker(broker).address())) {
+                String partition = "/topics/proxied/partitions/0";
+                RawHttp.Response written = http.post(partition, "application/vnd.kafka.json.v2+json", body);
+
+                assertThat(written.status()).as(written.body()).isEqualTo(200);
+                assertThat(written.json().at("/offsets/24/offset").asInt()).isEqualTo(25 * broker - 1);
+                assertThat(http.get(partition + "/offsets")
+                                .json()
+                                .get("end_offset")
+                                .asInt())
+                        .isEqualTo(25 * broker);
+            }
+        }
+    }
+
+    @Test
     void recordsAreWrittenAndReadThroughAnyBroker() throws IOException {
         createTopic("anywhere");
         for (int broker : BROKERS) {
