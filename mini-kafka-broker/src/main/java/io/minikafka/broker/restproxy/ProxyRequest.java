@@ -17,6 +17,8 @@ public record ProxyRequest(
             + "(?<partitions>/partitions(/(?<partition>[0-9]{1,9})(?<offsets>/offsets)?)?)?)?/?");
 
     /**
+     * Returns the call with which the request begins.
+     *
      * @param random chooses the partition of records without a key
      * @throws ProxyException for whatever is wrong with the head
      */
