@@ -48,6 +48,7 @@ public record BrokerConfig(
         Listeners listeners,
         HttpConfig http,
         boolean autoCreateTopics,
+        boolean deletesTopics,
         int defaultPartitions,
         TopicNameRule topicNames,
         Map<String, String> topicDefaults,
@@ -131,6 +132,11 @@ public record BrokerConfig(
             "true",
             Parser.bool(),
             "Whether a topic is created when a client first uses it");
+    static final Key<Boolean> DELETE_TOPICS = new Key<>(
+            "delete.topic.enable",
+            "true",
+            Parser.bool(),
+            "Whether clients can delete topics. In a cluster, both the broker that is asked and the controller must allow it");
     static final Key<Integer> NUM_PARTITIONS = new Key<>(
             "num.partitions", "1", Parser.int32(1, 10_000), "Number of partitions of new topics that do not set it");
     static final Key<String> TOPIC_NAME_TEMPLATE = new Key<>(
@@ -220,7 +226,7 @@ public record BrokerConfig(
                     List.of(NETWORK_THREADS, REQUEST_MAX_BYTES, QUEUED_MAX_BYTES),
                     List.of(MAX_CONNECTIONS, MAX_CONNECTIONS_PER_IP, MAX_IDLE_MS),
                     HttpKeys.KEYS,
-                    List.of(AUTO_CREATE, NUM_PARTITIONS, TOPIC_NAME_TEMPLATE, TOPIC_NAME_CASE),
+                    List.of(AUTO_CREATE, DELETE_TOPICS, NUM_PARTITIONS, TOPIC_NAME_TEMPLATE, TOPIC_NAME_CASE),
                     List.of(CHECKPOINT_MS, WATCHDOG_TIMEOUT_MS, FLUSH_THREADS, RETENTION_CHECK_MS),
                     List.of(CLEANER_DEDUPE_BYTES, CLEANER_IO_BYTES, CLEANER_BACKOFF_MS, PRODUCER_ID_EXPIRATION_MS),
                     List.of(OFFSETS_PARTITIONS, OFFSETS_SEGMENT_BYTES, OFFSETS_REPLICAS),
@@ -276,6 +282,7 @@ public record BrokerConfig(
                 listeners,
                 HttpKeys.of(s, listeners.httpHosts(), security),
                 s.get(AUTO_CREATE),
+                s.get(DELETE_TOPICS),
                 s.get(NUM_PARTITIONS),
                 new TopicNameRule(s.get(TOPIC_NAME_TEMPLATE), TopicNameRule.Case.of(s.get(TOPIC_NAME_CASE))),
                 topicDefaults,

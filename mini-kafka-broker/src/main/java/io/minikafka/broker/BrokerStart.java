@@ -278,7 +278,8 @@ final class BrokerStart {
                         !given.containsKey(BrokerConfig.NUM_PARTITIONS.name()),
                         !given.containsKey(ClusterKeys.REPLICATION_FACTOR.name())),
                 config.topicNames());
-        Topics topics = new Topics(metadata, registry, newTopics, RandomIds::next, context.clock);
+        Topics topics =
+                new Topics(metadata, registry, newTopics, config.deletesTopics(), RandomIds::next, context.clock);
         if (cluster == null || cluster.hasPartitions()) {
             change(() -> topics.createInternal(config.offsetsTopic()));
         }

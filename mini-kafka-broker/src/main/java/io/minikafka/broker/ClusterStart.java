@@ -76,7 +76,8 @@ final class ClusterStart {
                 start.clock.clients(),
                 thread.loop(),
                 start.threads.start("mini-kafka-controller"),
-                start.clusterKey());
+                start.clusterKey(),
+                start.config.deletesTopics());
         mode = new ClusterMode(
                 context, folder, opener, metadataThread, start.failure::complete, () -> start.removal.complete(null));
         start.teardown.onClose("metadata log", mode);

@@ -277,6 +277,7 @@ final class BrokerConfigTest {
                 Map.of("ssl.enabled.protocols", "TLSv1.3,TLSv1", "ssl.cipher.suites", "TLS_AES_256_GCM_SHA384"));
         properties.putAll(Map.of(
                 "ssl.keystore.key", "", "ssl.keystore.certificate.chain", "", "ssl.truststore.certificates", ""));
+        properties.put("delete.topic.enable", "false");
         GroupDefaults.KEYS.forEach(key -> properties.put(key.name(), "540")); // see GroupSettingsTest
         assertThat(properties.keySet())
                 .containsExactlyInAnyOrderElementsOf(BrokerConfig.KEYS.stream()
@@ -314,6 +315,7 @@ final class BrokerConfigTest {
         assertThat(config.queues()).isEqualTo(new QueueLimits(51, 52, 53));
         assertThat(config.schemasMaxBytes()).isEqualTo(5_400_000);
         assertThat(config.dataDir()).isEqualTo(Path.of("/x"));
+        assertThat(config.deletesTopics()).isFalse();
         assertThat(config.autoCreateTopics()).isFalse();
         assertThat(config.defaultPartitions()).isEqualTo(4);
         assertThat(config.topicNames().toString()).isEqualTo("<team>.<type> in snake_case");

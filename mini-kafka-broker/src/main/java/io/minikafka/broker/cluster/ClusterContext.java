@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param loop of the connections to other brokers, and of everything that only sends and waits
  * @param controllerThread decides while this broker is the controller
  * @param key by which the brokers know each other; empty if whoever reaches them may do everything
+ * @param deletesTopics whether this broker agrees to delete topics while it is the controller
  */
 public record ClusterContext(
         int brokerId,
@@ -21,7 +22,8 @@ public record ClusterContext(
         TimerClock clock,
         EventLoop loop,
         EventExecutor controllerThread,
-        Optional<ClusterKey> key) {
+        Optional<ClusterKey> key,
+        boolean deletesTopics) {
     /** How this broker connects to the others. */
     public BrokerConnections connections() {
         return new BrokerConnections(key.map(ClusterKey::client));

@@ -205,6 +205,12 @@ public final class ClusterRequests {
         }
         ControllerRequest change = new ControllerRequest.ChangeMetadata(command, request.repeated);
         ControllerService controller = voter.service();
+        if (command instanceof MetadataCommand.DeleteTopic deletion && !context.deletesTopics()) {
+            throw new BrokerException(
+                    ErrorCode.TOPIC_DELETION_DISABLED,
+                    "topic " + deletion.name() + " cannot be deleted, because the controller, node "
+                            + context.brokerId() + ", has delete.topic.enable=false");
+        }
         boolean concernsOthers = !(command instanceof MetadataCommand.ReserveProducerIds); // for the sender only
         return (concernsOthers ? controller.askAndSpread(change) : controller.ask(change))
                 .thenApply(decided -> new ChangeMetadata.Result(decided.version(), decided.nextProducerId()));

@@ -26,6 +26,9 @@ final class DeleteTopicsApi {
     /** From this version on a request has a name or an id for each topic. */
     private static final int TOPIC_IDS = 6;
 
+    /** Clients of earlier versions do not know TOPIC_DELETION_DISABLED. */
+    private static final int DELETION_DISABLED = 3;
+
     private final TopicRegistry registry;
 
     DeleteTopicsApi(TopicRegistry registry) {
@@ -108,7 +111,12 @@ final class DeleteTopicsApi {
                     DeletableTopicResult one = new DeletableTopicResult();
                     one.name = deleted.name;
                     one.topicId = topic.topicId;
-                    one.errorCode = call.code(deleted.error);
+                    boolean isUnknownToClient = call.version() < DELETION_DISABLED
+                            && deleted.error
+                                    .filter(error -> error.code == ErrorCode.TOPIC_DELETION_DISABLED)
+                                    .isPresent();
+                    one.errorCode =
+                            isUnknownToClient ? call.code(ErrorCode.KAFKA_INVALID_REQUEST) : call.code(deleted.error);
                     one.errorMessage =
                             deleted.error.map(failure -> failure.message).orElse(null);
                     return one;

@@ -33,7 +33,6 @@ final class KafkaNames {
         names.fact("log.dir", folder, "list", "The data folder; see data.dir");
         names.fact("log.dirs", folder, "list", "The data folder; see data.dir");
         names.fact("process.roles", "broker,controller", "list", "Each broker can be the controller");
-        names.fact("delete.topic.enable", true, "boolean", "Topics can always be deleted");
         names.fact("log.cleaner.enable", true, "boolean", "Compaction is always on");
         return List.copyOf(names.views.values());
     }

@@ -41,6 +41,7 @@ public final class Topics {
     private final MetadataStore metadata;
     private final TopicRegistry registry;
     private final NewTopicSettings settings;
+    private final boolean deletesTopics;
     private final Supplier<UUID> ids;
     private final InstantSource clock;
 
@@ -51,11 +52,13 @@ public final class Topics {
             MetadataStore metadata,
             TopicRegistry registry,
             NewTopicSettings settings,
+            boolean deletesTopics,
             Supplier<UUID> ids,
             InstantSource clock) {
         this.metadata = metadata;
         this.registry = registry;
         this.settings = settings;
+        this.deletesTopics = deletesTopics;
         this.ids = ids;
         this.clock = clock;
     }
@@ -234,6 +237,11 @@ public final class Topics {
     /** Deletes a topic with its records. Fails with a {@link BrokerException}. */
     public CompletableFuture<Void> delete(Access access, String name) {
         try {
+            if (!deletesTopics) {
+                throw BrokerException.ofElement(
+                        ErrorCode.TOPIC_DELETION_DISABLED,
+                        "topic " + name + " cannot be deleted, because the broker has delete.topic.enable=false");
+            }
             access.require(AclOperation.DELETE, ResourceType.TOPIC, name);
             String topicId =
                     metadata.image().topic(name).map(TopicImage::topicId).orElse("");

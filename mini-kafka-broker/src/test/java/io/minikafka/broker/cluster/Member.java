@@ -52,8 +52,8 @@ final class Member {
         controller = new DefaultEventExecutor(new DefaultThreadFactory("controller-" + id));
         metadata = new DefaultEventExecutor(new DefaultThreadFactory("metadata-" + id));
         slow = new DefaultEventExecutor(new DefaultThreadFactory("slow-" + id));
-        ClusterContext context =
-                new ClusterContext(id, config, BrokerClock.system(), cluster.loop(), controller, Optional.empty());
+        ClusterContext context = new ClusterContext(
+                id, config, BrokerClock.system(), cluster.loop(), controller, Optional.empty(), true);
         mode = new ClusterMode(context, folder, quorum, metadata, reason -> {}, () -> {});
         Dispatcher dispatcher = new Dispatcher(
                 new RequestStats(System::nanoTime), new Offload(slow, slow), new WaitingRequests(1 << 30));

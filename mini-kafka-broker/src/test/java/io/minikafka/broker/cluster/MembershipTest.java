@@ -50,8 +50,8 @@ final class MembershipTest {
                     1,
                     Long.MAX_VALUE,
                     ElectionConfig.DEFAULT);
-            ClusterContext context =
-                    new ClusterContext(2, config, BrokerClock.system(), thread.loop(), thread.loop(), Optional.empty());
+            ClusterContext context = new ClusterContext(
+                    2, config, BrokerClock.system(), thread.loop(), thread.loop(), Optional.empty(), true);
             CompletableFuture<Void> noticed = new CompletableFuture<>();
 
             new Membership(new Voter(noticed), link, context).beat();
