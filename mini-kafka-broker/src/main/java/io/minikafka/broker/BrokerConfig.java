@@ -14,6 +14,7 @@ import io.minikafka.broker.tls.TlsConfig;
 import io.minikafka.broker.topic.BrokerSettings;
 import io.minikafka.broker.topic.ConfigSource;
 import io.minikafka.broker.topic.GroupDefaults;
+import io.minikafka.broker.topic.InitialTopics;
 import io.minikafka.broker.topic.TopicConfig;
 import io.minikafka.broker.topic.TopicNameRule;
 import io.minikafka.broker.topic.Topics;
@@ -49,6 +50,7 @@ public record BrokerConfig(
         HttpConfig http,
         boolean autoCreateTopics,
         boolean deletesTopics,
+        List<Topics.Spec> initialTopics,
         int defaultPartitions,
         TopicNameRule topicNames,
         Map<String, String> topicDefaults,
@@ -137,6 +139,12 @@ public record BrokerConfig(
             "true",
             Parser.bool(),
             "Whether clients can delete topics. In a cluster, both the broker that is asked and the controller must allow it");
+    static final Key<String> CREATE_TOPICS = new Key<>(
+            "create.topics",
+            "",
+            Parser.text(),
+            "Topics that the broker creates at each start if they are missing, separated by semicolons, for example"
+                    + " orders:3:1;prices:1:1:compact. Each has its name, partitions, replicas and cleanup policy");
     static final Key<Integer> NUM_PARTITIONS = new Key<>(
             "num.partitions", "1", Parser.int32(1, 10_000), "Number of partitions of new topics that do not set it");
     static final Key<String> TOPIC_NAME_TEMPLATE = new Key<>(
@@ -226,7 +234,8 @@ public record BrokerConfig(
                     List.of(NETWORK_THREADS, REQUEST_MAX_BYTES, QUEUED_MAX_BYTES),
                     List.of(MAX_CONNECTIONS, MAX_CONNECTIONS_PER_IP, MAX_IDLE_MS),
                     HttpKeys.KEYS,
-                    List.of(AUTO_CREATE, DELETE_TOPICS, NUM_PARTITIONS, TOPIC_NAME_TEMPLATE, TOPIC_NAME_CASE),
+                    List.of(AUTO_CREATE, DELETE_TOPICS, CREATE_TOPICS),
+                    List.of(NUM_PARTITIONS, TOPIC_NAME_TEMPLATE, TOPIC_NAME_CASE),
                     List.of(CHECKPOINT_MS, WATCHDOG_TIMEOUT_MS, FLUSH_THREADS, RETENTION_CHECK_MS),
                     List.of(CLEANER_DEDUPE_BYTES, CLEANER_IO_BYTES, CLEANER_BACKOFF_MS, PRODUCER_ID_EXPIRATION_MS),
                     List.of(OFFSETS_PARTITIONS, OFFSETS_SEGMENT_BYTES, OFFSETS_REPLICAS),
@@ -283,6 +292,7 @@ public record BrokerConfig(
                 HttpKeys.of(s, listeners.httpHosts(), security),
                 s.get(AUTO_CREATE),
                 s.get(DELETE_TOPICS),
+                s.get(CREATE_TOPICS).isEmpty() ? List.of() : InitialTopics.parse(s.get(CREATE_TOPICS)),
                 s.get(NUM_PARTITIONS),
                 new TopicNameRule(s.get(TOPIC_NAME_TEMPLATE), TopicNameRule.Case.of(s.get(TOPIC_NAME_CASE))),
                 topicDefaults,

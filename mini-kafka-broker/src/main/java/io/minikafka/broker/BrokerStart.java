@@ -41,6 +41,7 @@ import io.minikafka.broker.storage.RandomIds;
 import io.minikafka.broker.topic.BrokerChanges;
 import io.minikafka.broker.topic.ConfigViews;
 import io.minikafka.broker.topic.GroupChanges;
+import io.minikafka.broker.topic.InitialTopics;
 import io.minikafka.broker.topic.InternalConfigs;
 import io.minikafka.broker.topic.NewTopicSettings;
 import io.minikafka.broker.topic.ReplicaRoles;
@@ -56,6 +57,7 @@ import io.minikafka.common.error.BrokerException;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -150,6 +152,10 @@ final class BrokerStart {
             context.dispatcher.with(cluster.forwarding(context.dispatcher));
             cluster.awaitVoters();
         }
+        if (!config.initialTopics().isEmpty()) {
+            createInitialTopics(state.topics(), metadata);
+        }
+        MessageSizeCheck.warning(config, metadata.image(), defaults).ifPresent(LOG::warn);
         TopicChanges changes = new TopicChanges(metadata, registry, defaults, internal);
         MirrorStart.Local local = new MirrorStart.Local(identity.clusterId(), defaults, changes, schemas);
         new MirrorStart(context, metadata, state, cluster, local).serve(metadataThread);
@@ -290,6 +296,14 @@ final class BrokerStart {
                 .with(new TopicHandlers(topics, changes));
         context.metrics.with(new TopicMetrics(registry));
         return topics;
+    }
+
+    private void createInitialTopics(Topics topics, MetadataStore metadata) {
+        if (cluster == null || cluster.hasPartitions()) {
+            new InitialTopics(topics, metadata, this::change).create(config.initialTopics(), Duration.ofMinutes(2));
+        } else {
+            LOG.warn("create.topics has no effect on a node that is only a controller; set it on the brokers");
+        }
     }
 
     private void serveConfigs(MetadataStore metadata, TopicRegistry registry, GroupChanges groupChanges) {

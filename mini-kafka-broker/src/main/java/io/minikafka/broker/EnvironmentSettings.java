@@ -2,6 +2,7 @@ package io.minikafka.broker;
 
 import io.minikafka.broker.GivenSettings.Value;
 import io.minikafka.broker.config.Bitnami;
+import io.minikafka.broker.config.CreateTopicsVariable;
 import io.minikafka.broker.config.GivenListeners;
 import io.minikafka.broker.config.Image;
 import io.minikafka.broker.config.StartCommands;
@@ -160,6 +161,9 @@ final class EnvironmentSettings {
     private void addDefaults(Optional<Bitnami> bitnami, List<Value> ofConfig, boolean mayBeStray) {
         if (!mayBeStray) {
             addDefaults(new ZooKeeperVariables(environment).addresses(given.properties(), image.isPresent()));
+            if (environment.containsKey(CreateTopicsVariable.TOPICS)) {
+                addTopics();
+            }
         }
         image.ifPresent(found -> addImageDefaults(found, ofConfig));
         List<Variable> obeyed = variables.ofKafka().stream()
@@ -170,6 +174,14 @@ final class EnvironmentSettings {
             addDefaults(found.membership(given.properties()));
             addDefaults(found.security(given.properties()));
         });
+    }
+
+    /** Any other source of the setting overrides the variable, which the log then names as having no effect. */
+    private void addTopics() {
+        if (given.get(BrokerConfig.CREATE_TOPICS.name()).isEmpty()) {
+            addDefaults(CreateTopicsVariable.of(environment));
+            used.add(CreateTopicsVariable.SEPARATOR);
+        }
     }
 
     private void addDefaults(List<Variable> defaults) {

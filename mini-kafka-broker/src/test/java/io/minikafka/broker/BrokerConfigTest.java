@@ -271,6 +271,8 @@ final class BrokerConfigTest {
                 "52",
                 "queue.memory.max.bytes",
                 "53",
+                "create.topics",
+                "orders:3:1",
                 "schema.registry.max.bytes",
                 "5400000"));
         properties.putAll(

@@ -38,6 +38,9 @@ public enum HeapBudgets {
     /** What the batches of a response in JSON may inflate to. */
     JSON_INFLATED(8, Scope.RESPONSE),
 
+    /** The largest batch that the broker can be trusted to receive and return. It is no limit, but a larger one gets a warning. */
+    ONE_BATCH(4, Scope.RESPONSE),
+
     /** What the cached parsed schemas retain. The newest one stays, even if it is larger. */
     PARSED_SCHEMAS(8, Scope.REGISTRY),
 
