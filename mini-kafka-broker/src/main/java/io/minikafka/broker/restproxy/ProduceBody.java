@@ -14,8 +14,6 @@ import io.minikafka.common.rpc.JsonBody;
 import io.netty.buffer.ByteBuf;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashSet;
@@ -57,8 +55,7 @@ final class ProduceBody {
 
     /** @throws ProxyException 400 if the body is not JSON or has invalid Base64, 422 if it has other fields or no records */
     static List<Entry> read(ByteBuf body, EmbeddedFormat format) {
-        try (JsonParser in =
-                FACTORY.createParser(new InputStreamReader(JsonBody.utf8(body), StandardCharsets.UTF_8.newDecoder()))) {
+        try (JsonParser in = FACTORY.createParser(JsonBody.characters(body))) {
             return new ProduceBody(in, format).request();
         } catch (JsonProcessingException e) {
             JsonLocation at = e.getLocation();

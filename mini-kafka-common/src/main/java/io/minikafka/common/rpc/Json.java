@@ -116,7 +116,7 @@ public final class Json {
 
     private static Object readOnce(InputStream utf8, int maxValues, int maxElements) throws IOException {
         try (JsonParser parser = utf8.available() > MAX_BYTES_WITH_TABLE
-                ? WITHOUT_TABLE.createParser(new InputStreamReader(utf8, StandardCharsets.UTF_8.newDecoder()))
+                ? WITHOUT_TABLE.createParser(characters(utf8))
                 : withTable.createParser(utf8)) {
             parser.nextToken();
             Object value = new Reader(parser, maxValues, maxElements).value();
@@ -125,6 +125,10 @@ public final class Json {
             }
             return value;
         }
+    }
+
+    static InputStreamReader characters(InputStream utf8) {
+        return new InputStreamReader(utf8, StandardCharsets.UTF_8.newDecoder());
     }
 
     /** What Jackson says and where, without what it says of itself. */

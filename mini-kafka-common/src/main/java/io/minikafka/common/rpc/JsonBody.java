@@ -8,10 +8,16 @@ import io.netty.buffer.ByteBufInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.Reader;
 
 /** The JSON in the body of an HTTP request. Unlike a frame, it may be a file that somebody has saved and sent with curl. */
 public final class JsonBody {
     private JsonBody() {}
+
+    /** As {@link #utf8}, but decoded. Reading throws an {@link IOException} at bytes that are not UTF-8. */
+    public static Reader characters(ByteBuf body) {
+        return Json.characters(utf8(body));
+    }
 
     /**
      * Returns the text as UTF-8. A body that begins with two characters of ASCII is not copied.
