@@ -163,10 +163,11 @@ final class MovedClockTest {
         try (KafkaConsumer<String, String> survivor = member("consumer", "billing-1", topic);
                 RawClient silent = new RawClient(broker.address())) {
             pollUntil(survivor, () -> survivor.assignment().size() == 2);
-            silent.call(
-                    "consumerGroupHeartbeat",
-                    "{groupId:'billing',memberEpoch:0,clientId:'billing-2',subscribedTopics:['" + topic + "']}");
+            String join = "{groupId:'billing',memberId:'silent',memberEpoch:0,clientId:'billing-2',subscribedTopics:['"
+                    + topic + "']}";
+            silent.call("consumerGroupHeartbeat", join);
             pollUntil(survivor, () -> survivor.assignment().size() == 1);
+            silent.call("consumerGroupHeartbeat", join); // its session begins now, however long the survivor took
 
             assertThatItExpiresAlone("billing-2", survivor);
         }
