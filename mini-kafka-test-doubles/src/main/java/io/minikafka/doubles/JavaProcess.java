@@ -50,7 +50,9 @@ public final class JavaProcess implements AutoCloseable {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx64m",
                 "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1"));
+                "-XX:TieredStopAtLevel=1",
+                "-Xlog:disable", // Java would mix its warnings into the lines that the test reads
+                "-Xlog:all=warning:stderr"));
         command.addAll(words);
         try {
             Process process = new ProcessBuilder(command)

@@ -42,6 +42,6 @@ final class ClusterSoakTest {
         Findings findings = new ClusterSoak(folder, BROKERS, network, seed)
                 .run(Duration.ZERO, random -> plan.hasNext() ? Optional.of(plan.next()) : Optional.empty());
         System.out.println(findings);
-        assertThat(findings.wrong()).isZero();
+        assertThat(findings.firstErrors()).isEmpty();
     }
 }

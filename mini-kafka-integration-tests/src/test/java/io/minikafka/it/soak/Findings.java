@@ -1,5 +1,7 @@
 package io.minikafka.it.soak;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
@@ -9,6 +11,7 @@ final class Findings {
     private static final int SHOWN = 20;
 
     private final Map<String, LongAdder> counts = new TreeMap<>();
+    private final List<String> firstErrors = new ArrayList<>();
     private int wrong;
 
     void count(String what, long times) {
@@ -22,11 +25,17 @@ final class Findings {
     synchronized void wrong(String what) {
         if (wrong++ < SHOWN) {
             System.err.println("WRONG: " + what);
+            firstErrors.add(what);
         }
     }
 
     synchronized int wrong() {
         return wrong;
+    }
+
+    /** For the message of a failed test: its output may not be kept. */
+    synchronized List<String> firstErrors() {
+        return List.copyOf(firstErrors);
     }
 
     @Override

@@ -27,6 +27,6 @@ final class QueueSoakTest {
         Findings findings = new QueueSoak(setup, folder, seed).run(Duration.ofMillis(500), done -> done < FAILURES);
 
         System.out.println(findings);
-        assertThat(findings.wrong()).isZero();
+        assertThat(findings.firstErrors()).as("%s with seed %d", setup, seed).isEmpty();
     }
 }

@@ -37,6 +37,6 @@ final class TransactionSoakTest {
             }
         }
         System.out.println(findings);
-        assertThat(findings.wrong()).isZero();
+        assertThat(findings.firstErrors()).isEmpty();
     }
 }
