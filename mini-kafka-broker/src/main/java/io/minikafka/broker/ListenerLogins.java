@@ -77,7 +77,7 @@ final class ListenerLogins {
             }
         });
         return new SaslConfig(
-                mechanisms, Map.copyOf(plainUsers), Map.copyOf(scramUsers), maxReauthMs(own, maxReauthMs));
+                listener, mechanisms, Map.copyOf(plainUsers), Map.copyOf(scramUsers), maxReauthMs(own, maxReauthMs));
     }
 
     /** The setting for a mechanism overrides that of the listener. */

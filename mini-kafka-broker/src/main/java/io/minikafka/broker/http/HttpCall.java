@@ -2,6 +2,7 @@ package io.minikafka.broker.http;
 
 import io.minikafka.broker.connection.ClientName;
 import io.minikafka.broker.request.Client;
+import io.minikafka.broker.security.SaslConfig;
 import io.minikafka.common.rpc.GrowingBuffer;
 import io.minikafka.common.rpc.ReceiveMemory;
 import io.netty.buffer.ByteBuf;
@@ -192,6 +193,11 @@ public final class HttpCall {
     /** Whether another broker passes it on. */
     boolean isFromBroker() {
         return connection.isFromBroker();
+    }
+
+    /** How clients log in at the listener that has received it. */
+    SaslConfig sasl() {
+        return connection.sasl();
     }
 
     /** Represents the client of this request. */

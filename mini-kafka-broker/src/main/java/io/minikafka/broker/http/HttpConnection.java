@@ -9,6 +9,7 @@ import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.connection.ServedConnection;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.ClientLogin;
+import io.minikafka.broker.security.SaslConfig;
 import io.minikafka.common.error.BrokerException;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -88,6 +89,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Serve
     /** Whether another broker sends the requests, which are those of its clients. */
     boolean isFromBroker() {
         return peer.initialAccess().isBroker();
+    }
+
+    SaslConfig sasl() {
+        return peer.listener().logins().sasl();
     }
 
     /** Represents the client of one request. */

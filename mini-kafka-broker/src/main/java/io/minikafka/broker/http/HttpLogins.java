@@ -5,6 +5,7 @@ import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.security.Login;
 import io.minikafka.broker.security.Logins;
+import io.minikafka.broker.security.SaslConfig;
 import io.minikafka.common.config.Secret;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -47,7 +48,7 @@ public final class HttpLogins {
      * @throws HttpRefusal if the call does not say who sends it
      */
     CompletableFuture<Sender> senderOf(HttpCall call) {
-        requirePrivate(call.channel());
+        requirePrivate(call.channel(), call.sasl());
         if (call.isFromBroker()) {
             String user = call.header(FORWARDED_USER).orElseThrow(() -> unauthorized(call, HOW));
             return CompletableFuture.completedFuture(
@@ -58,7 +59,7 @@ public final class HttpLogins {
             return authorized(call, authorization.get()).thenApply(login -> sender(login, false));
         }
         Login login = cookie(call)
-                .flatMap(value -> logins.withCookie(value, host(call)))
+                .flatMap(value -> logins.withCookie(call.sasl(), value, host(call)))
                 .orElseThrow(() -> isForPage(call)
                         ? new HttpRefusal(HttpResponseStatus.SEE_OTHER, HOW, Map.of(HttpHeaderNames.LOCATION, PAGE))
                         : unauthorized(call, HOW));
@@ -80,12 +81,13 @@ public final class HttpLogins {
         return new Sender(login.access(), hasCookie, () -> logins.isValid(login));
     }
 
-    /** @throws HttpRefusal if others could read what the client sends */
-    void requirePrivate(Channel channel) {
-        if (!Encryption.isPrivate(channel)) {
+    /** @throws HttpRefusal if others could read what the client sends, and the listener does not allow that for SASL either */
+    static void requirePrivate(Channel channel, SaslConfig sasl) {
+        if (!Encryption.isPrivate(channel) && !sasl.allowsReadablePasswords()) {
             throw new HttpRefusal(
                     HttpResponseStatus.FORBIDDEN,
-                    "without TLS, others could read passwords and tokens on their way; use https");
+                    "without TLS, others could read passwords and tokens on their way; use https, or a listener whose"
+                            + " sasl.enabled.mechanisms names PLAIN");
         }
     }
 
@@ -100,7 +102,7 @@ public final class HttpLogins {
         if (pair.length != 2) {
             throw unauthorized(call, HOW);
         }
-        return logins.withPassword(pair[0], pair[1], host(call));
+        return logins.withPassword(call.sasl(), pair[0], pair[1], host(call));
     }
 
     private static String decoded(String base64) {
@@ -156,8 +158,8 @@ public final class HttpLogins {
 
     /** Checks a password. Returns the header that gives the browser its cookie. */
     CompletableFuture<String> newCookie(HttpCall call, String user, Secret password) {
-        requirePrivate(call.channel());
-        return logins.newCookie(user, password.value(), host(call))
+        requirePrivate(call.channel(), call.sasl());
+        return logins.newCookie(call.sasl(), user, password.value(), host(call))
                 .thenApply(value -> cookie(call, value, logins.cookieLifetime().toSeconds()));
     }
 

@@ -26,7 +26,10 @@ final class LoginRoute implements RouteHandler {
 
     /** {@code GET /login}: nobody shall type a password that others can read on its way. */
     void page(HttpCall call) {
-        logins(call).requirePrivate(call.channel());
+        if (logins.isEmpty()) {
+            throw HttpRefusal.notFound(call.path());
+        }
+        HttpLogins.requirePrivate(call.channel(), call.sasl());
         console.serve(call, "login.html");
     }
 

@@ -1,7 +1,6 @@
 package io.minikafka.broker.security;
 
 import io.minikafka.common.acl.Acl;
-import io.minikafka.common.config.Secret;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.sasl.ScramMechanism;
@@ -76,10 +75,13 @@ public final class Logins {
     }
 
     /**
-     * Checks a password, or a token of the user in its place. Fails with {@link ErrorCode#SASL_AUTHENTICATION_FAILED}, or with a
-     * retriable error if too many log in at once.
+     * Checks a password, or a token of the user in its place. A user of the listener hides a stored one with the same name. Fails
+     * with {@link ErrorCode#SASL_AUTHENTICATION_FAILED}, or with a retriable error if too many log in at once.
      */
-    public CompletableFuture<Login> withPassword(String user, String password, String host) {
+    public CompletableFuture<Login> withPassword(SaslConfig sasl, String user, String password, String host) {
+        if (sasl.passwordOf(user).isPresent()) {
+            return checkAtListener(sasl, user, password, host).thenApply(name -> loginAtListener(name, host, PASSWORD));
+        }
         Optional<TokenImage> token =
                 tokens.find(image.get(), password).filter(found -> found.user().equals(user));
         return token.isPresent()
@@ -87,16 +89,13 @@ public final class Logins {
                 : check(user, password, host).thenApply(found -> login(found, host, PASSWORD));
     }
 
-    /** The same at a listener that may have users of its own. */
-    CompletableFuture<Login> withPassword(SaslConfig sasl, String user, String password, String host) {
-        Secret own = sasl.plainUsers().get(user);
-        if (own == null) {
-            return withPassword(user, password, host);
-        }
-        return attempts.run(new LoginAttempts.Attempt(user, host, PASSWORD), () -> {
-            passwords.check(own, password);
-            return loginAtListener(user, host, PASSWORD);
-        });
+    private CompletableFuture<String> checkAtListener(SaslConfig sasl, String user, String password, String host) {
+        return passwords.isKnown(sasl, user, password, host)
+                ? CompletableFuture.completedFuture(user)
+                : attempts.run(new LoginAttempts.Attempt(user, host, PASSWORD), () -> {
+                    passwords.check(sasl, user, password, host);
+                    return user;
+                });
     }
 
     private CompletableFuture<UserImage> check(String name, String password, String host) {
@@ -125,9 +124,12 @@ public final class Logins {
      * Checks a password. Returns the value of a cookie with which a browser can log in for {@link #cookieLifetime}. Accepts no
      * tokens, because the cookie would outlive them.
      */
-    public CompletableFuture<String> newCookie(String user, String password, String host) {
-        return check(user, password, host)
-                .thenApply(found -> LoginCookie.of(found, clock.millis()).signed(image.get()));
+    public CompletableFuture<String> newCookie(SaslConfig sasl, String user, String password, String host) {
+        CompletableFuture<LoginCookie> cookie = sasl.passwordOf(user).isPresent()
+                ? checkAtListener(sasl, user, password, host)
+                        .thenApply(name -> LoginCookie.ofListener(name, clock.millis()))
+                : check(user, password, host).thenApply(found -> LoginCookie.of(found, clock.millis()));
+        return cookie.thenApply(made -> made.signed(image.get(), sasl));
     }
 
     /** The name of that cookie. */
@@ -140,8 +142,8 @@ public final class Logins {
     }
 
     /** Empty if the cookie does not count, or not any more. */
-    public Optional<Login> withCookie(String value, String host) {
-        return LoginCookie.read(image.get(), value)
+    public Optional<Login> withCookie(SaslConfig sasl, String value, String host) {
+        return LoginCookie.read(image.get(), sasl, value)
                 .filter(cookie -> cookie.isValid(image.get()) && cookie.expiresMs() > clock.millis())
                 .map(cookie -> new Login(access(cookie.user(), host, COOKIE), cookie.expiresMs(), cookie::isValid));
     }

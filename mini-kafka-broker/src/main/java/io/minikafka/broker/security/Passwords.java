@@ -10,6 +10,7 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -26,7 +27,8 @@ final class Passwords {
     private final byte[] processKey = new byte[32]; // never leaves the memory, so a quick hash with it is safe
     private final Map<Sender, Right> right = new ConcurrentHashMap<>();
 
-    private record Sender(String user, String host) {}
+    /** @param listener the name of the one whose user it is; empty for a stored user */
+    private record Sender(Optional<String> listener, String user, String host) {}
 
     @SuppressWarnings("ArrayRecordComponent") // never compared as a whole
     private record Right(byte[] hash, Map<ScramMechanism, ScramCredential> credentials, long untilNanos) {}
@@ -47,10 +49,19 @@ final class Passwords {
      * another address, a guess has to wait like all others.
      */
     boolean isKnown(UserImage user, String password, String host) {
-        Right last = right.get(new Sender(user.name(), host));
+        return isKnown(new Sender(Optional.empty(), user.name(), host), user.credentials(), password);
+    }
+
+    /** The same for a user of a listener, whose password never changes. */
+    boolean isKnown(SaslConfig sasl, String user, String password, String host) {
+        return isKnown(new Sender(Optional.of(sasl.listener()), user, host), Map.of(), password);
+    }
+
+    private boolean isKnown(Sender sender, Map<ScramMechanism, ScramCredential> credentials, String password) {
+        Right last = right.get(sender);
         return last != null
                 && last.untilNanos - nanoClock.getAsLong() > 0
-                && last.credentials.equals(user.credentials())
+                && last.credentials.equals(credentials)
                 && MessageDigest.isEqual(last.hash, quickHash(password));
     }
 
@@ -68,17 +79,23 @@ final class Passwords {
                 || !MessageDigest.isEqual(storedKey, Base64.getDecoder().decode(credential.storedKey()))) {
             throw wrong();
         }
-        long now = nanoClock.getAsLong();
-        right.values().removeIf(old -> old.untilNanos - now <= 0);
-        right.put(new Sender(name, host), new Right(quickHash(password), user.credentials(), now + REMEMBERED_NANOS));
+        remember(new Sender(Optional.empty(), name, host), user.credentials(), password);
         return user;
     }
 
-    /** Compares with a password of the settings. The time does not tell how much of it is right. */
-    void check(Secret expected, String password) {
+    /** Compares with the password of a user of the listener. The time does not tell how much of it is right. */
+    void check(SaslConfig sasl, String user, String password, String host) {
+        Secret expected = sasl.passwordOf(user).orElseThrow(Passwords::wrong);
         if (!MessageDigest.isEqual(quickHash(expected.value()), quickHash(password))) {
             throw wrong();
         }
+        remember(new Sender(Optional.of(sasl.listener()), user, host), Map.of(), password);
+    }
+
+    private void remember(Sender sender, Map<ScramMechanism, ScramCredential> credentials, String password) {
+        long now = nanoClock.getAsLong();
+        right.values().removeIf(old -> old.untilNanos - now <= 0);
+        right.put(sender, new Right(quickHash(password), credentials, now + REMEMBERED_NANOS));
     }
 
     /**

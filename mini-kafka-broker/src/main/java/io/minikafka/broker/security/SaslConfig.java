@@ -4,16 +4,19 @@ import io.minikafka.common.config.Secret;
 import io.minikafka.common.sasl.ScramMechanism;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * How the clients of one listener log in.
  *
+ * @param listener its name
  * @param mechanisms those that the operator has enabled; none for all that are safe on the connection
- * @param plainUsers the passwords of further users, who can log in with PLAIN at this listener only
+ * @param plainUsers the passwords of further users, who can log in with PLAIN and over HTTP, at this listener only
  * @param scramUsers the keys of those among them who can log in with SCRAM, too
  * @param maxReauthMs for each mechanism, how long a login is valid in Kafka's protocol; 0 or no entry for no limit
  */
 public record SaslConfig(
+        String listener,
         List<String> mechanisms,
         Map<String, Secret> plainUsers,
         Map<String, Map<ScramMechanism, ScramCredential>> scramUsers,
@@ -21,5 +24,19 @@ public record SaslConfig(
     public static final String PLAIN = "PLAIN";
     public static final String OAUTHBEARER = "OAUTHBEARER";
 
-    public static final SaslConfig DEFAULT = new SaslConfig(List.of(), Map.of(), Map.of(), Map.of());
+    public static final SaslConfig DEFAULT = new SaslConfig("", List.of(), Map.of(), Map.of(), Map.of());
+
+    /** The password of a user of this listener. Empty also if none of the enabled mechanisms lets that user log in. */
+    Optional<Secret> passwordOf(String user) {
+        boolean hasMechanism = mechanisms.isEmpty()
+                || mechanisms.contains(PLAIN)
+                || scramUsers.getOrDefault(user, Map.of()).keySet().stream()
+                        .anyMatch(scram -> mechanisms.contains(scram.wireName));
+        return hasMechanism ? Optional.ofNullable(plainUsers.get(user)) : Optional.empty();
+    }
+
+    /** Whether the operator has accepted that clients send passwords without TLS, by enabling PLAIN by name. */
+    public boolean allowsReadablePasswords() {
+        return mechanisms.contains(PLAIN);
+    }
 }

@@ -2,6 +2,7 @@ package io.minikafka.broker.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.common.config.Secret;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.sasl.ScramClient;
@@ -82,32 +83,35 @@ final class LoginsTest {
 
     @Test
     void aRightPasswordIsCheckedOnTheWorkerAndRememberedForFiveMinutes() {
-        CompletableFuture<Login> first = logins.withPassword("ann", "annsPassword", HOST);
+        CompletableFuture<Login> first = logins.withPassword(SaslConfig.DEFAULT, "ann", "annsPassword", HOST);
         assertThat(first).isNotDone();
         pass(0);
         assertThat(outcome(first)).isEqualTo("User:ann");
 
-        assertThat(outcome(logins.withPassword("ann", "annsPassword", HOST))).isEqualTo("User:ann");
+        assertThat(outcome(logins.withPassword(SaslConfig.DEFAULT, "ann", "annsPassword", HOST)))
+                .isEqualTo("User:ann");
         pass(TimeUnit.MINUTES.toMillis(5));
-        assertThat(logins.withPassword("ann", "annsPassword", HOST)).isNotDone();
+        assertThat(logins.withPassword(SaslConfig.DEFAULT, "ann", "annsPassword", HOST))
+                .isNotDone();
     }
 
     /** Or an address that is slowed down could guess as often as it likes, and see at once which guess is right. */
     @Test
     void aPasswordIsRememberedOnlyForTheAddressThatHadIt() {
-        logins.withPassword("ann", "annsPassword", HOST);
+        logins.withPassword(SaslConfig.DEFAULT, "ann", "annsPassword", HOST);
         pass(0);
 
-        assertThat(logins.withPassword("ann", "annsPassword", "192.0.2.2")).isNotDone();
+        assertThat(logins.withPassword(SaslConfig.DEFAULT, "ann", "annsPassword", "192.0.2.2"))
+                .isNotDone();
     }
 
     @Test
     void aNewPasswordEndsTheOldOneAtOnce() {
-        logins.withPassword("ann", "annsPassword", HOST);
+        logins.withPassword(SaslConfig.DEFAULT, "ann", "annsPassword", HOST);
         pass(0);
         image = image(user("ann", "another"));
 
-        CompletableFuture<Login> old = logins.withPassword("ann", "annsPassword", HOST);
+        CompletableFuture<Login> old = logins.withPassword(SaslConfig.DEFAULT, "ann", "annsPassword", HOST);
 
         pass(100);
         assertThat(outcome(old)).isEqualTo(ErrorCode.SASL_AUTHENTICATION_FAILED);
@@ -116,7 +120,7 @@ final class LoginsTest {
     @ParameterizedTest
     @ValueSource(strings = {"ann", "nobody", ""})
     void aWrongPasswordIsAnsweredLateAndLikeAnUnknownUser(String user) {
-        CompletableFuture<Login> login = logins.withPassword(user, "wrong", HOST);
+        CompletableFuture<Login> login = logins.withPassword(SaslConfig.DEFAULT, user, "wrong", HOST);
 
         pass(99);
         assertThat(login).isNotDone();
@@ -130,8 +134,9 @@ final class LoginsTest {
     @Test
     void aTokenWorksForItsUserUntilItExpires() {
         assertThat(outcome(logins.withToken("annsToken", HOST))).isEqualTo("User:ann");
-        assertThat(outcome(logins.withPassword("ann", "annsToken", HOST))).isEqualTo("User:ann");
-        CompletableFuture<Login> forAnother = logins.withPassword("ben", "annsToken", HOST);
+        assertThat(outcome(logins.withPassword(SaslConfig.DEFAULT, "ann", "annsToken", HOST)))
+                .isEqualTo("User:ann");
+        CompletableFuture<Login> forAnother = logins.withPassword(SaslConfig.DEFAULT, "ben", "annsToken", HOST);
         pass(5_000);
         CompletableFuture<Login> expired = logins.withToken("annsToken", HOST);
         pass(100);
@@ -144,16 +149,19 @@ final class LoginsTest {
     void aCookieCountsForTwelveHoursAtEveryBrokerWithTheKey() {
         String cookie = cookie("ann", "annsPassword");
 
-        assertThat(logins.withCookie(cookie, HOST).orElseThrow().access().principal())
+        assertThat(logins.withCookie(SaslConfig.DEFAULT, cookie, HOST)
+                        .orElseThrow()
+                        .access()
+                        .principal())
                 .isEqualTo("User:ann");
         pass(TimeUnit.HOURS.toMillis(12) - 1);
-        assertThat(logins.withCookie(cookie, HOST)).isPresent();
+        assertThat(logins.withCookie(SaslConfig.DEFAULT, cookie, HOST)).isPresent();
         pass(1);
-        assertThat(logins.withCookie(cookie, HOST)).isEmpty();
+        assertThat(logins.withCookie(SaslConfig.DEFAULT, cookie, HOST)).isEmpty();
     }
 
     private String cookie(String user, String password) {
-        CompletableFuture<String> cookie = logins.newCookie(user, password, HOST);
+        CompletableFuture<String> cookie = logins.newCookie(SaslConfig.DEFAULT, user, password, HOST);
         pass(0);
         return cookie.join();
     }
@@ -161,14 +169,14 @@ final class LoginsTest {
     @Test
     void aCookieEndsWithThePasswordAndTheUser() {
         String cookie = cookie("ann", "annsPassword");
-        Login login = logins.withCookie(cookie, HOST).orElseThrow();
+        Login login = logins.withCookie(SaslConfig.DEFAULT, cookie, HOST).orElseThrow();
         assertThat(logins.isValid(login)).isTrue();
 
         image = image(new UserImage("ann", false, 2, ANN.credentials()));
-        assertThat(logins.withCookie(cookie, HOST)).isEmpty();
+        assertThat(logins.withCookie(SaslConfig.DEFAULT, cookie, HOST)).isEmpty();
         assertThat(logins.isValid(login)).isFalse();
         image = image();
-        assertThat(logins.withCookie(cookie, HOST)).isEmpty();
+        assertThat(logins.withCookie(SaslConfig.DEFAULT, cookie, HOST)).isEmpty();
     }
 
     @Test
@@ -177,9 +185,64 @@ final class LoginsTest {
 
         for (int i = 0; i < cookie.length(); i++) {
             String changed = cookie.substring(0, i) + (cookie.charAt(i) == 'A' ? 'B' : 'A') + cookie.substring(i + 1);
-            assertThat(logins.withCookie(changed, HOST)).as(changed).isEmpty();
-            assertThat(logins.withCookie(cookie.substring(0, i), HOST)).isEmpty();
+            assertThat(logins.withCookie(SaslConfig.DEFAULT, changed, HOST))
+                    .as(changed)
+                    .isEmpty();
+            assertThat(logins.withCookie(SaslConfig.DEFAULT, cookie.substring(0, i), HOST))
+                    .isEmpty();
         }
+    }
+
+    private static SaslConfig listener(String name, String annsPassword, String... mechanisms) {
+        return new SaslConfig(name, List.of(mechanisms), Map.of("ann", new Secret(annsPassword)), Map.of(), Map.of());
+    }
+
+    private Object annsLogin(SaslConfig sasl, String password) {
+        CompletableFuture<Login> login = logins.withPassword(sasl, "ann", password, HOST);
+        pass(10_000);
+        pass(100);
+        return outcome(login);
+    }
+
+    @Test
+    void aUserOfAListenerHidesTheStoredOneIfAnEnabledMechanismAdmitsThem() {
+        assertThat(annsLogin(listener("A", "own"), "own")).isEqualTo("User:ann");
+        assertThat(annsLogin(listener("A", "own"), "annsPassword")).isEqualTo(ErrorCode.SASL_AUTHENTICATION_FAILED);
+        assertThat(annsLogin(listener("B", "other"), "own")).isEqualTo(ErrorCode.SASL_AUTHENTICATION_FAILED);
+
+        SaslConfig withoutPlain = listener("C", "own", "SCRAM-SHA-256");
+        assertThat(annsLogin(withoutPlain, "own")).isEqualTo(ErrorCode.SASL_AUTHENTICATION_FAILED);
+        assertThat(annsLogin(withoutPlain, "annsPassword")).isEqualTo("User:ann");
+    }
+
+    @Test
+    void guessesOfAListenersPasswordSlowDownAllButARememberedLogin() {
+        SaslConfig sasl = listener("A", "own");
+        annsLogin(sasl, "own");
+        for (int i = 0; i < 20; i++) {
+            logins.withPassword(sasl, "ann", "guess" + i, HOST);
+            logins.newCookie(sasl, "ann", "guess" + i, "192.0.2.2");
+        }
+        CompletableFuture<Login> ofGuesser = logins.withPassword(sasl, "ann", "own", "192.0.2.2");
+        pass(0);
+
+        assertThat(ofGuesser).isNotCompleted();
+        assertThat(outcome(logins.withPassword(sasl, "ann", "own", HOST))).isEqualTo("User:ann");
+    }
+
+    @Test
+    void theCookieOfAListenersUserIsValidOnlyThereAndWithThatPassword() {
+        CompletableFuture<String> made = logins.newCookie(listener("A", "own"), "ann", "own", HOST);
+        pass(0);
+        String cookie = made.join();
+
+        assertThat(logins.withCookie(listener("A", "own"), cookie, HOST).filter(logins::isValid))
+                .isPresent();
+        assertThat(logins.withCookie(listener("B", "own"), cookie, HOST)).isEmpty();
+        assertThat(logins.withCookie(listener("A", "new"), cookie, HOST)).isEmpty();
+        assertThat(logins.withCookie(SaslConfig.DEFAULT, cookie, HOST)).isEmpty();
+        assertThat(logins.withCookie(SaslConfig.DEFAULT, cookie.replace(".-1.", ".1."), HOST))
+                .isEmpty();
     }
 
     @Test
@@ -188,9 +251,10 @@ final class LoginsTest {
             logins.withToken("wrong", HOST);
         }
 
-        assertThat(outcome(logins.withPassword("ann", "annsPassword", HOST)))
+        assertThat(outcome(logins.withPassword(SaslConfig.DEFAULT, "ann", "annsPassword", HOST)))
                 .isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
-        CompletableFuture<Login> elsewhere = logins.withPassword("ann", "annsPassword", "192.0.2.2");
+        CompletableFuture<Login> elsewhere =
+                logins.withPassword(SaslConfig.DEFAULT, "ann", "annsPassword", "192.0.2.2");
         pass(0);
         assertThat(outcome(elsewhere)).isEqualTo("User:ann");
     }
@@ -211,15 +275,16 @@ final class LoginsTest {
     @Test
     void wrongPasswordsSlowDownTheirAddressButNotTheUser() {
         for (int i = 0; i < SlowedAddresses.FREE; i++) {
-            logins.withPassword("ann", "guess" + i, HOST);
+            logins.withPassword(SaslConfig.DEFAULT, "ann", "guess" + i, HOST);
         }
         pass(0);
 
         List<CompletableFuture<Login>> guesses = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
-            guesses.add(logins.withPassword("ann", "annsPassword", HOST));
+            guesses.add(logins.withPassword(SaslConfig.DEFAULT, "ann", "annsPassword", HOST));
         }
-        CompletableFuture<Login> elsewhere = logins.withPassword("ann", "annsPassword", "192.0.2.2");
+        CompletableFuture<Login> elsewhere =
+                logins.withPassword(SaslConfig.DEFAULT, "ann", "annsPassword", "192.0.2.2");
         pass(0);
 
         assertThat(outcome(elsewhere)).isEqualTo("User:ann");
@@ -243,7 +308,7 @@ final class LoginsTest {
         }
         pass(6_000);
 
-        CompletableFuture<Login> login = logins.withPassword("ann", "annsPassword", HOST);
+        CompletableFuture<Login> login = logins.withPassword(SaslConfig.DEFAULT, "ann", "annsPassword", HOST);
         pass(0);
 
         assertThat(outcome(login)).isEqualTo("User:ann");

@@ -116,7 +116,7 @@ final class RefusedLogins {
                 bytes("n,,\1auth=Bearer " + expired + "\1\1"),
                 bytes("n,a=ann,\1host=b\1auth=Bearer " + expired + "\1\1"),
                 bytes(expired),
-                bytes(new LoginCookie("ann", 1, NOW_MS - 1).signed(image)),
+                bytes(new LoginCookie("ann", 1, NOW_MS - 1).signed(image, SaslConfig.DEFAULT)),
                 bytes("mk_annsTok"));
     }
 
@@ -159,7 +159,7 @@ final class RefusedLogins {
                 token,
                 logins.withToken(text, newAddress())
                         .thenApply(login -> new SaslLogin.Answer(token, Optional.of(login))));
-        assertThat(logins.withCookie(text, newAddress())).isEmpty();
+        assertThat(logins.withCookie(SaslConfig.DEFAULT, text, newAddress())).isEmpty();
     }
 
     /** So that none is slowed down. */

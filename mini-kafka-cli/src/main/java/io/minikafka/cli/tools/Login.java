@@ -50,6 +50,13 @@ public final class Login implements Callable<Integer> {
     private String user;
 
     @Option(
+            names = "--mechanism",
+            paramLabel = "NAME",
+            description = "SCRAM-SHA-256 (the default), SCRAM-SHA-512, or PLAIN, which the users of a listener's JAAS"
+                    + " line or file need.")
+    private String mechanism;
+
+    @Option(
             names = "--data-dir",
             paramLabel = "FOLDER",
             description = "The data folder of the broker, if it runs on this machine. The password that it has made for"
@@ -84,6 +91,9 @@ public final class Login implements Callable<Integer> {
         }
         Optional<String> firstPassword = firstPassword();
         Map<String, String> settings = new HashMap<>(Map.of("user", user));
+        if (mechanism != null) {
+            settings.put("sasl.mechanism", mechanism);
+        }
         Optional<ServerCertificate> unknown = refusal.get() == ErrorCode.ILLEGAL_SASL_STATE
                 ? Optional.empty()
                 : Optional.of(ServerCertificate.of(broker)).filter(certificate -> !certificate.isKnown());
@@ -152,7 +162,9 @@ public final class Login implements Callable<Integer> {
             admin.rpc("apiVersions", "{}").join();
         } catch (CompletionException e) {
             CliException refusal = Failures.of(e);
-            throw new CliException(refusal.exitCode(), refusal.getMessage(), "nothing was saved", refusal);
+            String advice =
+                    mechanism == null ? "; a user of a listener's JAAS line or file needs --mechanism PLAIN" : "";
+            throw new CliException(refusal.exitCode(), refusal.getMessage(), "nothing was saved" + advice, refusal);
         }
     }
 }

@@ -121,11 +121,14 @@ final class ClientLogin {
     }
 
     private CompletableFuture<Authenticate.Result> sendSecret(Connection connection) {
-        if (config.tls.isEmpty() && !connection.remoteAddress().getAddress().isLoopbackAddress()) {
-            return CompletableFuture.failedFuture(new BrokerException(
-                    ErrorCode.SASL_AUTHENTICATION_FAILED,
-                    "others could read the password or token on its way; set security.protocol=SASL_SSL, or a"
-                            + " sasl.mechanism that begins with SCRAM"));
+        if (config.tls.isEmpty()
+                && !credentials.allowsReadablePassword
+                && !connection.remoteAddress().getAddress().isLoopbackAddress()) {
+            return CompletableFuture.failedFuture(
+                    new BrokerException(
+                            ErrorCode.SASL_AUTHENTICATION_FAILED,
+                            "others could read the password or token on its way; set security.protocol=SASL_SSL, or a"
+                                    + " sasl.mechanism that begins with SCRAM. PLAIN with security.protocol=SASL_PLAINTEXT accepts the risk"));
         }
         return CompletableFuture.supplyAsync(credentials.secret) // an identity provider may take long
                 .whenCompleteAsync((secret, failure) -> {}, loop)

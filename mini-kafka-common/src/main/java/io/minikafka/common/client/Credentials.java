@@ -63,7 +63,11 @@ public final class Credentials {
 
     public final String mechanism;
 
-    private Credentials(String user, Supplier<Secret> secret, String mechanism) {
+    /** Whether the password may be sent if there is no TLS. That takes both PLAIN and SASL_PLAINTEXT in the settings. */
+    final boolean allowsReadablePassword;
+
+    private Credentials(String user, Supplier<Secret> secret, String mechanism, Settings settings) {
+        this.allowsReadablePassword = mechanism.equals(PLAIN) && ClientTls.needsLogin(settings);
         this.user = user;
         this.secret = secret;
         this.mechanism = mechanism;
@@ -78,7 +82,7 @@ public final class Credentials {
     static Optional<Credentials> of(Settings settings) {
         String mechanism = settings.get(MECHANISM);
         if (mechanism.equals(OAUTHBEARER)) {
-            return Optional.of(new Credentials("", TokenSource.of(settings), mechanism));
+            return Optional.of(new Credentials("", TokenSource.of(settings), mechanism, settings));
         }
         return withPassword(settings, mechanism);
     }
@@ -90,12 +94,12 @@ public final class Credentials {
 
     private static Optional<Credentials> withPassword(Settings settings, String mechanism) {
         if (!settings.get(USER).isEmpty()) {
-            return Optional.of(new Credentials(settings.get(USER), () -> settings.get(PASSWORD), mechanism));
+            return Optional.of(new Credentials(settings.get(USER), () -> settings.get(PASSWORD), mechanism, settings));
         }
         Map<String, String> options = jaasOptions(settings.get(JAAS).value());
         if (options.containsKey("username") && options.containsKey("password")) {
             Secret password = new Secret(options.get("password"));
-            return Optional.of(new Credentials(options.get("username"), () -> password, mechanism));
+            return Optional.of(new Credentials(options.get("username"), () -> password, mechanism, settings));
         }
         if (ClientTls.needsLogin(settings) || !options.isEmpty()) {
             throw new ConfigException("there is no user to log in as; set " + USER.name() + " and " + PASSWORD.name()

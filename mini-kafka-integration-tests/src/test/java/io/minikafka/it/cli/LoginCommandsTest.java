@@ -148,6 +148,27 @@ password=${file:data/broker-1/admin-password}
         }
     }
 
+    @Test
+    void aUserOfAJaasLineLogsInWithPlain() throws Exception {
+        Path elsewhere = Files.createDirectory(folder.resolve("elsewhere"));
+        try (Broker withLine = TestBroker.start(
+                folder.resolve("jaas"),
+                "listeners=SASL_PLAINTEXT://127.0.0.1:0",
+                "inter.broker.listener.name=SASL_PLAINTEXT",
+                "listener.name.sasl_plaintext.plain.sasl.jaas.config="
+                        + "org.apache.kafka.common.security.plain.PlainLoginModule required user_ann=\"secret\";")) {
+            String address = TestBroker.addressOf(withLine);
+
+            Ended refused = run(elsewhere, "secret\n", "login", "--user", "ann", "-b", address);
+            Ended saved = run(elsewhere, "secret\n", "login", "--user", "ann", "--mechanism", "PLAIN", "-b", address);
+            Ended used = run(elsewhere, "", "schemas", "list", "-b", address);
+
+            assertThat(refused.output).contains("--mechanism PLAIN");
+            assertThat(saved.status).as(saved.output).isZero();
+            assertThat(used.status).as(used.output).isZero();
+        }
+    }
+
     private Ended run(Path where, String input, String... args) throws IOException, InterruptedException {
         String classPath = Pattern.compile(File.pathSeparator)
                 .splitAsStream(System.getProperty("java.class.path"))

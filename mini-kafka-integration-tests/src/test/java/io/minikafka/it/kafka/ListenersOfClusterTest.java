@@ -1,5 +1,10 @@
 package io.minikafka.it.kafka;
 
+import static io.minikafka.it.kafka.ListenerUsersOverHttpTest.RECORDS;
+import static io.minikafka.it.kafka.ListenerUsersOverHttpTest.RECORDS_TYPE;
+import static io.minikafka.it.kafka.ListenerUsersOverHttpTest.SCHEMA;
+import static io.minikafka.it.kafka.ListenerUsersOverHttpTest.basic;
+import static io.minikafka.it.kafka.ListenerUsersOverHttpTest.post;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -197,6 +202,7 @@ final class ListenersOfClusterTest {
         writeAndRead(ListenerClients.at(outside(1)).withPlain("SASL_PLAINTEXT", "ann", "secret"));
 
         assertThat(streamedFromTheOtherBroker()).isEqualTo("a");
+        annUsesHttpAtBothBrokers();
     }
 
     @Test
@@ -214,11 +220,27 @@ final class ListenersOfClusterTest {
         writeAndRead(ListenerClients.at(outside(1)).withPlain("SASL_PLAINTEXT", "ann", "secret"));
 
         assertThat(streamedFromTheOtherBroker()).isEqualTo("a");
+        annUsesHttpAtBothBrokers();
         try (RawHttp anonymous = new RawHttp(at(inside(1)))) {
             assertThat(anonymous
                             .rpc("listOffsets", "{partitions:[{topic:'t',partition:0,timestamp:'latest'}]}")
                             .toString())
                     .contains("TOPIC_AUTHORIZATION_FAILED");
+        }
+    }
+
+    /** One of the brokers has to forward each request. */
+    private void annUsesHttpAtBothBrokers() throws IOException {
+        String ann = basic("ann", "secret");
+        for (int port : List.of(outside(1), outside(2))) {
+            await().atMost(Duration.ofSeconds(60))
+                    .untilAsserted(
+                            () -> assertThat(post(port, "/subjects/t-value/versions", ann, "application/json", SCHEMA)
+                                            .body())
+                                    .contains("\"version\":1"));
+            assertThat(post(port, "/topics/t/partitions/0", ann, RECORDS_TYPE, RECORDS)
+                            .status())
+                    .isEqualTo(200);
         }
     }
 
