@@ -119,6 +119,13 @@
             </modules>
         </profile>
         <profile>
+            <!-- Builds the same module, but runs Apache Kafka's own tests against our broker. CI runs the quick ones. -->
+            <id>kafka-tests</id>
+            <modules>
+                <module>mini-kafka-compatibility</module>
+            </modules>
+        </profile>
+        <profile>
             <!-- A small application on two generations of Spring Boot, which brings many libraries: built and run by CI. -->
             <id>samples</id>
             <properties>

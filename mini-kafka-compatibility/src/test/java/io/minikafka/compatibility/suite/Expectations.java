@@ -1,0 +1,64 @@
+package io.minikafka.compatibility.suite;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The tests of Kafka that do not pass here, as {@code expected.txt} lists them. */
+record Expectations(List<Entry> entries) {
+    static final String FILE = "expected.txt";
+
+    enum Kind {
+        FAILS,
+        NOT_APPLICABLE
+    }
+
+    record Entry(TestId tests, Kind kind, String reason) {}
+
+    static Expectations load() {
+        return parse(lines(FILE));
+    }
+
+    /** The lines of a resource of this package, without comments and blank lines. */
+    static List<String> lines(String resource) {
+        try (InputStream in = Expectations.class.getResourceAsStream(resource)) {
+            return new String(in.readAllBytes(), UTF_8)
+                    .lines()
+                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static Expectations parse(List<String> lines) {
+        List<Entry> entries = new ArrayList<>();
+        Kind kind = null;
+        String reason = "";
+        for (String line : lines) {
+            if (line.matches("(fails|not applicable): \\S.*")) {
+                kind = line.startsWith("fails") ? Kind.FAILS : Kind.NOT_APPLICABLE;
+                reason = line.substring(line.indexOf(':') + 2);
+            } else if (kind != null && line.startsWith(" ")) {
+                TestId tests = TestId.parse(line.strip());
+                if (entries.stream().map(Entry::tests).anyMatch(t -> t.includes(tests) || tests.includes(t))) {
+                    throw new IllegalArgumentException(FILE + " lists " + tests + " twice");
+                }
+                entries.add(new Entry(tests, kind, reason));
+            } else {
+                throw new IllegalArgumentException(FILE + " has the line \"" + line
+                        + "\"; allowed: \"fails: REASON\" or \"not applicable: REASON\", and indented tests below it");
+            }
+        }
+        return new Expectations(entries);
+    }
+
+    Optional<Entry> of(TestId test) {
+        return entries.stream().filter(entry -> entry.tests.includes(test)).findFirst();
+    }
+}

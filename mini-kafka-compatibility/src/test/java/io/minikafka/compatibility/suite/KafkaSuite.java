@@ -1,0 +1,128 @@
+package io.minikafka.compatibility.suite;
+
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.utils.Utils;
+
+/**
+ * Runs Apache Kafka's own tests against our broker, and fails unless they end as {@code expected.txt} says. The tests mostly wait, so
+ * several processes run them side by side.
+ *
+ * <p>The arguments are the directory for the logs, and the tests: {@code all}, {@code quick}, or classes and methods with commas
+ * between them. The system property {@code processes} sets the number of processes.
+ */
+public final class KafkaSuite {
+    private static final int METHODS_PER_PROCESS = 16;
+    /** Kafka gives most tests a minute, but cannot end one that ignores the interrupt. */
+    private static final int MINUTES_PER_METHOD = 3;
+
+    private KafkaSuite() {}
+
+    public static void main(String[] args) throws IOException, InterruptedException, ExecutionException {
+        Path logs = Files.createDirectories(Path.of(args[0]));
+        Expectations expected = Expectations.load();
+        Map<TestId, Method> all = Catalog.methods();
+        List<TestId> chosen = choose(args[1], all.keySet());
+        Runtime.getRuntime()
+                .addShutdownHook(
+                        new Thread(() -> ProcessHandle.current().children().forEach(ProcessHandle::destroy)));
+
+        List<Callable<List<Outcome>>> jobs = new ArrayList<>();
+        batches(chosen)
+                .forEach((name, batch) -> jobs.add(
+                        () -> run(logs, name, batch.stream().map(all::get).toList())));
+        ExecutorService processes = Executors.newFixedThreadPool(
+                Integer.getInteger("processes", Runtime.getRuntime().availableProcessors()));
+        List<Outcome> outcomes = new ArrayList<>();
+        try {
+            for (Future<List<Outcome>> job : processes.invokeAll(jobs)) {
+                outcomes.addAll(job.get());
+            }
+        } finally {
+            processes.shutdown();
+        }
+
+        Verdict verdict = Verdict.of(expected, all.keySet(), chosen, outcomes);
+        verdict.problems().forEach(System.out::println);
+        System.out.println("Apache Kafka's tests: " + verdict.counts() + ". The logs are in " + logs);
+        System.exit(verdict.problems().isEmpty() ? 0 : 1);
+    }
+
+    private static List<TestId> choose(String choice, Collection<TestId> all) {
+        if (choice.equals("all")) {
+            return List.copyOf(all);
+        }
+        List<String> names = choice.equals("quick") ? Expectations.lines("quick.txt") : List.of(choice.split(",", -1));
+        List<TestId> wanted = names.stream().map(TestId::parse).toList();
+        for (TestId tests : wanted) {
+            if (all.stream().noneMatch(tests::includes)) {
+                throw new IllegalArgumentException(tests + " is no class or method of the suite");
+            }
+        }
+        return all.stream()
+                .filter(method -> wanted.stream().anyMatch(tests -> tests.includes(method)))
+                .toList();
+    }
+
+    /** The methods for each process, by the name of its log. */
+    private static Map<String, List<TestId>> batches(List<TestId> methods) {
+        Map<String, List<TestId>> batches = new LinkedHashMap<>();
+        methods.stream()
+                .collect(Collectors.groupingBy(TestId::type, LinkedHashMap::new, Collectors.toList()))
+                .forEach((type, ofType) -> {
+                    for (int first = 0; first < ofType.size(); first += METHODS_PER_PROCESS) {
+                        batches.put(
+                                type + "-" + (first / METHODS_PER_PROCESS + 1),
+                                ofType.subList(first, Math.min(first + METHODS_PER_PROCESS, ofType.size())));
+                    }
+                });
+        return batches;
+    }
+
+    private static List<Outcome> run(Path logs, String name, List<Method> methods)
+            throws IOException, InterruptedException {
+        Path outcomes = Files.writeString(logs.resolve(name + ".txt"), "");
+        Path temporary = Files.createTempDirectory("kafka-tests-");
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-ea",
+                "-Xmx512m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-Djava.io.tmpdir=" + temporary,
+                "-cp",
+                System.getProperty("java.class.path"),
+                Batch.class.getName(),
+                outcomes.toString(),
+                methods.get(0).getDeclaringClass().getName()));
+        methods.forEach(method -> command.add(method.getName()));
+        Process process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(logs.resolve(name + ".log").toFile())
+                .start();
+        try {
+            boolean hasEnded = process.waitFor((long) MINUTES_PER_METHOD * methods.size(), TimeUnit.MINUTES);
+            if (!hasEnded || process.exitValue() != 0) {
+                throw new IllegalStateException(name + " did not run to its end; see its log in " + logs);
+            }
+        } finally {
+            process.destroyForcibly().waitFor();
+            Utils.delete(temporary.toFile());
+        }
+        return Files.readAllLines(outcomes).stream().map(Outcome::parse).toList();
+    }
+}
