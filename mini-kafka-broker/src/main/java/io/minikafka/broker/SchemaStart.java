@@ -50,6 +50,7 @@ final class SchemaStart implements Supplier<SchemaLookup> {
     private final ClusterStart cluster; // null for a single broker
     private final EventExecutor owner;
     private final EventExecutor formatsThread;
+    private final EventExecutor checksThread;
     private final Object building = new Object();
     private volatile Parts parts; // null until the first use
 
@@ -68,6 +69,7 @@ final class SchemaStart implements Supplier<SchemaLookup> {
         this.cluster = cluster;
         this.owner = context.threads.start("mini-kafka-schemas");
         this.formatsThread = context.threads.start("mini-kafka-formats"); // waits for the owner, so it ends first
+        this.checksThread = context.threads.start("mini-kafka-checks"); // waits for that of the formats
     }
 
     void serve() {
@@ -127,7 +129,7 @@ final class SchemaStart implements Supplier<SchemaLookup> {
     private final class Parts implements SchemaLeader {
         private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-        final FormatsThread formats = new FormatsThread(formatsThread);
+        final FormatsThread formats = new FormatsThread(formatsThread, checksThread);
         final PartitionLeaders leaders = new PartitionLeaders(context.config.brokerId(), metadata);
         final Peers peers = cluster == null ? null : cluster.schemaPeers();
         final SchemaTopic topic;

@@ -119,6 +119,11 @@ final class ThreadsDocTest {
     private static void changeTheRegistry(Broker broker) throws IOException {
         try (RawClient client = new RawClient(broker.address())) {
             client.call("alterSubjects", "{compatibility:'FULL'}").result();
+            for (String letter : List.of("a", "b")) { // long enough for a slow check
+                String text = "{\\\"title\\\":\\\"" + letter.repeat(100_000) + "\\\"}";
+                client.call("registerSchema", "{subject:'s',schemaType:'JSON',schema:'" + text + "'}")
+                        .result();
+            }
         }
     }
 

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  * Parses a schema with all that it refers to, and keeps the results up to a share of the heap. Nobody else keeps a parsed schema longer
  * than it is used. The first call loads the libraries of the formats.
  *
- * <p>Threads: {@code mini-kafka-formats}, and rarely one that needs a {@link KnownSchema} which has left the cache. The monitor of {@code
+ * <p>Threads: {@code mini-kafka-formats}, {@code mini-kafka-checks}, and rarely one that needs a {@link KnownSchema} which has left the cache. The monitor of {@code
  * parsing} lets one of them parse at a time, since that takes several times the heap of the result.
  */
 final class SchemaParser {
@@ -58,6 +58,10 @@ final class SchemaParser {
     ParsedSchema parse(Schema schema, List<SchemaVersion> referenced, ParseMode mode) {
         Source source = new Source(
                 schema, referenced.stream().map(version -> version.schema).toList(), mode);
+        ParsedSchema cached = cache.get(source);
+        if (cached != null) {
+            return cached;
+        }
         synchronized (parsing) {
             ParsedSchema parsed = cache.get(source);
             if (parsed == null) {

@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 
 /**
  * Decides about the schemas that one client sends. Pure: it changes nothing, and returns the records to write or throws a {@link
- * BrokerException}.
+ * BrokerException} or a {@link Verdicts.SlowCheckException}.
  */
 final class SchemaRules {
     private static final int MAX_IMPORTED_ID = 2_000_000_000;
@@ -36,14 +36,17 @@ final class SchemaRules {
     private final SchemaState state;
     private final Access access;
     private final SchemaParser parser;
+    private final Verdicts verdicts;
     private final SchemaHost host;
     private final long maxBytes;
     private final SchemaReads reads;
 
-    SchemaRules(SchemaState state, Access access, SchemaParser parser, SchemaHost host, long maxBytes) {
+    SchemaRules(
+            SchemaState state, Access access, SchemaParser parser, Verdicts verdicts, SchemaHost host, long maxBytes) {
         this.state = state;
         this.access = access;
         this.parser = parser;
+        this.verdicts = verdicts;
         this.host = host;
         this.maxBytes = maxBytes;
         this.reads = new SchemaReads(state, access);
@@ -303,24 +306,8 @@ final class SchemaRules {
         return state.effective(subject).compatibility.orElseThrow();
     }
 
-    /** Those of the latest version that has any. */
     private List<String> reasons(OfferedSchema offered, Compatibility level, List<Version> versions) {
-        List<String> reasons = new ArrayList<>();
-        int first = level.name().endsWith("_TRANSITIVE") ? 0 : Math.max(0, versions.size() - 1);
-        for (int i = versions.size() - 1; level != Compatibility.NONE && i >= first && reasons.isEmpty(); i--) {
-            int number = versions.get(i).number();
-            ParsedSchema old = parse(state.describe(versions.get(i)));
-            if (!level.name().startsWith("FORWARD")) {
-                offered.parsed()
-                        .whyNotReads(old)
-                        .forEach(why -> reasons.add("it cannot read version " + number + ": " + why));
-            }
-            if (!level.name().startsWith("BACKWARD")) {
-                old.whyNotReads(offered.parsed())
-                        .forEach(why -> reasons.add("version " + number + " cannot read it: " + why));
-            }
-        }
-        return reasons;
+        return verdicts.reasons(new CompatibilityCheck(reads, offered, level, versions), parser);
     }
 
     /** The same version, with the text that {@code format=serialized} asks for. */

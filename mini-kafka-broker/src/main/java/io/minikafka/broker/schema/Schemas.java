@@ -19,7 +19,11 @@ import io.minikafka.common.schema.SchemaOption;
 import io.minikafka.common.schema.SchemaVersion;
 import io.minikafka.common.schema.SubjectSettings;
 import io.netty.util.concurrent.EventExecutor;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -30,7 +34,8 @@ import java.util.function.Supplier;
  * <p>Threads: any may call. The futures fail with the errors of the registry, or with those of {@link CoordinatorRuntime}. The
  * shard's thread writes the state, and answers what needs no parser. All other requests, and so all changes, are decided one after the
  * other on the thread of the formats. That thread may read the state, because the state changes only when it hands over a change,
- * and it begins each request with a round trip through the same queue.
+ * and it begins each request with a round trip through the same queue. A slow compatibility check runs on a third thread, which
+ * never reads the state; see {@link Verdicts}.
  */
 public final class Schemas {
     private static final int MAX_TRIES_FOR_AN_ID = 20;
@@ -40,13 +45,37 @@ public final class Schemas {
     private final FormatsThread formats;
     private final long maxBytes;
     private final CoordinatorRuntime<SchemaShard> runtime;
+    /** For each subject, how many of its requests are in the queue of the slow checks. */
+    private final Map<String, Integer> waiting = new ConcurrentHashMap<>();
+
     private volatile Load load; // null before the first; a race only repeats a call that the runtime ignores
     private volatile SchemaStats stats = SchemaStats.NONE; // written by the shard's thread
 
     private record Load(int leaderEpoch, CompletableFuture<Void> done) {}
 
     private interface Rule<T> {
-        Change<T> decide(SchemaState state, SchemaParser parser);
+        Change<T> decide(SchemaState state, SchemaParser parser, Verdicts verdicts);
+    }
+
+    /** @param heldBytes what it keeps in memory while it waits */
+    private record Request<T>(Access access, String subject, long heldBytes, Turn turn, Rule<T> rule) {}
+
+    /** When a request waits for the earlier ones of its subject. */
+    private enum Turn {
+        NONE,
+        /** A refusal waits too, since an earlier request may remove its cause. */
+        UNLESS_REGISTERED,
+        ALWAYS;
+
+        boolean isNeededFor(Supplier<? extends Change<?>> decided) {
+            try {
+                return this == ALWAYS
+                        || (this == UNLESS_REGISTERED
+                                && !decided.get().records().isEmpty());
+            } catch (BrokerException e) {
+                return true;
+            }
+        }
     }
 
     /** @param maxBytes {@code schema.registry.max.bytes} */
@@ -78,10 +107,13 @@ public final class Schemas {
 
     /** Waits some seconds for an id that is not due, since the clients of a registry seldom try again. */
     private CompletableFuture<SchemaVersion> register(Access access, RegisterSchema.Request request, int tries) {
-        return decide(
+        return decide(new Request<>(
                         access,
+                        request.subject,
                         charsOf(request, request.schema),
-                        (state, parser) -> new SchemaRules(state, access, parser, host, maxBytes).register(request))
+                        Turn.UNLESS_REGISTERED,
+                        (state, parser, verdicts) ->
+                                new SchemaRules(state, access, parser, verdicts, host, maxBytes).register(request)))
                 .exceptionallyCompose(failure -> BrokerException.of(failure) instanceof SchemaRules.IdNotDueException
                                 && tries < MAX_TRIES_FOR_AN_ID
                         ? CompletableFuture.runAsync(() -> {}, host::later)
@@ -90,14 +122,14 @@ public final class Schemas {
     }
 
     public CompletableFuture<SchemaVersion> find(Access access, FindSchema.Request request) {
-        return parse(access, charsOf(request, request.schema), rules -> {
+        return parse(access, request.subject, charsOf(request, request.schema), rules -> {
             SchemaVersion found = rules.find(request);
             return request.has(SchemaOption.SERIALIZED) ? rules.serialized(found) : found;
         });
     }
 
     public CompletableFuture<CheckSchema.Result> check(Access access, CheckSchema.Request request) {
-        return parse(access, charsOf(request, request.schema), rules -> rules.check(request));
+        return parse(access, request.subject, charsOf(request, request.schema), rules -> rules.check(request));
     }
 
     public CompletableFuture<GetSchema.Result> get(Access access, GetSchema.Request request) {
@@ -105,6 +137,7 @@ public final class Schemas {
                 .thenCompose(got -> request.has(SchemaOption.SERIALIZED) && got.found.schema.type == SchemaType.PROTOBUF
                         ? parse(
                                 access,
+                                "",
                                 0,
                                 rules -> new GetSchema.Result(
                                         rules.serialized(got.found),
@@ -120,6 +153,7 @@ public final class Schemas {
                 .thenCompose(listed -> request.has(SchemaOption.SERIALIZED)
                         ? parse(
                                 access,
+                                "",
                                 0,
                                 rules -> new ListSchemas.Result(listed.versions.stream()
                                         .map(rules::serialized)
@@ -128,10 +162,7 @@ public final class Schemas {
     }
 
     public CompletableFuture<DeleteSchemas.Result> delete(Access access, DeleteSchemas.Request request) {
-        return decide(
-                access,
-                request.subject.length(),
-                (state, parser) -> new SubjectRules(state, access, maxBytes).delete(request));
+        return change(access, request.subject, rules -> rules.delete(request));
     }
 
     public CompletableFuture<DescribeSubjects.Result> describe(Access access, DescribeSubjects.Request request) {
@@ -139,10 +170,7 @@ public final class Schemas {
     }
 
     public CompletableFuture<SubjectSettings> alter(Access access, AlterSubjects.Request request) {
-        return decide(
-                access,
-                request.subject.length(),
-                (state, parser) -> new SubjectRules(state, access, maxBytes).alter(request));
+        return change(access, request.subject, rules -> rules.alter(request));
     }
 
     private static long charsOf(SchemaRequest<?> request, Schema schema) {
@@ -165,35 +193,95 @@ public final class Schemas {
                 .thenApply(Supplier::get);
     }
 
-    private <T> CompletableFuture<T> parse(Access access, long heldBytes, Function<SchemaRules, T> reading) {
-        return decide(
+    private <T> CompletableFuture<T> parse(
+            Access access, String subject, long heldBytes, Function<SchemaRules, T> reading) {
+        return decide(new Request<>(
                 access,
+                subject,
                 heldBytes,
-                (state, parser) -> Change.none(reading.apply(new SchemaRules(state, access, parser, host, maxBytes))));
+                Turn.NONE,
+                (state, parser, verdicts) ->
+                        Change.none(reading.apply(new SchemaRules(state, access, parser, verdicts, host, maxBytes)))));
     }
 
-    private <T> CompletableFuture<T> decide(Access access, long heldBytes, Rule<T> rule) {
+    private <T> CompletableFuture<T> change(Access access, String subject, Function<SubjectRules, Change<T>> rule) {
+        return decide(new Request<>(
+                access,
+                subject,
+                subject.length(),
+                Turn.ALWAYS,
+                (state, parser, verdicts) -> rule.apply(new SubjectRules(state, access, maxBytes))));
+    }
+
+    private <T> CompletableFuture<T> decide(Request<T> request) {
         if (!isUnused()) {
-            return decideStored(access, heldBytes, rule);
+            return decideStored(request);
         }
-        return formats.call(access, heldBytes, parser -> rule.decide(new SchemaState(), parser))
+        return formats.call(
+                        request.access,
+                        request.heldBytes,
+                        parser -> request.rule.decide(new SchemaState(), parser, new Verdicts()))
                 .thenCompose(change -> change.records().isEmpty()
                         ? CompletableFuture.completedFuture(change.result())
-                        : decideStored(access, heldBytes, rule));
+                        : decideStored(request));
     }
 
-    private <T> CompletableFuture<T> decideStored(Access access, long heldBytes, Rule<T> rule) {
-        return open().thenCompose(loaded -> formats.call(access, heldBytes, parser -> {
-                    SchemaShard shard = runtime.call(() -> runtime.shard("")).join();
-                    return write(shard, outcome(() -> {
-                        Change<T> change = rule.decide(shard.state(), parser);
-                        if (change.needsDeclaredIndexes()) {
-                            host.useDeclaredIndexes();
-                        }
-                        return change;
-                    }));
+    private <T> CompletableFuture<T> decideStored(Request<T> request) {
+        return open().thenCompose(loaded -> formats.call(request.access, request.heldBytes, parser -> {
+                    try {
+                        return decideNow(request, parser, new Verdicts(), waiting.containsKey(request.subject))
+                                .orElseGet(() -> decideLater(request));
+                    } catch (Verdicts.SlowCheckException e) {
+                        return decideLater(request);
+                    }
                 }))
                 .thenCompose(written -> written);
+    }
+
+    /**
+     * Runs on the thread of the formats. Returns nothing if the request has to wait for its turn.
+     *
+     * @param isBehind whether earlier requests for the subject are not decided yet
+     */
+    private <T> Optional<CompletableFuture<T>> decideNow(
+            Request<T> request, SchemaParser parser, Verdicts verdicts, boolean isBehind) {
+        SchemaShard shard = runtime.call(() -> runtime.shard("")).join();
+        Supplier<Change<T>> decided = outcome(() -> request.rule.decide(shard.state(), parser, verdicts));
+        if (isBehind && request.turn.isNeededFor(decided)) {
+            return Optional.empty();
+        }
+        return Optional.of(write(shard, outcome(() -> {
+            if (decided.get().needsDeclaredIndexes()) {
+                host.useDeclaredIndexes();
+            }
+            return decided.get();
+        })));
+    }
+
+    /** Puts the request in the queue of the slow checks. Later changes of its subject follow it there, which keeps their order. */
+    private <T> CompletableFuture<T> decideLater(Request<T> request) {
+        waiting.merge(request.subject, 1, Integer::sum);
+        return formats.callSlow(request.access, request.heldBytes, parser -> decideSlowly(request, parser))
+                .whenComplete((decided, failure) ->
+                        waiting.computeIfPresent(request.subject, (subject, count) -> count == 1 ? null : count - 1))
+                .thenCompose(written -> written);
+    }
+
+    /** Runs on the thread of the checks. It checks again only if the level or a reference has changed meanwhile. */
+    private <T> CompletableFuture<T> decideSlowly(Request<T> request, SchemaParser parser) {
+        Verdicts verdicts = new Verdicts();
+        while (true) {
+            try {
+                return formats.call(request.access, 0, same -> decideNow(request, parser, verdicts, false))
+                        .join()
+                        .orElseThrow();
+            } catch (CompletionException e) {
+                if (!(e.getCause() instanceof Verdicts.SlowCheckException slow)) {
+                    throw e;
+                }
+                verdicts.add(slow.check, parser);
+            }
+        }
     }
 
     private <T> CompletableFuture<T> write(SchemaShard decidedOn, Supplier<Change<T>> change) {

@@ -3,5 +3,6 @@
  * broker finds the schema of a record with {@link io.minikafka.broker.schema.SchemaLookup}.
  *
  * <p>The thread {@code mini-kafka-schemas} owns the state. {@code mini-kafka-formats} parses, compares and decodes.
+ * {@code mini-kafka-checks} runs the comparisons that are slow.
  */
 package io.minikafka.broker.schema;

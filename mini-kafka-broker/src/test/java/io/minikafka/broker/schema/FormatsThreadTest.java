@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 final class FormatsThreadTest {
     private final Queue<Runnable> tasks = new ArrayDeque<>();
-    private final FormatsThread formats = new FormatsThread(tasks::add);
+    private final FormatsThread formats = new FormatsThread(tasks::add, tasks::add);
 
     private CompletableFuture<String> call(String host, long bytes) {
         return formats.call(new Access("User:ann", host, Authorizer.OFF), bytes, parser -> host);
@@ -35,6 +35,18 @@ final class FormatsThreadTest {
 
         assertThat(other).isCompleted();
         assertThat(call("127.0.0.1", 0)).isNotDone();
+    }
+
+    @Test
+    void slowChecksTakeAtMostHalfOfTheBytes() {
+        assertThat(formats.callSlow(Access.BROKER, FormatsThread.MAX_SLOW_BYTES, parser -> ""))
+                .isNotDone();
+        TestRegistry.refused(
+                ErrorCode.THROTTLING_QUOTA_EXCEEDED,
+                () -> TestRegistry.now(formats.callSlow(Access.BROKER, 1, parser -> "")));
+
+        assertThat(call("127.0.0.1", FormatsThread.MAX_BYTES / 2)).isNotDone();
+        assertFull(1);
     }
 
     @Test

@@ -88,6 +88,7 @@ final class SchemaSimulation {
         this.mutant = mutant;
         FormatsThread formats = new FormatsThread(
                 formatsTasks::add,
+                formatsTasks::add,
                 () -> (type, text, references, mode, heap) ->
                         new WordsSchema(type, text, references, this::mayFailOver),
                 Long.MAX_VALUE,

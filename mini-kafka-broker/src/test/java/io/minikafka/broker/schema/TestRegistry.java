@@ -39,6 +39,7 @@ abstract class TestRegistry {
     final MemoryTopic topic = new MemoryTopic();
     final FormatsThread formats = new FormatsThread(
             Runnable::run,
+            Runnable::run,
             () -> (type, text, references, mode, heap) -> parse(type, text, references, heap),
             MAX_PARSED_BYTES,
             MAX_PARSED_BYTES);

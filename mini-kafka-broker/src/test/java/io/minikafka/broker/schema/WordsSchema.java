@@ -15,7 +15,7 @@ import java.util.TreeSet;
  * A format for tests of the registry: a schema is a set of words, and reads what a schema with all of its words wrote. The word
  * {@code !} is invalid, a word that begins with {@code ?} is a violation, and {@code ~} does not count with NORMALIZE.
  */
-final class WordsSchema extends ParsedSchema {
+class WordsSchema extends ParsedSchema {
     private final String text;
     private final SortedSet<String> words;
     private final Runnable onUse;

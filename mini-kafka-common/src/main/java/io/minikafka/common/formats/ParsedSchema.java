@@ -72,12 +72,17 @@ public abstract class ParsedSchema {
      * if it can. Another type is a reason, and so is a comparison that takes too many steps.
      */
     public final List<String> whyNotReads(ParsedSchema writer) {
+        return whyNotReads(writer, new Steps());
+    }
+
+    /** The same with the steps of the caller, who can ask them afterwards whether they were enough. */
+    public final List<String> whyNotReads(ParsedSchema writer, Steps steps) {
         if (writer.type != type) {
             return List.of("the reader's type is " + type + " and the writer's " + writer.type
                     + "; use another subject for another type");
         }
         try {
-            return compare(writer, new Steps()).stream()
+            return compare(writer, steps).stream()
                     .distinct()
                     .limit(MAX_REASONS)
                     .map(FormatException::shorten)
@@ -153,6 +158,6 @@ public abstract class ParsedSchema {
     /** See {@link #fingerprint}. */
     protected abstract byte[] normalForm(boolean normalize);
 
-    /** See {@link #whyNotReads}. The writer has the class of this schema. */
+    /** See {@link #whyNotReads(ParsedSchema)}. The writer has the class of this schema. */
     protected abstract List<String> compare(ParsedSchema writer, Steps steps);
 }

@@ -6,14 +6,28 @@ public final class Steps {
     /** How many objects and arrays of a record may be inside each other. */
     public static final int MAX_DATA_DEPTH = 100;
 
+    private final int max;
     private long taken;
 
-    /** Throws a {@link FormatException} after {@link #MAX} steps. */
+    public Steps() {
+        this(MAX);
+    }
+
+    /** For work that has to end before {@link #MAX} steps. */
+    public Steps(int max) {
+        this.max = max;
+    }
+
+    public boolean isUsedUp() {
+        return taken > max;
+    }
+
+    /** Throws a {@link FormatException} above the limit. */
     public void take() {
         take(1);
     }
 
-    /** Throws a {@link FormatException} after {@link #MAX} steps. */
+    /** Throws a {@link FormatException} above the limit. */
     public void take(int count) {
         taken += count;
         check();
@@ -21,8 +35,8 @@ public final class Steps {
 
     /** Throws again, for a caller whose library may have caught the exception. */
     public void check() {
-        if (taken > MAX) {
-            throw new FormatException.NoJson("this takes more than " + MAX
+        if (isUsedUp()) {
+            throw new FormatException.NoJson("this takes more than " + max
                     + " steps (values, references followed, and characters that patterns read)");
         }
     }
