@@ -21,18 +21,37 @@ final class CountedPattern {
             """, Pattern.COMMENTS | Pattern.DOTALL);
     private static final Pattern IN_CLASS = Pattern.compile("(?<foreign>\\\\Q)|\\[\\^?]?|\\\\c?.|.", Pattern.DOTALL);
 
+    private final String regex;
     private final Pattern pattern;
 
     /** @throws PatternSyntaxException also for Java's quotes and comments, which JSON Schema does not have */
     CountedPattern(String regex) {
         Pattern.compile(regex); // a probe could make an invalid pattern valid
+        this.regex = regex;
         pattern = Pattern.compile(withProbes(regex));
     }
 
     boolean isFoundIn(String text, Steps steps) {
-        return pattern.matcher(new CountedText(text, steps))
-                .useTransparentBounds(true)
-                .find();
+        try {
+            return pattern.matcher(new CountedText(text, steps))
+                    .useTransparentBounds(true)
+                    .find();
+        } catch (StackOverflowError e) { // a group that repeats about a thousand times
+            return BreadthFirstSearch.finds(regex, text, steps);
+        }
+    }
+
+    /** Returns the index after the character class that begins at {@code start} of a valid pattern. */
+    static int endOfClass(String regex, int start) {
+        Matcher token = IN_CLASS.matcher(regex).region(start, regex.length());
+        int classes = 0;
+        while (token.find()) {
+            classes += token.group().startsWith("[") ? 1 : token.group().equals("]") ? -1 : 0;
+            if (classes == 0) {
+                return token.end();
+            }
+        }
+        return regex.length();
     }
 
     private static String withProbes(String regex) {
@@ -70,7 +89,7 @@ final class CountedPattern {
         return !probed.isEmpty() && probed.charAt(probed.length() - 1) == ')';
     }
 
-    private record CountedText(String text, Steps steps) implements CharSequence {
+    record CountedText(String text, Steps steps) implements CharSequence {
         @Override
         public char charAt(int index) {
             steps.take();
