@@ -25,7 +25,8 @@ final class JsonSchema extends ParsedSchema {
     private volatile Compiled
             compiled; // null for a reference, whose users compile its text again; a race only makes an equal one
 
-    private record Compiled(JsonNode tree, Documents documents) {}
+    /** @param isRewritten whether the tree differs from the text */
+    private record Compiled(JsonNode tree, Documents documents, boolean isRewritten) {}
 
     private JsonSchema(String text, Map<String, ParsedSchema> references, HeapUse heap) {
         super(SchemaType.JSON, references);
@@ -49,7 +50,9 @@ final class JsonSchema extends ParsedSchema {
         return compiled;
     }
 
-    private Compiled compile(JsonNode tree) {
+    private Compiled compile(JsonNode read) {
+        boolean isRewritten = Draft3.isDraftOf(read);
+        JsonNode tree = Draft3.rewritten(read);
         Documents documents = new Documents(heap);
         return Validation.counting(new Steps(), () -> {
             documents.weigh(tree);
@@ -57,7 +60,7 @@ final class JsonSchema extends ParsedSchema {
             documents.addReferences(Documents.ROOT, tree, references());
             Schema schema = Validation.registry(documents).getSchema(new SchemaLocation(Documents.ROOT), tree);
             schema.initializeValidators(); // follows each $ref
-            return new Compiled(tree, documents);
+            return new Compiled(tree, documents, isRewritten);
         });
     }
 
@@ -117,7 +120,8 @@ final class JsonSchema extends ParsedSchema {
 
     @Override
     protected byte[] normalForm(boolean normalize) {
-        return JsonText.sorted(compiled().tree).getBytes(StandardCharsets.UTF_8);
+        JsonNode tree = compiled().isRewritten ? JsonText.readSchema(text, JsonText.MAX_SCHEMA_DEPTH) : compiled().tree;
+        return JsonText.sorted(tree).getBytes(StandardCharsets.UTF_8);
     }
 
     @Override

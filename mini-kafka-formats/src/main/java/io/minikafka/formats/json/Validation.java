@@ -58,7 +58,7 @@ final class Validation {
     private record Reader(Documents documents) implements NodeReader {
         @Override
         public JsonNode readTree(String text, InputFormat format) {
-            JsonNode tree = JsonText.readSchema(text, JsonText.MAX_SCHEMA_DEPTH);
+            JsonNode tree = Draft3.rewritten(JsonText.readSchema(text, JsonText.MAX_SCHEMA_DEPTH));
             documents.weigh(tree);
             return tree;
         }
@@ -116,7 +116,7 @@ final class Validation {
         try {
             return work.get();
         } catch (StackOverflowError e) {
-            throw new FormatException("the references of the schema, or the repetitions of a pattern, go too deep");
+            throw new FormatException("the references of the schema, or the groups of a pattern, go too deep");
         } catch (RuntimeException e) {
             Throwable cause = e;
             while (cause.getCause() != null) {
@@ -194,7 +194,7 @@ final class Validation {
                         "https://json-schema.org/draft/$1/schema");
         SpecificationVersion draft = SpecificationVersion.fromDialectId(named)
                 .orElseThrow(() -> new SchemaException("the $schema is " + id
-                        + "; allowed: the drafts 4, 6, 7, 2019-09 and 2020-12 of json-schema.org"));
+                        + "; allowed: the drafts 3, 4, 6, 7, 2019-09 and 2020-12 of json-schema.org"));
         return DIALECTS.computeIfAbsent(draft, CountedKeyword::dialect);
     }
 }

@@ -47,7 +47,7 @@ final class JsonSchemaTest {
             {'pattern':'('}                         | the pattern ( is invalid: Unclosed group
             {'$ref':'#/definitions/gone'}           | /definitions/gone cannot be resolved
             {'$ref':'other.json'}                   | a $ref names other.json, which is no reference of the schema
-            {'$schema':'urn:mine'}                  | the $schema is urn:mine; allowed: the drafts 4, 6, 7
+            {'$schema':'urn:mine'}                  | the $schema is urn:mine; allowed: the drafts 3, 4, 6, 7
             7                                       | at /: integer found
             """)
     void anInvalidSchemaIsRefusedWithItsCause(String text, String cause) {
