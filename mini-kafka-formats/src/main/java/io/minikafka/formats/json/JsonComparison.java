@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Proves that a reader accepts all that a writer does: for each kind of value, each keyword of the reader must follow from the writer.
@@ -35,14 +36,33 @@ final class JsonComparison {
     private final List<Question> assumed = new ArrayList<>();
 
     private final KeywordRules rules = new KeywordRules(this);
+    private final boolean usesDefaults;
+    private JsonComparison exact; // null until it is needed
     private int depth;
 
-    private JsonComparison() {}
+    /** The choices of a writer's oneOf, which exclude each other; none if it has no oneOf. */
+    private record Rivals(Subschema writer, List<Subschema> choices) {}
+
+    private JsonComparison(boolean usesDefaults) {
+        this.usesDefaults = usesDefaults;
+    }
+
+    /** Whether a reader takes the default of a required property that the writer lacks. */
+    boolean usesDefaults() {
+        return usesDefaults;
+    }
+
+    private JsonComparison exact() {
+        if (exact == null) {
+            exact = usesDefaults ? new JsonComparison(false) : this;
+        }
+        return exact;
+    }
 
     static List<String> whyNotReads(Subschema reader, Subschema writer) {
         return same(reader, writer)
                 ? List.of()
-                : new JsonComparison()
+                : new JsonComparison(true)
                         .reads(reader, writer, DataPath.ROOT).stream()
                                 .map(Supplier::get)
                                 .toList();
@@ -189,15 +209,31 @@ final class JsonComparison {
                 && IntStream.range(0, choices.size()).allMatch(i -> same(choices.get(i), written.get(i)))) {
             return YES;
         }
-        if (keyword.equals("oneOf") && !written.isEmpty()) {
-            return exclusiveChoices(choices, written, kind, at);
+        if (keyword.equals("anyOf")) {
+            return oneChoice(choices, writer, null, kind, at);
         }
-        return oneChoice(choices, writer, keyword.equals("oneOf") ? List.of() : null, kind, at);
+        // Also what stands beside the writer's oneOf can tell its choices apart, for example a "required" in an allOf.
+        List<Subschema> exclusive = Intersection.withConjuncts(List.of(writer)).stream()
+                .filter(part -> part.keywords.has(keyword))
+                .findFirst()
+                .map(holder -> holder.parts(keyword))
+                .orElse(List.of());
+        Rivals rivals = new Rivals(writer, exclusive);
+        if (exclusive.isEmpty()) {
+            return oneChoice(choices, writer, rivals, kind, at);
+        }
+        List<Supplier<String>> reasons = exclusiveChoices(choices, rivals, kind, at);
+        return !reasons.isEmpty()
+                        && written.isEmpty()
+                        && oneChoice(choices, writer, new Rivals(writer, List.of()), kind, at)
+                                .isEmpty()
+                ? YES
+                : reasons;
     }
 
     /** Both have a oneOf. The choices that the reader has kept exclude each other already, so only the added ones can overlap with them. */
-    private List<Supplier<String>> exclusiveChoices(
-            List<Subschema> choices, List<Subschema> written, Kind kind, DataPath at) {
+    private List<Supplier<String>> exclusiveChoices(List<Subschema> choices, Rivals rivals, Kind kind, DataPath at) {
+        List<Subschema> written = rivals.choices;
         List<Subschema> added = new ArrayList<>();
         int kept = 0;
         for (Subschema choice : choices) {
@@ -213,39 +249,56 @@ final class JsonComparison {
                 written,
                 part -> !allows(part, kind, 0)
                                 || (unchanged.contains(part)
-                                        && added.stream().allMatch(choice -> disjoint(choice, part, kind, 0)))
+                                        && added.stream().allMatch(choice -> takesNothing(choice, part, rivals, kind)))
                         ? YES
-                        : oneChoice(choices, part, written, kind, at));
+                        : oneChoice(choices, part, rivals, kind, at));
     }
 
-    /** Finds a choice that reads. For a oneOf, {@code siblings} are the writer's choices that exclude each other; else null. */
+    /** Whether no valid value of the writer's choice matches the reader's. A value that matches two choices of the writer is not valid. */
+    private boolean takesNothing(Subschema choice, Subschema written, Rivals rivals, Kind kind) {
+        if (disjoint(choice, written, kind, 0)) {
+            return true;
+        }
+        Intersection both = Intersection.of(choice, written, rivals.writer);
+        return both.isEmpty(kind)
+                || rivals.choices.stream().anyMatch(other -> other != written && both.isWithin(other, kind, exact()));
+    }
+
+    /** Finds a choice that reads. {@code rivals} is null for an anyOf. */
     private List<Supplier<String>> oneChoice(
-            List<Subschema> choices, Subschema writer, List<Subschema> siblings, Kind kind, DataPath at) {
+            List<Subschema> choices, Subschema writer, Rivals rivals, Kind kind, DataPath at) {
         List<Subschema> candidates = choices.stream()
                 .filter(choice -> !disjoint(choice, writer, kind, 0))
                 .toList();
-        if (candidates.stream()
-                .noneMatch(choice -> reads(choice, writer, kind, at).isEmpty())) {
+        Optional<Subschema> reading = candidates.stream()
+                .filter(choice -> reads(choice, writer, kind, at).isEmpty())
+                .findFirst();
+        if (reading.isEmpty()) {
             return candidates.size() == 1
                     ? reads(candidates.get(0), writer, kind, at)
                     : List.of(at.says("no choice of the reader reads a writer's %s; keep the writer's choice", kind));
         }
-        List<Subschema> overlapping = siblings == null
-                ? List.of()
-                : candidates.stream()
-                        .filter(choice -> siblings.stream()
-                                .noneMatch(other -> other != writer
-                                        && reads(other, choice, kind, at).isEmpty()))
-                        .toList();
-        return overlapping.size() <= 1
-                        && overlapping.stream()
-                                .allMatch(choice ->
-                                        reads(choice, writer, kind, at).isEmpty())
-                ? YES
-                : List.of(at.says(
-                        "a writer's %s may match several choices of the reader's oneOf; use anyOf, or tell the choices"
-                                + " apart by a required property with a const",
-                        kind));
+        if (rivals == null || candidates.size() == 1) {
+            return YES;
+        }
+        List<Subschema> overlapping = candidates.stream()
+                .filter(choice -> !takesNothing(choice, writer, rivals, kind))
+                .toList();
+        if (overlapping.size() <= 1
+                && overlapping.stream()
+                        .allMatch(choice -> reads(choice, writer, kind, at).isEmpty())) {
+            return YES;
+        }
+        List<Integer> numbers = Stream.concat(reading.stream(), overlapping.stream())
+                .distinct()
+                .limit(ParsedSchema.MAX_REASONS)
+                .map(choice -> choices.indexOf(choice) + 1)
+                .sorted()
+                .toList();
+        return List.of(at.says(
+                "a writer's %s may match several choices of the reader's oneOf, the numbers %s, and would then be invalid; use"
+                        + " anyOf, or let the new choice require a property with a const that the other choices do not allow",
+                kind, numbers));
     }
 
     /** True only if no value of the kind satisfies both. Of an object it looks at the required properties, but no deeper. */
@@ -291,7 +344,7 @@ final class JsonComparison {
     }
 
     /** A list that has all of the schema's values of a kind, if they are so few. */
-    private static Optional<List<JsonNode>> values(Subschema schema, Kind kind) {
+    static Optional<List<JsonNode>> values(Subschema schema, Kind kind) {
         if (schema.keywords.has("const") || schema.keywords.has("enum")) {
             Validation.take(schema.get("enum").size() / 32);
             List<JsonNode> listed = schema.keywords.has("const")

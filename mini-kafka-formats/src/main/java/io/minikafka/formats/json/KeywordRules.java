@@ -174,11 +174,11 @@ final class KeywordRules {
         return reasons;
     }
 
-    private static List<Supplier<String>> required(Subschema reader, Subschema writer, DataPath at) {
+    private List<Supplier<String>> required(Subschema reader, Subschema writer, DataPath at) {
         Set<String> given = texts(writer.get("required"));
         return all(reader.get("required").valueStream().map(JsonNode::asText).toList(), name -> {
             Subschema property = reader.part(reader.get("properties").get(name));
-            return given.contains(name) || hasValidDefault(property)
+            return given.contains(name) || (comparison.usesDefaults() && hasValidDefault(property))
                     ? YES
                     : List.of(
                             at.child(name)
@@ -203,12 +203,12 @@ final class KeywordRules {
                 i -> comparison.reads(reader.item(i), writer.item(i), at.child(i == last ? "*" : i)));
     }
 
-    private static List<String> names(JsonNode object) {
+    static List<String> names(JsonNode object) {
         Validation.take(object.size() / 8);
         return object.propertyStream().map(Map.Entry::getKey).toList();
     }
 
-    private static Set<String> texts(JsonNode array) {
+    static Set<String> texts(JsonNode array) {
         Validation.take(array.size() / 8);
         return array.valueStream().map(JsonNode::asText).collect(Collectors.toSet());
     }
