@@ -3,6 +3,7 @@ package io.minikafka.docs;
 import static io.minikafka.docs.PermissionRows.Kind.HTTP;
 import static io.minikafka.docs.PermissionRows.Kind.JSON;
 import static io.minikafka.docs.PermissionRows.Kind.KAFKA;
+import static io.minikafka.docs.PermissionRows.Kind.REST_PROXY;
 
 import io.minikafka.docs.ExactPermissions.Permission;
 import java.util.Arrays;
@@ -26,7 +27,8 @@ final class PermissionRows {
     enum Kind {
         JSON,
         KAFKA,
-        HTTP
+        HTTP,
+        REST_PROXY
     }
 
     /**
@@ -371,7 +373,14 @@ final class PermissionRows {
             http("GET /session", "", "", "/session"),
             http("GET /", "", "", "/"),
             http("GET /webjars/*", "", "", "/webjars/"),
-            http("GET /*", "", "", "/console.css"));
+            http("GET /*", "", "", "/console.css"),
+            proxy("POST /topics/{…}", "WRITE topic, DESCRIBE topic", "/topics/NAME"),
+            proxy("POST /topics/{…}/partitions/{…}", "WRITE topic, DESCRIBE topic", "/topics/NAME/partitions/0"),
+            proxy("GET /topics", "DESCRIBE topic of each", "/topics"),
+            proxy("GET /topics/{…}", "DESCRIBE topic, DESCRIBE_CONFIGS topic", "/topics/NAME"),
+            proxy("GET /topics/{…}/partitions", "DESCRIBE topic", "/topics/NAME/partitions"),
+            proxy("GET /topics/{…}/partitions/{…}", "DESCRIBE topic", "/topics/NAME/partitions/0"),
+            proxy("GET /topics/{…}/partitions/{…}/offsets", "DESCRIBE topic", "/topics/NAME/partitions/0/offsets"));
 
     private PermissionRows() {}
 
@@ -385,5 +394,9 @@ final class PermissionRows {
 
     private static Row http(String route, String use, String needs, String path) {
         return new Row(HTTP, route, use, needs, path);
+    }
+
+    private static Row proxy(String route, String needs, String path) {
+        return new Row(REST_PROXY, route, "", needs, path);
     }
 }

@@ -210,6 +210,7 @@ final class PermissionTableTest {
             case JSON -> isJsonRefused(row);
             case KAFKA -> isKafkaRefused(row);
             case HTTP -> isHttpRefused(row);
+            case REST_PROXY -> isProxyRefused(row);
         };
     }
 
@@ -239,6 +240,17 @@ final class PermissionTableTest {
                             ? http.posted(path, "application/json", "{}")
                             : http.head("GET", path) + "\r\n");
             return http.readHead().status() == 403;
+        }
+    }
+
+    private boolean isProxyRefused(Row row) throws IOException {
+        try (RawHttp http = new RawHttp(broker.address())) {
+            String path = filled(row.request());
+            RawHttp.Response response = row.entry().startsWith("POST")
+                    ? http.post(path, "application/vnd.kafka.json.v2+json", "{\"records\":[{\"value\":1}]}")
+                    : http.get(path);
+            assertThat(response.status()).as(response.body()).isIn(200, 403);
+            return row.isList() ? !response.body().contains(row.shown(name)) : response.status() == 403;
         }
     }
 
@@ -309,7 +321,8 @@ final class PermissionTableTest {
         String expected = HEAD
                 + chapter("JSON-RPC", "method", Kind.JSON)
                 + chapter("Kafka's protocol", "API", Kind.KAFKA)
-                + chapter("HTTP", "route", Kind.HTTP);
+                + chapter("HTTP", "route", Kind.HTTP)
+                + chapter("The REST Proxy API", "route", Kind.REST_PROXY);
 
         if (Boolean.getBoolean("minikafka.writeDocs")) {
             Files.writeString(Papers.file(FILE), expected);

@@ -65,6 +65,25 @@ final class HttpQuotasTest extends HttpTestBase {
     }
 
     @Test
+    void theRestProxyWritesNoMoreThanTheQuotaOfProducers() throws IOException {
+        start();
+        limit("producer_byte_rate", 10_000);
+        String body = "{\"records\":[{\"value\":\"" + "x".repeat(10_000) + "\"}]}";
+        long start = System.nanoTime();
+
+        for (int i = 0; i < 4; i++) {
+            assertThat(http().post("/topics/orders", "application/vnd.kafka.json.v2+json", body)
+                            .status())
+                    .isEqualTo(200);
+        }
+
+        // 40 KB, of which a second's worth and the last request need not wait
+        assertThat(since(start)).isGreaterThan(Duration.ofSeconds(1));
+        await().untilAsserted(() -> assertThat(http().get("/metrics").body())
+                .containsPattern("(?m)^minikafka_quota_throttled_total\\S* [1-9]"));
+    }
+
+    @Test
     void oneAddressCannotTakeAllConnections() throws IOException {
         start("max.connections.per.ip=2");
 

@@ -210,6 +210,35 @@ final class RestProxyTest extends HttpTestBase {
     }
 
     @Test
+    void aRequestThatAcceptsNoJsonIsRefusedBeforeItWrites() throws IOException {
+        startWithOrders();
+        for (String accept : List.of(
+                RESPONSE,
+                JSON,
+                "application/vnd.kafka+json",
+                "text/html, *; q=.2, */*; q=.2",
+                "Application/JSON;q=0.5")) {
+            assertThat(http().get("/topics", "Accept: " + accept).status())
+                    .as(accept)
+                    .isEqualTo(200);
+        }
+        String body = "{\"records\":[{\"value\":1}]}";
+        for (String accept : List.of("text/xml", "application/vnd.kafka.v1+json", "application/json; q=0")) {
+            RawHttp http = http();
+            http.send(http.head(
+                            "POST",
+                            "/topics/orders/partitions/0",
+                            "Accept: " + accept,
+                            "Content-Type: " + JSON,
+                            "Content-Length: " + body.length())
+                    + "\r\n" + body);
+
+            assertError(http.read(), 406, accept, RESPONSE);
+        }
+        assertThat(values(fetchJson(client, "orders", 0, 0))).isEmpty();
+    }
+
+    @Test
     void theLimitsAndCrossSiteRulesOfRpcApply() throws IOException {
         startWithOrders();
 

@@ -49,7 +49,8 @@ final class RestProxyOverHttp implements Ongoing {
                 call.path(),
                 call.query().keySet(),
                 call.header(HttpHeaderNames.CONTENT_TYPE).orElse(""),
-                call.header(HttpHeaderNames.CONTENT_ENCODING).orElse("identity"));
+                call.header(HttpHeaderNames.CONTENT_ENCODING).orElse("identity"),
+                String.join(",", call.head().headers().getAll(HttpHeaderNames.ACCEPT)));
         try {
             Step.Call<?> first = request.firstStep(ThreadLocalRandom.current().nextInt());
             RouteHandler handler = received -> new RestProxyOverHttp(rpc, received).start(first);

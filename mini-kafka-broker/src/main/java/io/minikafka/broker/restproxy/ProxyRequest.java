@@ -5,16 +5,30 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The head of a request to the REST Proxy API.
  *
  * @param parameters the names in the query
+ * @param accept the values of the header {@code Accept}, with commas between them; empty if there is none
  */
 public record ProxyRequest(
-        HttpMethod method, String path, Set<String> parameters, String contentType, String contentEncoding) {
+        HttpMethod method,
+        String path,
+        Set<String> parameters,
+        String contentType,
+        String contentEncoding,
+        String accept) {
     private static final Pattern TOPICS = Pattern.compile("/topics(/(?<topic>[^/]+)"
             + "(?<partitions>/partitions(/(?<partition>[0-9]{1,9})(?<offsets>/offsets)?)?)?)?/?");
+
+    /** A response is JSON, whichever of its names the client uses. */
+    private static final Pattern JSON_RANGE = Pattern.compile(
+            "(\\*/\\*|application/(\\*|json|vnd\\.kafka((\\.[a-z]+)?\\.v2)?\\+json))\\s*(;.*)?",
+            Pattern.CASE_INSENSITIVE);
+
+    private static final Pattern ZERO_QUALITY = Pattern.compile(";\\s*[qQ]=0(\\.0*)?\\s*(;|$)");
 
     /**
      * Returns the call with which the request begins.
@@ -32,6 +46,7 @@ public record ProxyRequest(
             throw ProxyException.badRequest(
                     "the query has the parameter \"" + ProxyException.shortened(name) + "\"; allowed: none");
         }
+        requireAcceptsJson();
         String topic = parts.group("topic");
         OptionalInt partition = parts.group("partition") == null
                 ? OptionalInt.empty()
@@ -54,6 +69,19 @@ public record ProxyRequest(
         return isOffsets
                 ? TopicSteps.offsets(topic, partition.getAsInt())
                 : TopicSteps.partition(topic, partition.getAsInt());
+    }
+
+    private void requireAcceptsJson() {
+        boolean acceptsJson = Stream.of(accept.split(",", -1))
+                .map(String::strip)
+                .anyMatch(range -> JSON_RANGE.matcher(range).matches()
+                        && !ZERO_QUALITY.matcher(range).find());
+        if (!acceptsJson && !accept.isBlank()) {
+            throw new ProxyException(
+                    406,
+                    "Accept is \"" + ProxyException.shortened(accept)
+                            + "\"; allowed: application/vnd.kafka.v2+json, application/json");
+        }
     }
 
     private ProxyException notServed() {
