@@ -19,9 +19,13 @@ public final class SoftwareVersion {
      * if files were changed, and is {@code unknown} after a build without git. Each call reads a file of the jar.
      */
     public static String withCommit() {
+        return CURRENT + " (commit " + commit() + ")";
+    }
+
+    /** Only the commit of {@link #withCommit}. */
+    public static String commit() {
         try (InputStream file = SoftwareVersion.class.getResourceAsStream("/META-INF/mini-kafka-common.commit")) {
-            String commit = file == null ? "unknown" : new String(file.readAllBytes(), StandardCharsets.UTF_8);
-            return CURRENT + " (commit " + commit + ")";
+            return file == null ? "unknown" : new String(file.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -37,7 +37,7 @@ public final class HttpCall {
 
     /** The first segments of the schema registry's paths. It has no associations, but its clients read the 404 that says so. */
     private static final Set<String> REGISTRY_PATHS =
-            Set.of("subjects", "schemas", "compatibility", "config", "mode", "contexts", "associations");
+            Set.of("subjects", "schemas", "compatibility", "config", "mode", "contexts", "associations", "v1");
 
     /** The paths of Confluent's REST Proxy. They do not include {@code /topics/{topic}/stream}. */
     private static final Pattern REST_PROXY_PATHS =

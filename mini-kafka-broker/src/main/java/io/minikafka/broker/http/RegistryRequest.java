@@ -3,19 +3,24 @@ package io.minikafka.broker.http;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.minikafka.common.api.RegistryConfig;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.formats.SchemaType;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonBody;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.schema.Schema;
+import io.minikafka.common.schema.SchemaMode;
 import io.minikafka.common.schema.SchemaOption;
 import io.minikafka.common.schema.SchemaVersion;
+import io.minikafka.common.schema.SubjectSettings;
 import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
@@ -23,24 +28,18 @@ import java.util.stream.Stream;
 
 /**
  * Reads path, query and body of a request to the registry. What is wrong with them is an {@link HttpRefusal} with the registry's
- * code. Parameters and fields that nobody asks for are ignored, since each release of the clients sends new ones.
+ * code. {@link RegistryFields} says which parameters and fields a request may have.
  */
 final class RegistryRequest {
     /** A page of another site can send none of these without asking first. */
     static final List<String> TYPES = List.of(
             HttpAnswer.REGISTRY, "application/vnd.schemaregistry+json", HttpAnswer.JSON, "application/octet-stream");
 
-    /** These must not be ignored: without its rule for encryption, a client would write plain text. */
-    private static final List<String> UNSUPPORTED = List.of(
-            "metadata",
-            "ruleSet",
-            "schemaTagsToAdd",
-            "defaultMetadata",
-            "overrideMetadata",
-            "defaultRuleSet",
-            "overrideRuleSet",
-            "compatibilityGroup",
-            "alias");
+    private static final String DEFAULT_CONTEXT = ":.:";
+
+    /** Python's client spells these parameters differently. */
+    private static final Map<String, String> PYTHON_NAMES =
+            Map.of("deleted_only", "deletedOnly", "reference_format", "referenceFormat");
 
     private static final List<SchemaOption> IN_QUERY = List.of(
             SchemaOption.NORMALIZE,
@@ -53,12 +52,25 @@ final class RegistryRequest {
     private final HttpCall call;
     private final List<String> pattern;
     private final List<String> path;
+    private final Map<String, List<String>> query = new LinkedHashMap<>();
     private JsonObject body; // null until it is read
 
-    RegistryRequest(HttpCall call, List<String> pattern, List<String> path) {
+    /** @param parameters those that the route reads */
+    RegistryRequest(HttpCall call, List<String> pattern, List<String> path, List<String> parameters) {
         this.call = call;
         this.pattern = pattern;
         this.path = path;
+        call.query()
+                .forEach((name, values) -> query.computeIfAbsent(usualName(name), first -> new ArrayList<>())
+                        .addAll(values));
+        RegistryFields.checkQuery(query, parameters);
+    }
+
+    /** In the list of subjects, Python's client calls the prefix {@code subject}. */
+    private String usualName(String name) {
+        return name.equals("subject") && pattern.equals(List.of("subjects"))
+                ? "subjectPrefix"
+                : PYTHON_NAMES.getOrDefault(name, name);
     }
 
     /** Splits a path before it decodes it, so that a subject may have slashes. A slash at the end does not count. */
@@ -87,6 +99,22 @@ final class RegistryRequest {
         return variable("subject").orElse("");
     }
 
+    /** Whether the path names no subject, or only the default context. */
+    boolean isGlobal() {
+        return subject().isEmpty() || subject().equals(DEFAULT_CONTEXT);
+    }
+
+    /**
+     * The subject in which a schema is looked for. Beside an id, the parameter {@code subject} only names a context. The ids of another
+     * context would mean other schemas, so they are found only if a subject with that literal name has them.
+     */
+    String scope() {
+        return variable("subject")
+                .or(() ->
+                        parameter("subject").filter(name -> name.startsWith(":.") && !name.startsWith(DEFAULT_CONTEXT)))
+                .orElse("");
+    }
+
     /** {@link SchemaVersion#ALL} if the path names none. */
     int version() {
         return variable("version")
@@ -106,8 +134,8 @@ final class RegistryRequest {
                 .orElse(OptionalInt.empty());
     }
 
-    private Optional<String> parameter(String name) {
-        return call.query().getOrDefault(name, List.of()).stream().findFirst().filter(value -> !value.isEmpty());
+    Optional<String> parameter(String name) {
+        return query.getOrDefault(name, List.of()).stream().findFirst().filter(value -> !value.isEmpty());
     }
 
     /** In any case: Python sends {@code True}. */
@@ -136,9 +164,10 @@ final class RegistryRequest {
     SchemaOption[] options(SchemaOption... more) {
         List<SchemaOption> options = new ArrayList<>(List.of(more));
         IN_QUERY.stream().filter(option -> flag(option.wireName())).forEach(options::add);
-        if (parameter("format").orElse("").equalsIgnoreCase("serialized")) {
-            options.add(SchemaOption.SERIALIZED);
-        }
+        Stream.of(SchemaOption.SERIALIZED, SchemaOption.RESOLVED)
+                .filter(format ->
+                        format.wireName().equalsIgnoreCase(parameter("format").orElse("")))
+                .forEach(options::add);
         return options.toArray(SchemaOption[]::new);
     }
 
@@ -150,6 +179,9 @@ final class RegistryRequest {
         List<SchemaOption> options = new ArrayList<>(List.of(options()));
         String client = call.header("Confluent-Client-Version").orElse("");
         Schema schema = schema();
+        if (!refusedAs(42201, () -> body().bool("declaredIndexes", true))) {
+            options.add(SchemaOption.OLD_INDEXES); // an import sends a response of ours back
+        }
         if (schema.type == SchemaType.PROTOBUF && schema.text.matches("[A-Za-z0-9+/=]++")) {
             if (client.startsWith("python/")) {
                 options.remove(SchemaOption.NORMALIZE);
@@ -161,7 +193,10 @@ final class RegistryRequest {
     }
 
     Schema schema() {
-        return refusedAs(42201, () -> Schema.read(body()));
+        return refusedAs(42201, () -> {
+            RegistryFields.checkSchema(body());
+            return Schema.read(body());
+        });
     }
 
     /** A number in the body. Clients send one below {@code min} for "none". */
@@ -170,21 +205,36 @@ final class RegistryRequest {
         return value < min ? OptionalInt.empty() : OptionalInt.of(value);
     }
 
-    <E extends Enum<E>> E setting(String name, Class<E> type, int code) {
-        return refusedAs(code, () -> body().oneOf(name, type));
+    SubjectSettings config() {
+        return refusedAs(42203, () -> {
+            RegistryFields.checkConfig(body());
+            if (!body().names().iterator().hasNext()) {
+                throw body().wrong("compatibility", "a level of compatibility");
+            }
+            return RegistryConfig.settings(body());
+        });
+    }
+
+    /** As in Confluent's registry, a setting that is null in a config is removed. */
+    SchemaOption[] optionsOfConfig() {
+        List<SchemaOption> resets = new ArrayList<>();
+        if (body().contains("compatibility") && !body().has("compatibility")) {
+            resets.add(SchemaOption.RESET_COMPATIBILITY);
+        }
+        if (body().contains("normalize") && !body().has("normalize")) {
+            resets.add(SchemaOption.RESET_NORMALIZE);
+        }
+        return options(resets.toArray(SchemaOption[]::new));
+    }
+
+    SchemaMode mode() {
+        RegistryFields.checkMode(body());
+        return refusedAs(42204, () -> body().oneOf("mode", SchemaMode.class));
     }
 
     private JsonObject body() {
         if (body == null) {
             body = refusedAs(400, () -> Json.readObject("body", JsonBody.utf8(call.body())));
-            for (String name : UNSUPPORTED) {
-                if (!body.isBlank(name)) {
-                    throw HttpRefusal.ofRegistry(
-                            42210,
-                            "body." + name
-                                    + " is set; allowed: null or empty, since this registry has no metadata, rules, tags or aliases");
-                }
-            }
         }
         return body;
     }

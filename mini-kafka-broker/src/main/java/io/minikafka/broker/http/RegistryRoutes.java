@@ -3,6 +3,7 @@ package io.minikafka.broker.http;
 import static io.minikafka.common.schema.SchemaOption.LATEST_ONLY;
 import static io.minikafka.common.schema.SchemaOption.RESET_COMPATIBILITY;
 import static io.minikafka.common.schema.SchemaOption.RESET_MODE;
+import static io.minikafka.common.schema.SchemaOption.RESET_NORMALIZE;
 import static io.minikafka.common.schema.SchemaOption.WITH_SCHEMAS;
 import static io.netty.handler.codec.http.HttpMethod.DELETE;
 import static io.netty.handler.codec.http.HttpMethod.GET;
@@ -11,7 +12,9 @@ import static io.netty.handler.codec.http.HttpMethod.PUT;
 
 import io.minikafka.broker.http.RegistryOverHttp.Translation;
 import io.minikafka.broker.rpc.JsonRpc;
+import io.minikafka.common.SoftwareVersion;
 import io.minikafka.common.api.AlterSubjects;
+import io.minikafka.common.api.ApiVersions;
 import io.minikafka.common.api.CheckSchema;
 import io.minikafka.common.api.DeleteSchemas;
 import io.minikafka.common.api.DescribeSubjects;
@@ -19,11 +22,10 @@ import io.minikafka.common.api.FindSchema;
 import io.minikafka.common.api.GetSchema;
 import io.minikafka.common.api.ListSchemas;
 import io.minikafka.common.api.RegisterSchema;
+import io.minikafka.common.api.RegistryConfig;
 import io.minikafka.common.formats.SchemaType;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
-import io.minikafka.common.schema.Compatibility;
-import io.minikafka.common.schema.SchemaMode;
 import io.minikafka.common.schema.SchemaOption;
 import io.minikafka.common.schema.SchemaVersion;
 import io.minikafka.common.schema.SubjectSettings;
@@ -32,6 +34,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -43,49 +46,101 @@ import java.util.stream.Stream;
 final class RegistryRoutes {
     private static final JsonObject OBJECT = JsonObject.EMPTY;
 
+    private static final String OF_LISTS = "subjectPrefix deleted deletedOnly latestOnly offset limit";
+    private static final String OF_LISTS_BY_ID = OF_LISTS + " subject";
+
+    /** franz-go asks for each version of a list with the parameters of that list. */
+    private static final String OF_A_VERSION = "format " + OF_LISTS;
+
     private static final List<Row> ROWS = List.of(
-            new Row(POST, "/subjects/{subject}/versions", RegistryRoutes::register),
-            new Row(POST, "/subjects/{subject}", RegistryRoutes::find),
-            new Row(POST, "/compatibility/subjects/{subject}/versions", RegistryRoutes::check),
-            new Row(POST, "/compatibility/subjects/{subject}/versions/{version}", RegistryRoutes::check),
-            new Row(GET, "/subjects/{subject}/versions/{version}", in -> get(in, found -> found)),
-            new Row(GET, "/subjects/{subject}/versions/{version}/schema", in -> get(in, RegistryRoutes::bareText)),
-            new Row(GET, "/schemas/ids/{id}", in -> get(in, found -> found)),
-            new Row(GET, "/schemas/ids/{id}/schema", in -> get(in, RegistryRoutes::bareText)),
-            new Row(GET, "/schemas/guids/{guid}", in -> get(in, found -> found)),
-            new Row(GET, "/schemas/guids/{guid}/ids", in -> get(in, RegistryRoutes::idInContext)),
-            new Row(GET, "/subjects", in -> list(in, version -> version.subject, LATEST_ONLY)),
-            new Row(GET, "/subjects/{subject}/versions", in -> list(in, version -> version.version)),
-            new Row(GET, "/subjects/{subject}/versions/{version}/referencedby", in -> list(in, version -> version.id)),
-            new Row(GET, "/schemas", in -> list(in, version -> version, WITH_SCHEMAS)),
-            new Row(GET, "/schemas/ids/{id}/subjects", in -> list(in, version -> version.subject)),
-            new Row(GET, "/schemas/ids/{id}/versions", in -> list(in, RegistryRoutes::subjectAndVersion)),
-            new Row(DELETE, "/subjects/{subject}", RegistryRoutes::delete),
-            new Row(DELETE, "/subjects/{subject}/versions/{version}", RegistryRoutes::delete),
-            new Row(GET, "/config", RegistryRoutes::level),
-            new Row(PUT, "/config", RegistryRoutes::setLevel),
-            new Row(DELETE, "/config", RegistryRoutes::resetLevel),
-            new Row(GET, "/config/{subject}", RegistryRoutes::level),
-            new Row(PUT, "/config/{subject}", RegistryRoutes::setLevel),
-            new Row(DELETE, "/config/{subject}", RegistryRoutes::resetLevel),
-            new Row(GET, "/mode", RegistryRoutes::mode),
-            new Row(PUT, "/mode", RegistryRoutes::setMode),
-            new Row(DELETE, "/mode", RegistryRoutes::resetMode),
-            new Row(GET, "/mode/{subject}", RegistryRoutes::mode),
-            new Row(PUT, "/mode/{subject}", RegistryRoutes::setMode),
-            new Row(DELETE, "/mode/{subject}", RegistryRoutes::resetMode));
+            new Row(POST, "/subjects/{subject}/versions", "normalize", RegistryRoutes::register),
+            new Row(POST, "/subjects/{subject}", "normalize deleted format", RegistryRoutes::find),
+            new Row(POST, "/compatibility/subjects/{subject}/versions", "normalize verbose", RegistryRoutes::check),
+            new Row(
+                    POST,
+                    "/compatibility/subjects/{subject}/versions/{version}",
+                    "normalize verbose",
+                    RegistryRoutes::check),
+            new Row(GET, "/subjects/{subject}/versions/{version}", OF_A_VERSION, in -> get(in, found -> found)),
+            new Row(
+                    GET,
+                    "/subjects/{subject}/versions/{version}/schema",
+                    "deleted format",
+                    in -> get(in, RegistryRoutes::bareText)),
+            new Row(GET, "/schemas/ids/{id}", "subject format", in -> get(in, found -> found)),
+            new Row(GET, "/schemas/ids/{id}/schema", "subject format", in -> get(in, RegistryRoutes::bareText)),
+            new Row(GET, "/schemas/guids/{guid}", "format", in -> get(in, found -> found)),
+            new Row(GET, "/schemas/guids/{guid}/ids", "", in -> get(in, RegistryRoutes::idInContext)),
+            new Row(GET, "/subjects", OF_LISTS, in -> list(in, version -> version.subject, LATEST_ONLY)),
+            new Row(GET, "/subjects/{subject}/versions", OF_LISTS, in -> list(in, version -> version.version)),
+            new Row(
+                    GET,
+                    "/subjects/{subject}/versions/{version}/referencedby",
+                    OF_LISTS,
+                    in -> list(in, version -> version.id)),
+            new Row(GET, "/schemas", OF_LISTS + " format", in -> list(in, version -> version, WITH_SCHEMAS)),
+            new Row(GET, "/schemas/ids/{id}/subjects", OF_LISTS_BY_ID, in -> list(in, version -> version.subject)),
+            new Row(
+                    GET,
+                    "/schemas/ids/{id}/versions",
+                    OF_LISTS_BY_ID,
+                    in -> list(in, RegistryRoutes::subjectAndVersion)),
+            new Row(DELETE, "/subjects/{subject}", "permanent", RegistryRoutes::delete),
+            new Row(DELETE, "/subjects/{subject}/versions/{version}", "permanent", RegistryRoutes::delete),
+            new Row(GET, "/config", "defaultToGlobal", RegistryRoutes::config),
+            new Row(PUT, "/config", "", RegistryRoutes::setConfig),
+            new Row(DELETE, "/config", "", RegistryRoutes::resetConfig),
+            new Row(GET, "/config/{subject}", "defaultToGlobal", RegistryRoutes::config),
+            new Row(PUT, "/config/{subject}", "", RegistryRoutes::setConfig),
+            new Row(DELETE, "/config/{subject}", "", RegistryRoutes::resetConfig),
+            new Row(GET, "/mode", "defaultToGlobal", RegistryRoutes::mode),
+            new Row(PUT, "/mode", "force", RegistryRoutes::setMode),
+            new Row(DELETE, "/mode", "", RegistryRoutes::resetMode),
+            new Row(GET, "/mode/{subject}", "defaultToGlobal", RegistryRoutes::mode),
+            new Row(PUT, "/mode/{subject}", "force", RegistryRoutes::setMode),
+            new Row(DELETE, "/mode/{subject}", "", RegistryRoutes::resetMode),
+            new Row(GET, "/v1/metadata/id", "", in -> clusterId()));
 
     /** What needs no method, by path. */
-    private static final Map<List<String>, Json.Writer> CONSTANTS = Map.of(
+    private static final Map<List<String>, Constant> CONSTANTS = Map.of(
             List.of("schemas", "types"),
-                    array(Stream.of(SchemaType.values()).map(Enum::name).sorted()),
-            List.of("contexts"), array(Stream.of(".")),
-            List.of(""), OBJECT);
+            new Constant(
+                    List.of(),
+                    in -> array(Stream.of(SchemaType.values()).map(Enum::name).sorted())),
+            List.of("contexts"),
+            new Constant(List.of("contextPrefix", "offset", "limit"), RegistryRoutes::contexts),
+            List.of("v1", "metadata", "version"),
+            new Constant(
+                    List.of(),
+                    in -> OBJECT.with("version", SoftwareVersion.CURRENT).with("commitId", SoftwareVersion.commit())),
+            List.of(""),
+            new Constant(List.of(), in -> OBJECT));
 
-    /** @param pattern the segments of the path; one in braces is a variable */
-    private record Row(HttpMethod method, List<String> pattern, Function<RegistryRequest, Translation<?>> translate) {
-        Row(HttpMethod method, String pattern, Function<RegistryRequest, Translation<?>> translate) {
-            this(method, RegistryRequest.segments(pattern), translate);
+    private record Constant(List<String> parameters, Function<RegistryRequest, Json.Writer> response) {
+        Route route(List<String> path) {
+            RouteHandler handler = call -> call.answer(HttpAnswer.text(
+                    HttpResponseStatus.OK,
+                    HttpAnswer.REGISTRY,
+                    Json.text(response.apply(new RegistryRequest(call, path, path, parameters)))));
+            return Route.get("/*", Route.Senders.SAME_ORIGIN, handler);
+        }
+    }
+
+    /**
+     * @param pattern the segments of the path; one in braces is a variable
+     * @param parameters those of the query that the route reads
+     */
+    private record Row(
+            HttpMethod method,
+            List<String> pattern,
+            List<String> parameters,
+            Function<RegistryRequest, Translation<?>> translate) {
+        Row(HttpMethod method, String pattern, String parameters, Function<RegistryRequest, Translation<?>> translate) {
+            this(
+                    method,
+                    RegistryRequest.segments(pattern),
+                    parameters.isEmpty() ? List.of() : List.of(parameters.split(" ")),
+                    translate);
         }
 
         boolean matches(List<String> path) {
@@ -97,8 +152,8 @@ final class RegistryRoutes {
         }
 
         Route route(JsonRpc rpc, List<String> path) {
-            RouteHandler handler = call ->
-                    RegistryOverHttp.serve(rpc, call, () -> translate.apply(new RegistryRequest(call, pattern, path)));
+            RouteHandler handler = call -> RegistryOverHttp.serve(
+                    rpc, call, () -> translate.apply(new RegistryRequest(call, pattern, path, parameters)));
             return Route.of(method, "/*", Route.Senders.SAME_ORIGIN, handler);
         }
     }
@@ -109,9 +164,7 @@ final class RegistryRoutes {
     static Route route(JsonRpc rpc, HttpCall call) {
         List<String> path = RegistryRequest.segments(call.rawPath());
         if (CONSTANTS.containsKey(path)) {
-            RouteHandler constant = asked -> asked.answer(
-                    HttpAnswer.text(HttpResponseStatus.OK, HttpAnswer.REGISTRY, Json.text(CONSTANTS.get(path))));
-            return Router.byMethod(call, List.of(Route.get("/*", Route.Senders.SAME_ORIGIN, constant)));
+            return Router.byMethod(call, List.of(CONSTANTS.get(path).route(path)));
         }
         Route route = Router.byMethod(
                 call,
@@ -154,7 +207,7 @@ final class RegistryRoutes {
     private static Translation<?> get(RegistryRequest in, Function<SchemaVersion, Json.Writer> shown) {
         int version = in.version() == SchemaVersion.ALL ? SchemaVersion.LATEST : in.version();
         return new Translation<>(
-                new GetSchema.Request(in.subject(), version, in.id(), in.variable("guid"), in.options()),
+                new GetSchema.Request(in.scope(), version, in.id(), in.variable("guid"), in.options()),
                 result -> shown.apply(result.found));
     }
 
@@ -175,7 +228,7 @@ final class RegistryRoutes {
             RegistryRequest in, Function<SchemaVersion, Object> shown, SchemaOption... options) {
         return new Translation<>(
                 new ListSchemas.Request(
-                        in.subject(),
+                        in.scope(),
                         in.subjectPrefix(),
                         in.id(),
                         in.version(),
@@ -192,60 +245,101 @@ final class RegistryRoutes {
                 result -> isAll ? array(result.versions.stream()) : out -> out.writeNumber(result.versions.get(0)));
     }
 
-    private static Translation<?> level(RegistryRequest in) {
-        return settings(in, found -> OBJECT.with("compatibilityLevel", levelIn(found, in)));
+    private static Json.Writer contexts(RegistryRequest in) {
+        return array(Stream.of(".")
+                .filter(context ->
+                        context.startsWith(in.parameter("contextPrefix").orElse("")))
+                .skip(in.number("offset", 0))
+                .limit(in.number("limit", Integer.MAX_VALUE)));
+    }
+
+    /** The registry has the name that Confluent's has by default. */
+    private static Translation<?> clusterId() {
+        return new Translation<>(new ApiVersions.Request(Optional.empty(), Optional.empty()), result -> {
+            JsonObject clusters =
+                    OBJECT.with("kafka-cluster", result.clusterId).with("schema-registry-cluster", "schema-registry");
+            return OBJECT.with("scope", OBJECT.with("path", List.of()).with("clusters", clusters))
+                    .with("id", "");
+        });
+    }
+
+    /** Clients expect a level in each config, so a subject that has only {@code normalize} shows the global level. */
+    private static Translation<?> config(RegistryRequest in) {
+        return settings(in, (found, global) -> {
+            JsonObject config = configIn(found, in);
+            return found.compatibility.isPresent()
+                    ? config
+                    : config.with(
+                                    RegistryConfig.LEVEL,
+                                    global.compatibility.orElseThrow().name())
+                            .with(RegistryConfig.INHERITED, true);
+        });
     }
 
     private static Translation<?> mode(RegistryRequest in) {
-        return settings(in, found -> OBJECT.with("mode", modeIn(found, in)));
+        return settings(in, (found, global) -> OBJECT.with("mode", modeIn(found, in)));
     }
 
-    private static Translation<?> settings(RegistryRequest in, Function<SubjectSettings, Json.Writer> shown) {
-        boolean withGlobal = in.subject().isEmpty() || in.flag("defaultToGlobal");
+    private static Translation<?> settings(
+            RegistryRequest in, BiFunction<SubjectSettings, SubjectSettings, Json.Writer> shown) {
+        boolean withGlobal = in.isGlobal() || in.flag("defaultToGlobal");
         return new Translation<>(
                 new DescribeSubjects.Request(in.subject()),
-                result -> shown.apply(result.subjects
-                        .getOrDefault(in.subject(), SubjectSettings.NONE)
-                        .or(withGlobal ? result.global : SubjectSettings.NONE)));
+                result -> shown.apply(
+                        result.subjects
+                                .getOrDefault(in.subject(), SubjectSettings.NONE)
+                                .or(withGlobal ? result.global : SubjectSettings.NONE),
+                        result.global));
     }
 
-    private static Translation<?> setLevel(RegistryRequest in) {
-        return set(in, SubjectSettings.of(in.setting("compatibility", Compatibility.class, 42203)));
+    private static Translation<?> setConfig(RegistryRequest in) {
+        return set(in, in.config(), in.optionsOfConfig());
     }
 
     private static Translation<?> setMode(RegistryRequest in) {
-        return set(in, SubjectSettings.of(in.setting("mode", SchemaMode.class, 42204)));
+        return set(in, SubjectSettings.of(in.mode()), in.options());
     }
 
-    private static Translation<?> set(RegistryRequest in, SubjectSettings settings) {
-        return new Translation<>(new AlterSubjects.Request(in.subject(), settings, in.options()), result -> settings);
+    private static Translation<?> set(RegistryRequest in, SubjectSettings settings, SchemaOption... options) {
+        return new Translation<>(new AlterSubjects.Request(in.subject(), settings, options), result -> settings);
     }
 
-    /** Java's client reads the first of the two names, and franz-go the second. */
-    private static Translation<?> resetLevel(RegistryRequest in) {
+    /** Java's client reads the level as {@code compatibilityLevel}, and franz-go as {@code compatibility}. */
+    private static Translation<?> resetConfig(RegistryRequest in) {
         return reset(
                 in,
+                before -> {
+                    JsonObject config = configIn(before, in);
+                    return before.compatibility
+                            .map(level -> config.with("compatibility", level.name()))
+                            .orElse(config);
+                },
                 RESET_COMPATIBILITY,
-                before -> OBJECT.with("compatibilityLevel", levelIn(before, in))
-                        .with("compatibility", levelIn(before, in)));
+                RESET_NORMALIZE);
     }
 
     private static Translation<?> resetMode(RegistryRequest in) {
-        return reset(in, RESET_MODE, before -> OBJECT.with("mode", modeIn(before, in)));
+        return reset(in, before -> OBJECT.with("mode", modeIn(before, in)), RESET_MODE);
     }
 
     private static Translation<?> reset(
-            RegistryRequest in, SchemaOption what, Function<SubjectSettings, Json.Writer> shown) {
+            RegistryRequest in, Function<SubjectSettings, Json.Writer> shown, SchemaOption... what) {
         return new Translation<>(
                 new AlterSubjects.Request(in.subject(), SubjectSettings.NONE, in.options(what)),
-                result -> shown.apply(
-                        result.before.or(in.subject().isEmpty() ? SubjectSettings.DEFAULTS : SubjectSettings.NONE)));
+                result ->
+                        shown.apply(result.before.or(in.isGlobal() ? SubjectSettings.DEFAULTS : SubjectSettings.NONE)));
     }
 
-    private static String levelIn(SubjectSettings settings, RegistryRequest in) {
-        return settings.compatibility
-                .orElseThrow(() -> notSet(40408, "level of compatibility", in))
-                .name();
+    private static JsonObject configIn(SubjectSettings settings, RegistryRequest in) {
+        if (settings.compatibility.isEmpty() && settings.normalize.isEmpty()) {
+            throw notSet(40408, "level of compatibility", in);
+        }
+        JsonObject config = settings.compatibility
+                .map(level -> OBJECT.with(RegistryConfig.LEVEL, level.name()))
+                .orElse(OBJECT);
+        return settings.normalize
+                .map(normalize -> config.with("normalize", normalize))
+                .orElse(config);
     }
 
     private static String modeIn(SubjectSettings settings, RegistryRequest in) {

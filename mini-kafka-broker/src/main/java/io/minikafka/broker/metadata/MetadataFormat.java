@@ -50,6 +50,9 @@ public final class MetadataFormat {
     /** The records of a Protobuf schema may have message indexes that do not count its map fields. */
     public static final int DECLARED_INDEXES = 9;
 
+    /** The schema registry has the setting {@code normalize} and the option {@code resolved}, and knows the default context. */
+    public static final int REGISTRY_FIELDS = 9;
+
     /** The leaders of queues know the methods {@code reserveWorker} and {@code writeDeadLetter}. */
     public static final int QUEUE_PEERS = 9;
 

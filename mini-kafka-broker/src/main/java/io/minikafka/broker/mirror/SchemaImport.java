@@ -10,12 +10,12 @@ import io.minikafka.common.api.DeleteSchemas;
 import io.minikafka.common.api.DescribeSubjects;
 import io.minikafka.common.api.ListSchemas;
 import io.minikafka.common.api.RegisterSchema;
+import io.minikafka.common.api.RegistryConfig;
 import io.minikafka.common.api.SchemaRequest;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.formats.Formats;
 import io.minikafka.common.rpc.JsonObject;
-import io.minikafka.common.schema.Compatibility;
 import io.minikafka.common.schema.Schema;
 import io.minikafka.common.schema.SchemaOption;
 import io.minikafka.common.schema.SchemaReference;
@@ -89,7 +89,7 @@ final class SchemaImport {
     private void copyAll() {
         if (reached.putIfAbsent("", 0) == null) {
             source.unknownSettings().forEach(name -> warn(UNKNOWN_SETTING + name + " has no effect"));
-            copyCompatibility("");
+            copyConfig("");
         }
         for (String subject : source.subjects()) {
             copySubject(subject, Integer.MAX_VALUE, 0);
@@ -142,7 +142,7 @@ final class SchemaImport {
             }
         }
         if (isNew && !clashing.contains(subject)) {
-            copyCompatibility(subject);
+            copyConfig(subject);
         }
     }
 
@@ -196,28 +196,51 @@ final class SchemaImport {
         return ours;
     }
 
-    /** The global level, which has the empty name, also counts for our own subjects. So it only replaces the default. */
-    private void copyCompatibility(String subject) {
-        Optional<JsonObject> settings = source.settings(subject).filter(all -> all.has("compatibilityLevel"));
-        settings.ifPresent(all -> attempt(
-                "the compatibility of " + (subject.isEmpty() ? "the registry" : "subject " + subject)
-                        + " is not copied",
-                () -> {
-                    SubjectSettings theirs = SubjectSettings.of(all.oneOf("compatibilityLevel", Compatibility.class));
-                    DescribeSubjects.Request describe = new DescribeSubjects.Request(subject);
-                    DescribeSubjects.Result now = ask(describe, schemas -> schemas.describe(BROKER, describe));
-                    SubjectSettings ours =
-                            subject.isEmpty() ? now.global : now.subjects.getOrDefault(subject, SubjectSettings.NONE);
-                    if (ours.compatibility.equals(theirs.compatibility)) {
-                        return;
-                    }
-                    if (subject.isEmpty() && !ours.compatibility.equals(SubjectSettings.DEFAULTS.compatibility)) {
-                        throw refusal("it is " + ours.compatibility.orElseThrow() + " here and "
-                                + theirs.compatibility.orElseThrow() + " there");
-                    }
-                    AlterSubjects.Request alter = new AlterSubjects.Request(subject, theirs);
-                    ask(alter, schemas -> schemas.alter(BROKER, alter).thenApply(AlterSubjects::result));
+    /** The global config has the empty name. */
+    private void copyConfig(String subject) {
+        String owner = subject.isEmpty() ? "the registry" : "subject " + subject;
+        source.settings(subject)
+                .ifPresent(config -> attempt("the config of " + owner + " is not copied", () -> {
+                    SubjectSettings theirs = RegistryConfig.settings(config);
+                    theirs.compatibility.ifPresent(level -> copySetting(
+                            "the compatibility of " + owner,
+                            subject,
+                            SubjectSettings.of(level),
+                            all -> all.compatibility));
+                    theirs.normalize.ifPresent(normalize -> copySetting(
+                            "the config normalize of " + owner,
+                            subject,
+                            new SubjectSettings(Optional.empty(), Optional.empty(), Optional.of(normalize)),
+                            all -> all.normalize));
+                    RegistryConfig.unsupported(config)
+                            .forEach(name -> warn("the config " + shown(name) + " of " + owner
+                                    + " is not copied: this registry does not support it"));
                 }));
+    }
+
+    /** A message repeats only what looks like the name of a field, since the source may be any server. */
+    private static String shown(String name) {
+        return name.matches("\\w{1,40}") ? name : "with an invalid name";
+    }
+
+    /** A global setting also applies to our own subjects. So it only replaces the default. */
+    private void copySetting(
+            String what, String subject, SubjectSettings theirs, Function<SubjectSettings, Optional<?>> setting) {
+        attempt(what + " is not copied", () -> {
+            DescribeSubjects.Request describe = new DescribeSubjects.Request(subject);
+            DescribeSubjects.Result now = ask(describe, schemas -> schemas.describe(BROKER, describe));
+            Optional<?> ours = setting.apply(
+                    subject.isEmpty() ? now.global : now.subjects.getOrDefault(subject, SubjectSettings.NONE));
+            if (ours.equals(setting.apply(theirs))) {
+                return;
+            }
+            if (subject.isEmpty() && !ours.equals(setting.apply(SubjectSettings.DEFAULTS))) {
+                throw refusal("it is " + ours.orElseThrow() + " here and "
+                        + setting.apply(theirs).orElseThrow() + " there");
+            }
+            AlterSubjects.Request alter = new AlterSubjects.Request(subject, theirs);
+            ask(alter, schemas -> schemas.alter(BROKER, alter).thenApply(AlterSubjects::result));
+        });
     }
 
     /** Returns whether the step was taken. A refusal is a warning, and any other failure ends the run. */

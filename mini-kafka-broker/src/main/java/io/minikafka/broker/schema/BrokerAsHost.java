@@ -60,4 +60,10 @@ public record BrokerAsHost(DataFolder folder, MetadataStore metadata, EventExecu
         metadata.useFormat(MetadataFormat.DECLARED_INDEXES).join();
         folder.require(FolderFeature.DECLARED_INDEXES);
     }
+
+    @Override
+    public void useNormalize() {
+        metadata.useFormat(MetadataFormat.REGISTRY_FIELDS).join();
+        folder.require(FolderFeature.NORMALIZE_CONFIG);
+    }
 }

@@ -87,16 +87,21 @@ final class OfferedSchema {
     }
 
     private static SchemaReference resolved(SchemaReads reads, SchemaReference reference, boolean withDeleted) {
-        Subjects.requireRead(reads.access(), reference.subject);
+        String subject = Contexts.subject(reads.state(), reference.subject);
+        Subjects.requireRead(reads.access(), subject);
         try {
             return new SchemaReference(
                     reference.name,
-                    reference.subject,
-                    reads.version(reference.subject, reference.version, withDeleted)
-                            .number());
+                    subject,
+                    reads.version(subject, reference.version, withDeleted).number());
         } catch (BrokerException e) {
             throw SchemaRules.invalid("a reference of the schema does not exist: " + e.getMessage());
         }
+    }
+
+    /** The same text with the same message indexes, but the place of map entries is ignored when it is compared. */
+    OfferedSchema comparedNormalized() {
+        return new OfferedSchema(reads, parser, sent, true, parsed, stored);
     }
 
     ParsedSchema parsed() {

@@ -21,4 +21,7 @@ public interface SchemaHost {
 
     /** Returns when no older release can open the data any more. Throws UNSUPPORTED_VERSION unless {@link #isUpgraded}. */
     void useDeclaredIndexes();
+
+    /** The same for the setting {@code normalize}. */
+    void useNormalize();
 }

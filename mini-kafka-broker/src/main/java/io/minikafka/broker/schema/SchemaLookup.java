@@ -112,11 +112,14 @@ public final class SchemaLookup {
     /** Asks the registry in any case, and fails as {@code getSchema} does. */
     CompletableFuture<KnownSchema> fresh(Access access, GetSchema.Request named) {
         if (!named.subject.isEmpty()) {
-            Subjects.requireRead(access, named.subject);
+            Subjects.requireRead(access, Contexts.withoutDefault(named.subject));
         }
         return source.get(new GetSchema.Request(
                         named.subject, named.version, named.id, named.guid, SchemaOption.WITH_REFERENCES))
                 .thenCompose(got -> {
+                    if (!named.subject.isEmpty()) {
+                        Subjects.requireRead(access, got.found.subject); // it may have the context in its name
+                    }
                     if (got.subjects.stream().noneMatch(subject -> Subjects.mayRead(access, subject))) {
                         throw Subjects.refusalOfId(access, got.found.subject, "that id");
                     }

@@ -28,13 +28,14 @@ import java.util.stream.Stream;
 record SchemaReads(SchemaState state, Access access) {
 
     GetSchema.Result get(GetSchema.Request request) {
+        String subject = Contexts.subject(state, request.subject);
         Version found;
         if (request.id.isPresent() || request.guid.isPresent()) {
-            List<Version> versions = withId(request.subject, request.id, request.guid);
+            List<Version> versions = withId(subject, request.id, request.guid);
             found = versions.stream().filter(state::isLive).findFirst().orElse(versions.get(0));
         } else {
-            Subjects.requireRead(access, request.subject);
-            found = version(request.subject, request.version, request.has(SchemaOption.DELETED));
+            Subjects.requireRead(access, subject);
+            found = version(subject, request.version, request.has(SchemaOption.DELETED));
         }
         SchemaVersion described = state.describe(found);
         if (!request.has(SchemaOption.WITH_REFERENCES)) {
@@ -155,16 +156,17 @@ record SchemaReads(SchemaState state, Access access) {
     }
 
     private Stream<Version> candidates(ListSchemas.Request request, boolean withDeleted) {
+        String subject = Contexts.subject(state, request.subject);
         if (request.id.isPresent()) {
-            return withId(request.subject, request.id, Optional.empty()).stream();
+            return withId(subject, request.id, Optional.empty()).stream();
         }
-        if (request.subject.isEmpty()) {
+        if (subject.isEmpty()) {
             return state.versions();
         }
-        Subjects.requireRead(access, request.subject);
+        Subjects.requireRead(access, subject);
         return request.referenced == SchemaVersion.ALL
-                ? versions(request.subject, withDeleted).stream()
-                : state.referrers(version(request.subject, request.referenced, true));
+                ? versions(subject, withDeleted).stream()
+                : state.referrers(version(subject, request.referenced, true));
     }
 
     DescribeSubjects.Result describe(DescribeSubjects.Request request) {
@@ -173,8 +175,11 @@ record SchemaReads(SchemaState state, Access access) {
             own.putAll(state.settings());
             own.keySet().removeIf(subject -> !Subjects.mayRead(access, subject));
         } else {
-            Subjects.requireRead(access, request.subject);
-            own.computeIfAbsent(request.subject, state.settings()::get);
+            String subject = Contexts.subjectOrGlobal(state, request.subject);
+            if (!subject.isEmpty()) {
+                Subjects.requireRead(access, subject);
+                own.computeIfAbsent(request.subject, asked -> state.settings().get(subject));
+            }
         }
         return new DescribeSubjects.Result(
                 state.effective(""), own, state.ids().jumpedAt(), state.ids().jumpedMs());

@@ -64,16 +64,17 @@ final class SchemaRules {
     }
 
     Change<SchemaVersion> register(RegisterSchema.Request request) {
-        String subject = request.subject;
+        String subject = Contexts.subject(state, request.subject);
         Subjects.requireRead(access, subject);
+        Contexts.requireDefault(state, subject);
         int id = request.id.orElse(0); // some clients send 0 or -1 for none
         if (request.has(SchemaOption.IMPORT)) {
             Subjects.require(access, AclOperation.ALTER_CONFIGS, subject); // as to set the mode
         }
         if ((mode(subject) == SchemaMode.IMPORT || request.has(SchemaOption.IMPORT)) && id > 0) {
-            return imported(request, id);
+            return imported(subject, request, id);
         }
-        OfferedSchema offered = offered(request, request.schema, false);
+        OfferedSchema offered = offered(subject, request, request.schema, false);
         Predicate<Version> isNamed = version ->
                 (id <= 0 || id == version.id()) && request.version.orElse(version.number()) == version.number();
         Optional<Version> known = offered.find(subject, false)
@@ -83,7 +84,7 @@ final class SchemaRules {
                         .filter(old -> id > 0 || request.version.isPresent() || !canFollow(old, offered)));
         return known.map(version ->
                         Change.none(state.describe(version).withoutText().asExisting()))
-                .orElseGet(() -> newVersion(request, offered));
+                .orElseGet(() -> newVersion(subject, request, offered));
     }
 
     /**
@@ -101,8 +102,7 @@ final class SchemaRules {
                 && reasons(offered, level(subject), reads.live(subject)).isEmpty();
     }
 
-    private Change<SchemaVersion> newVersion(RegisterSchema.Request request, OfferedSchema offered) {
-        String subject = request.subject;
+    private Change<SchemaVersion> newVersion(String subject, RegisterSchema.Request request, OfferedSchema offered) {
         boolean hasId = request.id.orElse(0) > 0;
         Subjects.require(access, AclOperation.WRITE, subject);
         if (mode(subject) != SchemaMode.READWRITE || hasId) {
@@ -149,8 +149,7 @@ final class SchemaRules {
                 : stored;
     }
 
-    private Change<SchemaVersion> imported(RegisterSchema.Request request, int id) {
-        String subject = request.subject;
+    private Change<SchemaVersion> imported(String subject, RegisterSchema.Request request, int id) {
         Subjects.require(access, AclOperation.WRITE, subject);
         access.requireCluster(AclOperation.ALTER);
         if (id > MAX_IMPORTED_ID) {
@@ -236,11 +235,11 @@ final class SchemaRules {
     }
 
     SchemaVersion find(FindSchema.Request request) {
-        String subject = request.subject;
+        String subject = Contexts.subject(state, request.subject);
         Subjects.requireRead(access, subject);
         boolean withDeleted = request.has(SchemaOption.DELETED);
         reads.versions(subject, withDeleted); // an unknown subject has its own error
-        OfferedSchema offered = offered(request, request.schema, true);
+        OfferedSchema offered = offered(subject, request, request.schema, true);
         return offered.find(subject, withDeleted)
                 .or(() -> offered.findOld(subject, withDeleted))
                 .map(state::describe)
@@ -256,8 +255,9 @@ final class SchemaRules {
     }
 
     CheckSchema.Result check(CheckSchema.Request request) {
-        String subject = request.subject;
+        String subject = Contexts.subject(state, request.subject);
         Subjects.requireRead(access, subject);
+        Contexts.requireDefault(state, subject);
         List<Version> live = reads.live(subject);
         boolean isForOne = request.version > 0;
         if (isForOne && live.isEmpty()) {
@@ -267,7 +267,7 @@ final class SchemaRules {
         List<Version> compared = request.version == SchemaVersion.ALL || live.isEmpty()
                 ? live
                 : List.of(reads.version(subject, request.version, false));
-        OfferedSchema offered = offered(request, request.schema, false);
+        OfferedSchema offered = offered(subject, request, request.schema, false);
         requireValid(subject, offered);
         boolean isRegistered = request.version == SchemaVersion.ALL
                 && request.compatibility.isEmpty()
@@ -310,20 +310,34 @@ final class SchemaRules {
         return verdicts.reasons(new CompatibilityCheck(reads, offered, level, versions), parser);
     }
 
-    /** The same version, with the text that {@code format=serialized} asks for. */
-    SchemaVersion serialized(SchemaVersion version) {
+    /** Whether the request asks for another text than the stored one. */
+    static boolean needsFormatting(SchemaVersion version, SchemaRequest<?> request) {
         Schema schema = version.schema;
-        return schema.type != SchemaType.PROTOBUF || schema.text.isEmpty()
-                ? version
-                : version.withSchema(new Schema(schema.type, parse(version).serialized(), schema.references));
+        return !schema.text.isEmpty()
+                && ((schema.type == SchemaType.PROTOBUF && request.has(SchemaOption.SERIALIZED))
+                        || (schema.type == SchemaType.AVRO && request.has(SchemaOption.RESOLVED)));
+    }
+
+    /** The same version, with the text that the request asks for. */
+    SchemaVersion formatted(SchemaVersion version, SchemaRequest<?> request) {
+        if (!needsFormatting(version, request)) {
+            return version;
+        }
+        Schema schema = version.schema;
+        String text = schema.type == SchemaType.PROTOBUF
+                ? parse(version).serialized()
+                : parse(version).resolved();
+        return version.withSchema(new Schema(schema.type, text, schema.references));
     }
 
     private ParsedSchema parse(SchemaVersion version) {
         return parser.parse(version, reads.referenced(version.schema));
     }
 
-    private OfferedSchema offered(SchemaRequest<?> request, Schema sent, boolean withDeleted) {
-        return OfferedSchema.of(reads, parser, sent, request.has(SchemaOption.NORMALIZE), withDeleted);
+    /** The setting {@code normalize} says nothing about the indexes that the client writes, so it never changes a text. */
+    private OfferedSchema offered(String subject, SchemaRequest<?> request, Schema sent, boolean withDeleted) {
+        OfferedSchema offered = OfferedSchema.of(reads, parser, sent, request.has(SchemaOption.NORMALIZE), withDeleted);
+        return state.effective(subject).normalize.orElse(false) ? offered.comparedNormalized() : offered;
     }
 
     static BrokerException invalid(String message) {

@@ -150,6 +150,11 @@ class SchemaState {
                 subjects.getOrDefault(subject, Collections.emptyNavigableMap()).values());
     }
 
+    /** Whether versions or settings are stored under exactly this name. */
+    boolean has(String subject) {
+        return subjects.containsKey(subject) || settings.containsKey(subject);
+    }
+
     boolean isLive(Version version) {
         return !version.deleted();
     }
@@ -186,7 +191,7 @@ class SchemaState {
         return Collections.unmodifiableMap(settings.tailMap("", false));
     }
 
-    /** What counts for the subject: both settings are there. */
+    /** What applies to the subject: the level and the mode are always set. */
     SubjectSettings effective(String subject) {
         return settings(subject).or(settings("")).or(SubjectSettings.DEFAULTS);
     }

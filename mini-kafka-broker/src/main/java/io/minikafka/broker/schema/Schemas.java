@@ -13,9 +13,7 @@ import io.minikafka.common.api.RegisterSchema;
 import io.minikafka.common.api.SchemaRequest;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
-import io.minikafka.common.formats.SchemaType;
 import io.minikafka.common.schema.Schema;
-import io.minikafka.common.schema.SchemaOption;
 import io.minikafka.common.schema.SchemaVersion;
 import io.minikafka.common.schema.SubjectSettings;
 import io.netty.util.concurrent.EventExecutor;
@@ -58,7 +56,11 @@ public final class Schemas {
     }
 
     /** @param heldBytes what it keeps in memory while it waits */
-    private record Request<T>(Access access, String subject, long heldBytes, Turn turn, Rule<T> rule) {}
+    private record Request<T>(Access access, String subject, long heldBytes, Turn turn, Rule<T> rule) {
+        Request {
+            subject = Contexts.withoutDefault(subject); // both names wait in one line
+        }
+    }
 
     /** When a request waits for the earlier ones of its subject. */
     private enum Turn {
@@ -122,10 +124,11 @@ public final class Schemas {
     }
 
     public CompletableFuture<SchemaVersion> find(Access access, FindSchema.Request request) {
-        return parse(access, request.subject, charsOf(request, request.schema), rules -> {
-            SchemaVersion found = rules.find(request);
-            return request.has(SchemaOption.SERIALIZED) ? rules.serialized(found) : found;
-        });
+        return parse(
+                access,
+                request.subject,
+                charsOf(request, request.schema),
+                rules -> rules.formatted(rules.find(request), request));
     }
 
     public CompletableFuture<CheckSchema.Result> check(Access access, CheckSchema.Request request) {
@@ -134,15 +137,15 @@ public final class Schemas {
 
     public CompletableFuture<GetSchema.Result> get(Access access, GetSchema.Request request) {
         return read(access, reads -> reads.get(request))
-                .thenCompose(got -> request.has(SchemaOption.SERIALIZED) && got.found.schema.type == SchemaType.PROTOBUF
+                .thenCompose(got -> SchemaRules.needsFormatting(got.found, request)
                         ? parse(
                                 access,
                                 "",
                                 0,
                                 rules -> new GetSchema.Result(
-                                        rules.serialized(got.found),
+                                        rules.formatted(got.found, request),
                                         got.referenced.stream()
-                                                .map(rules::serialized)
+                                                .map(version -> rules.formatted(version, request))
                                                 .toList(),
                                         got.subjects))
                         : CompletableFuture.completedFuture(got));
@@ -150,15 +153,16 @@ public final class Schemas {
 
     public CompletableFuture<ListSchemas.Result> list(Access access, ListSchemas.Request request) {
         return read(access, reads -> reads.list(request))
-                .thenCompose(listed -> request.has(SchemaOption.SERIALIZED)
-                        ? parse(
-                                access,
-                                "",
-                                0,
-                                rules -> new ListSchemas.Result(listed.versions.stream()
-                                        .map(rules::serialized)
-                                        .toList()))
-                        : CompletableFuture.completedFuture(listed));
+                .thenCompose(listed ->
+                        listed.versions.stream().anyMatch(version -> SchemaRules.needsFormatting(version, request))
+                                ? parse(
+                                        access,
+                                        "",
+                                        0,
+                                        rules -> new ListSchemas.Result(listed.versions.stream()
+                                                .map(version -> rules.formatted(version, request))
+                                                .toList()))
+                                : CompletableFuture.completedFuture(listed));
     }
 
     public CompletableFuture<DeleteSchemas.Result> delete(Access access, DeleteSchemas.Request request) {
@@ -170,7 +174,13 @@ public final class Schemas {
     }
 
     public CompletableFuture<SubjectSettings> alter(Access access, AlterSubjects.Request request) {
-        return change(access, request.subject, rules -> rules.alter(request));
+        return change(access, request.subject, rules -> {
+            Change<SubjectSettings> change = rules.alter(request);
+            if (request.settings.normalize.orElse(false)) { // older releases behave as with false
+                host.useNormalize();
+            }
+            return change;
+        });
     }
 
     private static long charsOf(SchemaRequest<?> request, Schema schema) {

@@ -21,11 +21,11 @@ import java.util.stream.Stream;
 record SubjectRules(SchemaState state, Access access, long maxBytes) {
 
     Change<DeleteSchemas.Result> delete(DeleteSchemas.Request request) {
-        String subject = request.subject;
+        String subject = Contexts.subject(state, request.subject);
         Subjects.require(access, AclOperation.DELETE, subject);
         requireWritable(subject);
         boolean permanent = request.has(SchemaOption.PERMANENT);
-        List<Version> versions = toDelete(request, permanent);
+        List<Version> versions = toDelete(subject, request, permanent);
         versions.forEach(version -> requireUnreferenced(version, request, permanent));
         List<StateRecord> records = new ArrayList<>();
         versions.forEach(version ->
@@ -50,9 +50,8 @@ record SubjectRules(SchemaState state, Access access, long maxBytes) {
                 new DeleteSchemas.Result(versions.stream().map(Version::number).toList()), records);
     }
 
-    private List<Version> toDelete(DeleteSchemas.Request request, boolean permanent) {
+    private List<Version> toDelete(String subject, DeleteSchemas.Request request, boolean permanent) {
         SchemaReads reads = new SchemaReads(state, access);
-        String subject = request.subject;
         List<Version> all = reads.versions(subject, true);
         boolean isWhole = request.version == SchemaVersion.ALL;
         List<Version> named = isWhole ? all : List.of(reads.version(subject, request.version, true));
@@ -76,7 +75,7 @@ record SubjectRules(SchemaState state, Access access, long maxBytes) {
         Optional<Version> referrer = state.referrers(version)
                 .filter(other -> permanent || state.isLive(other))
                 .filter(other ->
-                        request.version != SchemaVersion.ALL || !other.subject().equals(request.subject))
+                        request.version != SchemaVersion.ALL || !other.subject().equals(version.subject()))
                 .findFirst();
         if (referrer.isPresent()) {
             String name = referrer.filter(other -> Subjects.mayRead(access, other.subject()))
@@ -90,21 +89,28 @@ record SubjectRules(SchemaState state, Access access, long maxBytes) {
     }
 
     Change<SubjectSettings> alter(AlterSubjects.Request request) {
-        String subject = request.subject;
+        boolean isLiteral = request.has(SchemaOption.IMPORT);
+        String subject = isLiteral ? request.subject : Contexts.subjectOrGlobal(state, request.subject);
         if (subject.isEmpty()) {
             access.requireCluster(AclOperation.ALTER_CONFIGS);
         } else {
             Subjects.require(access, AclOperation.ALTER_CONFIGS, subject);
         }
+        if (!isLiteral) {
+            Contexts.requireDefault(state, subject);
+        } else if (Contexts.isQualified(subject)) {
+            access.requireCluster(AclOperation.ALTER); // the name would hide that of another subject
+        }
         SubjectSettings before = state.settings(subject);
         SubjectSettings after = request.settings.or(new SubjectSettings(
                 before.compatibility.filter(kept -> !request.has(SchemaOption.RESET_COMPATIBILITY)),
-                before.mode.filter(kept -> !request.has(SchemaOption.RESET_MODE))));
-        if (after.mode.equals(before.mode) && !after.compatibility.equals(before.compatibility)) {
+                before.mode.filter(kept -> !request.has(SchemaOption.RESET_MODE)),
+                before.normalize.filter(kept -> !request.has(SchemaOption.RESET_NORMALIZE))));
+        if (after.mode.equals(before.mode) && !after.equals(before)) {
             requireWritable(subject);
         }
         if (request.settings.mode.equals(Optional.of(SchemaMode.IMPORT))) {
-            requireImportable(request);
+            requireImportable(subject, request);
         }
         if (after.equals(before)) {
             return Change.none(before);
@@ -115,8 +121,7 @@ record SubjectRules(SchemaState state, Access access, long maxBytes) {
         return new Change<>(before, List.of(SchemaRecords.of(subject, after)));
     }
 
-    private void requireImportable(AlterSubjects.Request request) {
-        String subject = request.subject;
+    private void requireImportable(String subject, AlterSubjects.Request request) {
         access.requireCluster(AclOperation.ALTER);
         Stream<Version> scope = subject.isEmpty() ? state.versions() : state.versions(subject).stream();
         if (!request.has(SchemaOption.FORCE) && mode(subject) != SchemaMode.IMPORT && scope.anyMatch(state::isLive)) {

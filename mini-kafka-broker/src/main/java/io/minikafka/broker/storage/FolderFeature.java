@@ -25,6 +25,7 @@ public enum FolderFeature {
     MIRRORS(3, "a mirror"),
     MIRROR_HISTORY(4, "the history of a mirror"),
     DECLARED_INDEXES(4, "a Protobuf schema with a nested message after a map field"),
+    NORMALIZE_CONFIG(4, "the setting normalize of the schema registry"),
     DEAD_LETTER_USER(4, "a dead-letter topic that was named by a user who is no administrator"),
     METADATA_FORMAT_9(4, "metadata of format 9");
 

@@ -37,4 +37,7 @@ final class TestHost implements SchemaHost {
 
     @Override
     public void useDeclaredIndexes() {}
+
+    @Override
+    public void useNormalize() {}
 }

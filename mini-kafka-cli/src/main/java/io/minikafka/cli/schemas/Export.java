@@ -60,7 +60,7 @@ record Export(List<SchemaVersion> versions, Map<String, SubjectSettings> setting
     }
 
     private void add(JsonObject line) {
-        if (line.has("schema") || !(line.has("compatibility") || line.has("mode"))) {
+        if (line.has("schema") || !(line.has("compatibility") || line.has("mode") || line.has("normalize"))) {
             versions.add(version(line));
         } else {
             settings.put(line.string("subject", ""), SubjectSettings.read(line));
@@ -102,6 +102,7 @@ record Export(List<SchemaVersion> versions, Map<String, SubjectSettings> setting
     static String describe(String subject, SubjectSettings settings) {
         return (subject.isEmpty() ? "global settings" : subject) + ":"
                 + settings.compatibility.map(level -> " compatibility=" + level).orElse("")
-                + settings.mode.map(mode -> " mode=" + mode).orElse("");
+                + settings.mode.map(mode -> " mode=" + mode).orElse("")
+                + settings.normalize.map(normalize -> " normalize=" + normalize).orElse("");
     }
 }

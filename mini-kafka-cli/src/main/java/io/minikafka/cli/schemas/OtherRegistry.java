@@ -4,12 +4,12 @@ import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.SafeText;
+import io.minikafka.common.api.RegistryConfig;
 import io.minikafka.common.config.References;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.formats.OtherRegistries;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
-import io.minikafka.common.schema.Compatibility;
 import io.minikafka.common.schema.SchemaMode;
 import io.minikafka.common.schema.SubjectSettings;
 import io.minikafka.common.text.UserText;
@@ -62,6 +62,7 @@ final class OtherRegistry {
     private boolean skipsContexts;
 
     private final Map<String, String> config = new HashMap<>();
+    private final List<String> leftOut = new ArrayList<>(); // the configs that this registry does not have
     private SSLContext tls; // null for the certificates that Java trusts
     private int timeoutMs;
     private String policy; // of the last response, or null
@@ -114,6 +115,21 @@ final class OtherRegistry {
         return export;
     }
 
+    /** Names the configs that {@link #read} has met and that cannot be copied. */
+    void printLeftOut(PrintStream err) {
+        leftOut.forEach(line -> err.println(SafeText.of(line)));
+    }
+
+    /** Fails if there are such configs. It is called when all else is done. */
+    void requireWholeConfigs() {
+        if (!leftOut.isEmpty()) {
+            throw new CliException(
+                    ExitCode.FAILED,
+                    "that registry has configs that are not supported here, and only these are left out",
+                    "check that no client depends on them before you change schema.registry.url");
+        }
+    }
+
     private void configure() throws IOException, GeneralSecurityException {
         Properties read = UserText.readSettings(configFile);
         for (String name : read.stringPropertyNames()) {
@@ -152,17 +168,20 @@ final class OtherRegistry {
 
     private void addSettings(String subject, Export export) {
         String of = subject.isEmpty() ? "" : "/" + encoded(subject) + "?defaultToGlobal=false";
-        SubjectSettings own = new SubjectSettings(
-                get("/config" + of)
-                        .map(answer -> answer.object("body"))
-                        .filter(body -> body.has("compatibilityLevel"))
-                        .map(body -> body.oneOf("compatibilityLevel", Compatibility.class)),
-                get("/mode" + of)
-                        .map(answer -> answer.object("body"))
-                        .filter(body -> body.has("mode"))
-                        .map(body -> body.string("mode").equals("READONLY_OVERRIDE")
-                                ? SchemaMode.READONLY
-                                : body.oneOf("mode", SchemaMode.class)));
+        JsonObject theirs =
+                get("/config" + of).map(answer -> answer.object("body")).orElse(JsonObject.EMPTY);
+        RegistryConfig.unsupported(theirs)
+                .forEach(name -> leftOut.add("the config " + name + " of "
+                        + (subject.isEmpty() ? "the registry" : "subject " + subject) + " is not copied"));
+        SubjectSettings own = RegistryConfig.settings(theirs)
+                .or(new SubjectSettings(
+                        Optional.empty(),
+                        get("/mode" + of)
+                                .map(answer -> answer.object("body"))
+                                .filter(body -> body.has("mode"))
+                                .map(body -> body.string("mode").equals("READONLY_OVERRIDE")
+                                        ? SchemaMode.READONLY
+                                        : body.oneOf("mode", SchemaMode.class))));
         if (!own.equals(SubjectSettings.NONE)) {
             export.settings().put(subject, own);
         }

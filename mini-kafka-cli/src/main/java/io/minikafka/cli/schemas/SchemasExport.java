@@ -31,6 +31,8 @@ public final class SchemasExport implements Callable<Integer> {
     public Integer call() throws Exception {
         if (other.isNamed()) {
             other.read(common, streams.err()).printTo(streams.out());
+            other.printLeftOut(streams.err());
+            other.requireWholeConfigs();
             return ExitCode.OK;
         }
         try (Session session = new Session(common)) {

@@ -79,14 +79,16 @@ public final class SchemasImport implements Callable<Integer> {
             if (!dryRun) {
                 addVersions(session, plan, failed);
                 plan.settings()
-                        .forEach(
-                                (subject, own) -> session.get(registry.alterSubject(subject, own, SchemaOption.FORCE)));
+                        .forEach((subject, own) -> session.get(
+                                registry.alterSubject(subject, own, SchemaOption.FORCE, SchemaOption.IMPORT)));
             }
+            other.printLeftOut(streams.err());
             if (!failed.isEmpty()) {
                 throw incomplete(List.copyOf(failed.values()), export.versions().size());
             }
             report(plan, export.versions().size() - plan.adds());
         }
+        other.requireWholeConfigs();
         return ExitCode.OK;
     }
 
@@ -105,7 +107,10 @@ public final class SchemasImport implements Callable<Integer> {
                 modes.computeIfAbsent(
                         one.subject,
                         subject -> session.get(registry.alterSubject(
-                                        subject, SubjectSettings.of(SchemaMode.IMPORT), SchemaOption.FORCE))
+                                        subject,
+                                        SubjectSettings.of(SchemaMode.IMPORT),
+                                        SchemaOption.FORCE,
+                                        SchemaOption.IMPORT))
                                 .mode
                                 .filter(mode ->
                                         mode != SchemaMode.IMPORT)); // an import that was killed has left this one

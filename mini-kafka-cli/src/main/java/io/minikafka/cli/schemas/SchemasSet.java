@@ -11,7 +11,6 @@ import io.minikafka.common.schema.Compatibility;
 import io.minikafka.common.schema.SchemaMode;
 import io.minikafka.common.schema.SchemaOption;
 import io.minikafka.common.schema.SubjectSettings;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -74,14 +73,14 @@ public final class SchemasSet implements Callable<Integer> {
                 .filter(Objects::nonNull)
                 .toArray(SchemaOption[]::new);
         try (Session session = new Session(common)) {
-            session.call(
-                    new DescribeSubjects.Request(name)); // refuses; the list below would only leave the subject out
+            DescribeSubjects.Request describe = new DescribeSubjects.Request(name);
+            session.call(describe); // refuses a user who could not see the result, before anything is changed
             if (compatibility != null || mode != null) {
                 session.get(session.admin().schemas().alterSubject(name, wanted, options));
             }
-            Map<String, SubjectSettings> all =
-                    session.get(session.admin().schemas().describeSubjects());
-            SubjectSettings now = all.getOrDefault(name, SubjectSettings.NONE).or(all.get(""));
+            DescribeSubjects.Result described = session.call(describe);
+            SubjectSettings now =
+                    described.subjects.getOrDefault(name, SubjectSettings.NONE).or(described.global);
             if (common.json()) {
                 streams.out().json(Export.line(name, now));
             } else {

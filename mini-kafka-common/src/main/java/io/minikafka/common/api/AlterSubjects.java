@@ -5,8 +5,9 @@ import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.schema.SchemaOption;
 import io.minikafka.common.schema.SubjectSettings;
 import java.io.IOException;
+import java.util.Arrays;
 
-/** {@code alterSubjects}: changes the settings of a subject, or without one the global settings. Options: FORCE, RESET_COMPATIBILITY, RESET_MODE. The result is what was set before. */
+/** {@code alterSubjects}: changes the settings of a subject, or without one the global settings. Options: FORCE, IMPORT, RESET_COMPATIBILITY, RESET_MODE, RESET_NORMALIZE. The result is what was set before. */
 public final class AlterSubjects {
     private AlterSubjects() {}
 
@@ -19,8 +20,15 @@ public final class AlterSubjects {
         public final SubjectSettings settings;
 
         public Request(String subject, SubjectSettings settings, SchemaOption... options) {
-            super(ApiMethod.ALTER_SUBJECTS, subject, options);
+            super(ApiMethod.ALTER_SUBJECTS, subject, withoutNormalize(options));
             this.settings = settings;
+        }
+
+        /** In this method, the field {@code normalize} is the setting. */
+        private static SchemaOption[] withoutNormalize(SchemaOption... options) {
+            return Arrays.stream(options)
+                    .filter(option -> option != SchemaOption.NORMALIZE)
+                    .toArray(SchemaOption[]::new);
         }
 
         static Request read(JsonObject in) {

@@ -29,7 +29,7 @@ public final class DescribeSubjects {
     }
 
     public static final class Result implements ApiMessage {
-        /** Both are set, to the defaults if nobody has changed them. */
+        /** The level and the mode are set, to the defaults if nobody has changed them. */
         public final SubjectSettings global;
         /** Only those that have settings of their own. */
         public final Map<String, SubjectSettings> subjects;

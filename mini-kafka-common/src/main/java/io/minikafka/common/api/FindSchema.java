@@ -7,7 +7,7 @@ import io.minikafka.common.schema.SchemaOption;
 import io.minikafka.common.schema.SchemaVersion;
 import java.io.IOException;
 
-/** {@code findSchema}: the version of a subject that has a schema. Options: NORMALIZE, DELETED, SERIALIZED. */
+/** {@code findSchema}: the version of a subject that has a schema. Options: NORMALIZE, DELETED, SERIALIZED, RESOLVED. */
 public final class FindSchema {
     private FindSchema() {}
 

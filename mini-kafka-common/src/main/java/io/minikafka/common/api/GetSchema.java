@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** {@code getSchema}: one schema, by its id, by its guid, or by subject and version. Options: DELETED, SERIALIZED, WITH_REFERENCES. An id or guid also finds a soft-deleted version. */
+/** {@code getSchema}: one schema, by its id, by its guid, or by subject and version. Options: DELETED, SERIALIZED, RESOLVED, WITH_REFERENCES. An id or guid also finds a soft-deleted version. */
 public final class GetSchema {
     private GetSchema() {}
 

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.OptionalInt;
 
-/** {@code listSchemas}: the versions that meet all conditions of the request, by subject and number. It fails if the subject, version or id that it names is unknown. Options: DELETED, DELETED_ONLY, LATEST_ONLY, WITH_SCHEMAS, SERIALIZED. */
+/** {@code listSchemas}: the versions that meet all conditions of the request, by subject and number. It fails if the subject, version or id that it names is unknown. Options: DELETED, DELETED_ONLY, LATEST_ONLY, WITH_SCHEMAS, SERIALIZED, RESOLVED. */
 public final class ListSchemas {
     private ListSchemas() {}
 

@@ -49,6 +49,11 @@ public abstract class ParsedSchema {
         return text();
     }
 
+    /** The answer to {@code format=resolved}: for Avro the text with the types of its references inlined, else the text. */
+    public String resolved() {
+        return text();
+    }
+
     /**
      * The SHA-256 of the normal form in hexadecimal. It is stored, so it never changes. Two schemas are the same if their
      * types, references and fingerprints are.

@@ -25,11 +25,20 @@ public enum SchemaOption {
     /** Removes the mode, so that the global one or the default counts. */
     RESET_MODE("resetMode"),
 
-    /** A registration with an id is served as in the mode IMPORT, whatever the mode is. */
+    /**
+     * A registration with an id is served as in the mode IMPORT, whatever the mode is. A change of settings takes the name of its subject
+     * literally, also if that begins with a context.
+     */
     IMPORT("import"),
 
     /** An imported Protobuf schema has an id for which {@link SchemaVersion#declaredIndexes} is false. */
-    OLD_INDEXES("oldIndexes");
+    OLD_INDEXES("oldIndexes"),
+
+    /** Removes the setting {@link SubjectSettings#normalize}. */
+    RESET_NORMALIZE("resetNormalize"),
+
+    /** The text of an Avro schema has the types of its references inlined. */
+    RESOLVED("resolved");
 
     private final String wireName;
 

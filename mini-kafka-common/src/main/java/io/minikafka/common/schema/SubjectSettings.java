@@ -17,8 +17,16 @@ public final class SubjectSettings implements Json.Writer {
 
     public final Optional<Compatibility> compatibility;
     public final Optional<SchemaMode> mode;
+    /** Whether schemas are compared as with {@link SchemaOption#NORMALIZE}, although a request does not ask for it. */
+    public final Optional<Boolean> normalize;
 
     public SubjectSettings(Optional<Compatibility> compatibility, Optional<SchemaMode> mode) {
+        this(compatibility, mode, Optional.empty());
+    }
+
+    public SubjectSettings(
+            Optional<Compatibility> compatibility, Optional<SchemaMode> mode, Optional<Boolean> normalize) {
+        this.normalize = normalize;
         this.compatibility = compatibility;
         this.mode = mode;
     }
@@ -34,12 +42,16 @@ public final class SubjectSettings implements Json.Writer {
     public static SubjectSettings read(JsonObject in) {
         return new SubjectSettings(
                 Optional.of("compatibility").filter(in::has).map(name -> in.oneOf(name, Compatibility.class)),
-                Optional.of("mode").filter(in::has).map(name -> in.oneOf(name, SchemaMode.class)));
+                Optional.of("mode").filter(in::has).map(name -> in.oneOf(name, SchemaMode.class)),
+                Optional.of("normalize").filter(in::has).map(name -> in.bool(name, false)));
     }
 
     /** These settings, and those of {@code fallback} where these are not set. */
     public SubjectSettings or(SubjectSettings fallback) {
-        return new SubjectSettings(compatibility.or(() -> fallback.compatibility), mode.or(() -> fallback.mode));
+        return new SubjectSettings(
+                compatibility.or(() -> fallback.compatibility),
+                mode.or(() -> fallback.mode),
+                normalize.or(() -> fallback.normalize));
     }
 
     @Override
@@ -57,18 +69,22 @@ public final class SubjectSettings implements Json.Writer {
         if (mode.isPresent()) {
             out.writeStringField("mode", mode.get().name());
         }
+        if (normalize.isPresent()) {
+            out.writeBooleanField("normalize", normalize.get());
+        }
     }
 
     @Override
     public boolean equals(Object other) {
         return other instanceof SubjectSettings
                 && compatibility.equals(((SubjectSettings) other).compatibility)
-                && mode.equals(((SubjectSettings) other).mode);
+                && mode.equals(((SubjectSettings) other).mode)
+                && normalize.equals(((SubjectSettings) other).normalize);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(compatibility, mode);
+        return Objects.hash(compatibility, mode, normalize);
     }
 
     @Override

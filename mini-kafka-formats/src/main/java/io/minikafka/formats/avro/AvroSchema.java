@@ -101,6 +101,11 @@ final class AvroSchema extends ParsedSchema {
     }
 
     @Override
+    public String resolved() {
+        return schema.toString();
+    }
+
+    @Override
     public List<String> violations() {
         Set<String> referenced = references().values().stream()
                 .flatMap(reference -> ((AvroSchema) reference).namedTypes.stream())

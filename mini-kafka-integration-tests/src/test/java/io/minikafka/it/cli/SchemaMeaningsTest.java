@@ -123,6 +123,50 @@ final class SchemaMeaningsTest extends CliTestBase {
     }
 
     @Test
+    void anExportKeepsNormalizeAndASubjectThatHasAContextInItsName() {
+        String version = "{\"subject\":\":.:kept\",\"version\":1,\"id\":900,";
+        String export = version + "\"schema\":\"\\\"float\\\"\"}\n{\"normalize\":true,\"subject\":\"kept\"}\n";
+
+        ok(run(export, Terminals.NONE, "schemas", "import", "-"));
+
+        assertThat(ok(run("schemas", "export")).out()).contains(version, "{\"normalize\":true,\"subject\":\"kept\"}");
+        assertThat(ok(run("schemas", "set", "kept")).out()).contains("normalize=true");
+    }
+
+    @Test
+    void anImportNamesTheConfigsThatItCannotCopyAndFails() throws IOException {
+        HttpServer other = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        other.createContext("/", exchange -> {
+            try (exchange) {
+                String body = switch (exchange.getRequestURI().getPath()) {
+                    case "/subjects" -> "[\"strict\"]";
+                    case "/subjects/strict/versions" -> "[]";
+                    case "/config/strict" -> "{\"normalize\":true,\"validateFields\":true}";
+                    default -> "{}";
+                };
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody().write(body.getBytes(UTF_8));
+            }
+        });
+        other.start();
+        try {
+            for (String command : List.of("export", "import")) {
+                Ran ran = run(
+                        "schemas",
+                        command,
+                        "--from",
+                        "http://127.0.0.1:" + other.getAddress().getPort());
+
+                assertThat(ran.status()).isEqualTo(1);
+                assertThat(ran.err()).contains("the config validateFields of subject strict is not copied");
+            }
+            assertThat(ok(run("schemas", "set", "strict")).out()).contains("normalize=true");
+        } finally {
+            other.stop(0);
+        }
+    }
+
+    @Test
     void anImportLeavesOutAContextOnlyOnRequest() throws IOException {
         HttpServer other = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         other.createContext("/", exchange -> {

@@ -46,6 +46,17 @@ final class OlderBrokerTest {
         }
     }
 
+    @Test
+    void theSettingNormalizeRaisesTheFormatOfTheCluster() throws IOException {
+        try (TestCluster cluster = TestCluster.start(folder, 1);
+                RawClient client = new RawClient(cluster.broker(1).address())) {
+            await().until(() ->
+                    client.call("alterSubjects", "{normalize:true}").envelope().has("result"));
+
+            assertThat(cluster.quorum().image().format()).isEqualTo(MetadataFormat.REGISTRY_FIELDS);
+        }
+    }
+
     /** The request that creates the group waits for the controller, and does not fail. */
     private static void createShareGroup(Broker broker) throws IOException {
         try (RawClient client = new RawClient(broker.address())) {

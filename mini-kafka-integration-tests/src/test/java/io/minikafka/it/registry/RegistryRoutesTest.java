@@ -55,8 +55,9 @@ final class RegistryRoutesTest {
                 POST /subjects/a {$INT} => !40401
                 POST /subjects/a/versions?normalize=False {$INT} => {id:1,version:1,schema:null,subject:null}
                 POST /subjects/a/versions?normalize=True {$INT} => {id:1,version:1}
-                POST /subjects/a/versions/ {$LONG,schemaType:'AVRO',references:null,id:-1,version:0,new:1} => {id:2,version:2}
-                POST /subjects/b/versions?new=1 {$LONG,forwardTo:7} => {id:2,version:1}
+                POST /subjects/a/versions/ {$LONG,schemaType:'AVRO',references:null,id:-1,version:0} => {id:2,version:2}
+                POST /subjects/b/versions {$LONG,forwardTo:7} => !42210
+                POST /subjects/b/versions {$LONG} => {id:2,version:1}
                 POST /subjects/b/versions {$INT} => !409
                 POST /subjects/a {$INT} => {subject:'a',version:1,id:1,schemaType:'AVRO',$INT,references:null}
                 POST /subjects/a {$DOUBLE} => !40403
@@ -95,7 +96,7 @@ final class RegistryRoutesTest {
                 POST /subjects/a/versions {$INT} => {id:1}
                 POST /subjects/a/versions {$DOUBLE} => {id:2}
                 POST /compatibility/subjects/a/versions/1 {$LONG} => {is_compatible:true}
-                POST /compatibility/subjects/a/versions {$LONG,version:1,compatibility:'NONE'} => {is_compatible:false,messages:null}
+                POST /compatibility/subjects/a/versions {$LONG,version:1} => {is_compatible:false,messages:null}
                 POST /compatibility/subjects/a/versions/9 {$LONG} => !40402
                 POST /compatibility/subjects/a/versions/1 {schema:'{'} => !42201
                 GET /subjects/a/versions => [1,2]
@@ -339,6 +340,8 @@ final class RegistryRoutesTest {
                 GET /subjects/wages-value/versions => !40301
                 POST /subjects/orders-value/versions {$INT} => {id:1}
                 POST /subjects/orders-value/versions {$LONG} => !40301
+                GET /subjects/:.:orders-value/versions => [1]
+                GET /subjects/:.:wages-value/versions => !40301
                 DELETE /subjects/orders-value => !40301
                 PUT /config {compatibility:'NONE'} => !40301
                 """);

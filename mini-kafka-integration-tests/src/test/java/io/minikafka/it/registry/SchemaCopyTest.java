@@ -179,7 +179,7 @@ final class SchemaCopyTest implements SchemaLeader {
                     GET /subjects/n/versions/2 => {id:4}
                     GET /subjects/z%2Fcolor/versions => [1]
                     GET /config/z%2Fcolor => !40408
-                    POST /subjects/b/versions?import=true {$INT,id:9} => !42205
+                    POST /subjects/b/versions?import=true {$INT,id:9} => !42210
                     """);
         }
     }
@@ -227,6 +227,29 @@ final class SchemaCopyTest implements SchemaLeader {
                         one -> assertThat(one).contains(":.dev:a", "context"),
                         one -> assertThat(one).contains("b:1", "data contract"));
         here.run("GET /subjects => []");
+    }
+
+    @Test
+    void normalizeIsCopiedAndOtherConfigsAreNamed() throws IOException {
+        Map<String, String> bodies = Map.of(
+                "/config", "{\"compatibilityLevel\":\"FULL\",\"normalize\":true,\"validateFields\":false}",
+                "/subjects", "[\"b\"]",
+                "/subjects/b/versions", "[1]",
+                "/subjects/b/versions/1", "{\"id\":7,\"schema\":\"\\\"int\\\"\"}",
+                "/config/b", "{\"normalize\":false,\"compatibilityGroup\":\"major\"}");
+        String url = serve(exchange ->
+                answer(200, bodies.get(exchange.getRequestURI().getPath())).handle(exchange));
+
+        assertThat(copyAll(url, Map.of()))
+                .containsExactly(
+                        "the config compatibilityGroup of subject b is not copied: this registry does not support it");
+        here.run("""
+                GET /config => {compatibilityLevel:'FULL',normalize:true}
+                GET /config/b => {compatibilityInherited:true,normalize:false}
+                PUT /config {normalize:false} => {}
+                """);
+        assertThat(copyAll(url, Map.of()))
+                .contains("the config normalize of the registry is not copied: it is false here and true there");
     }
 
     @Test
