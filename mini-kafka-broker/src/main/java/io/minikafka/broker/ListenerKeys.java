@@ -103,13 +103,15 @@ final class ListenerKeys {
                         .ifPresent(warnings::add);
             }
         }
+        List<ListenerConfig> amongBrokers = addresses.amongBrokers(all);
+        security.warnOfTlsAmongBrokers(amongBrokers);
         boolean isListed = !s.get(LISTENERS).isEmpty();
         boolean isAdvertised = !s.get(ADVERTISED).isEmpty()
                 || !s.get(BrokerConfig.ADVERTISED_HOST).isEmpty()
                 || s.get(BrokerConfig.ADVERTISED_PORT) != 0;
         return new Listeners(
                 all,
-                addresses.amongBrokers(all),
+                amongBrokers,
                 addresses.forControllers(all),
                 !isListed && !given.containsKey(BrokerConfig.HOST.name()),
                 !isListed && isAdvertised,

@@ -81,6 +81,20 @@ final class ListenerSecurity {
         return List.copyOf(all);
     }
 
+    /** The start goes on, because TLS 1.3 is no weaker than what the settings allow, and a cluster cannot do without it. */
+    void warnOfTlsAmongBrokers(List<ListenerConfig> amongBrokers) {
+        for (ListenerConfig listener : amongBrokers) {
+            if (listener.tls().clusterKey().isPresent()
+                    && !listener.tls().offer().hasTls13()) {
+                warnings.accept(
+                        "The brokers of a cluster use TLS 1.3 with any of its cipher suites at port "
+                                + listener.port() + ", although " + TlsOffer.ENABLED_PROTOCOLS.name() + " and "
+                                + TlsOffer.CIPHER_SUITES.name()
+                                + " allow only TLS 1.2 there. To choose their suites, allow TLSv1.3 and name one of its suites");
+            }
+        }
+    }
+
     /** With a key and ACLs, brokers log in at each other for their users, whatever the listeners demand. */
     SecurityConfig of(List<ListenerConfig> all) {
         boolean hasLogins = all.stream()
@@ -129,7 +143,7 @@ final class ListenerSecurity {
     private ListenerConfig unnamed(ListenerAddresses.Place place) {
         TlsConfig tls = TlsConfig.of(s);
         if (tls.mode() == TlsConfig.Mode.OFF) {
-            select(List.of(TlsOffer.ENABLED_PROTOCOLS, TlsOffer.CIPHER_SUITES), given)
+            select(TlsOffer.KEYS, given)
                     .keySet()
                     .forEach(name -> warnings.accept(name + " has no effect, because tls is off"));
         }
@@ -213,13 +227,16 @@ final class ListenerSecurity {
 
     /** Brokers with a key use TLS among themselves there, too. */
     private TlsConfig withoutTls() {
-        Map<String, String> provider = new HashMap<>(given);
-        provider.keySet().retainAll(Set.of("ssl.provider"));
-        TlsConfig off = TlsConfig.of(Settings.parse(TlsConfig.KEYS, provider));
         Optional<Path> key = Optional.ofNullable(given.get(CLUSTER_KEY))
                 .map(String::strip)
                 .filter(file -> !file.isEmpty())
                 .map(Path::of);
+        Map<String, String> forBrokers = new HashMap<>(given);
+        forBrokers.keySet().retainAll(Set.of("ssl.provider"));
+        if (key.isPresent()) {
+            forBrokers.putAll(select(TlsOffer.KEYS, given));
+        }
+        TlsConfig off = TlsConfig.of(Settings.parse(TlsConfig.KEYS, forBrokers));
         return new TlsConfig(
                 off.mode(),
                 off.isRequired(),

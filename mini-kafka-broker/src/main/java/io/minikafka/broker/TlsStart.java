@@ -62,8 +62,11 @@ final class TlsStart {
             throws IOException {
         Optional<Encryption.Clients> clients =
                 listener.protocol().hasTls() ? Optional.of(clients(listener)) : Optional.empty();
-        Optional<Encryption.Brokers> brokers = context.clusterKey()
-                .map(key -> new Encryption.Brokers(channel -> key.handler(channel, handshakes), raft.orElseThrow()));
+        Optional<ClusterKey> key = context.clusterKey();
+        Optional<Encryption.Brokers> brokers = key.isPresent()
+                ? Optional.of(new Encryption.Brokers(
+                        key.get().handlers(listener.tls().offer(), handshakes), raft.orElseThrow()))
+                : Optional.empty();
         if (clients.isEmpty() && brokers.isEmpty()) {
             return Optional.empty();
         }

@@ -145,6 +145,18 @@ final class ListenersTest {
     }
 
     @Test
+    void theSettingsOfTlsApplyToBrokersWithAKeyAtAListenerWithoutTlsOrGetAWarning() {
+        String withKey = MIXED + "cluster.brokers=k:29092 cluster.keystore.location=cluster.p12 ";
+        String warning = "use TLS 1.3 with any of its cipher suites at port 29092";
+
+        Listeners narrowed = of(withKey + "ssl.cipher.suites=TLS_AES_256_GCM_SHA384");
+
+        assertThat(narrowed.interBroker().tls().offer().suites()).containsExactly("TLS_AES_256_GCM_SHA384");
+        assertThat(narrowed.warnings()).noneMatch(line -> line.contains(warning));
+        assertThat(of(withKey + "ssl.enabled.protocols=TLSv1.2").warnings()).anyMatch(line -> line.contains(warning));
+    }
+
+    @Test
     void aListenerWithoutAHostIsRegisteredWithTheHostThatBrokersUse() {
         BoundListeners bound = new BoundListeners(
                 of(PLAIN + "advertised.listeners=IN://:29092,OUT://localhost:19092"),

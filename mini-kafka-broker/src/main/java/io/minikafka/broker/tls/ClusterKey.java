@@ -24,6 +24,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLEngine;
@@ -52,7 +53,7 @@ public final class ClusterKey {
     private final Set<Certificate> admitted;
     private final KeyManager keys;
     private final TrustManager brokers;
-    private final SslContext server;
+    private final Optional<SslProvider> provider;
     private final ClientTls client;
 
     /**
@@ -63,6 +64,7 @@ public final class ClusterKey {
      */
     public ClusterKey(Path file, Optional<SslProvider> provider) {
         this.file = file;
+        this.provider = provider;
         try {
             KeyStore store = TrustStore.keystore(file, "PKCS12", PASSWORD);
             entry = KeyStoreFile.read(file, "PKCS12", PASSWORD, "").get(0);
@@ -71,12 +73,6 @@ public final class ClusterKey {
             keys = factory.getKeyManagers()[0];
             admitted = certificatesIn(store);
             brokers = new Brokers(admitted);
-            server = SslContextBuilder.forServer(keys)
-                    .sslProvider(provider.orElse(null))
-                    .trustManager(brokers)
-                    .clientAuth(ClientAuth.REQUIRE)
-                    .protocols(TLS)
-                    .build();
             client = ClientTls.of(SslContextBuilder.forClient()
                     .sslProvider(provider.orElse(null))
                     .keyManager(keys)
@@ -162,9 +158,22 @@ public final class ClusterKey {
         return client;
     }
 
-    /** The first handler of a connection from another broker. Its handshake fails for anybody else. */
-    public SslHandler handler(Channel channel, Handshakes handshakes) {
-        return TlsRecords.fill(server.newHandler(channel.alloc(), handshakes.of(channel)));
+    /**
+     * Makes the first handler of each connection from another broker. Its handshake fails for anybody else.
+     *
+     * @param offer of the listener. If it has no suite of TLS 1.3, brokers may use any
+     */
+    public Function<Channel, SslHandler> handlers(TlsOffer offer, Handshakes handshakes) throws IOException {
+        SslContextBuilder builder = SslContextBuilder.forServer(keys)
+                .sslProvider(provider.orElse(null))
+                .trustManager(brokers)
+                .clientAuth(ClientAuth.REQUIRE)
+                .protocols(TLS);
+        if (offer.needsJava()) {
+            builder.sslProvider(SslProvider.JDK).ciphers(offer.suites());
+        }
+        SslContext server = builder.build();
+        return channel -> TlsRecords.fill(server.newHandler(channel.alloc(), handshakes.of(channel)));
     }
 
     /** Neither the name of the host nor the age of the certificate matters: it is one that the operator has copied. */

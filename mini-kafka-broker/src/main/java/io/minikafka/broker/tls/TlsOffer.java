@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The cipher suites, and so the versions of TLS, that a listener offers its clients. Settings can only narrow the broker's lists.
+ * The cipher suites, and so the versions of TLS, that a listener offers. Settings can only narrow the broker's lists.
  *
  * @param suites one at least
  * @param unsupported the versions and suites that the settings name, and that the broker never offers
@@ -39,7 +39,9 @@ public record TlsOffer(List<String> suites, List<String> unsupported) {
             "ssl.cipher.suites",
             "",
             Parser.anyNumberOf(Parser.word()),
-            "The cipher suites that clients may use. None means all that the broker has: AES-GCM and ChaCha20, with forward secrecy");
+            "The cipher suites that clients and other brokers may use. None means all that the broker has: AES-GCM and ChaCha20, with forward secrecy");
+
+    public static final List<Key<?>> KEYS = List.of(ENABLED_PROTOCOLS, CIPHER_SUITES);
 
     /** @throws ConfigException if the settings leave nothing to offer */
     static TlsOffer of(Settings s) {
@@ -64,7 +66,12 @@ public record TlsOffer(List<String> suites, List<String> unsupported) {
         return suites.stream().map(TlsOffer::protocolOf).distinct().toList();
     }
 
-    /** BoringSSL offers either all suites of TLS 1.3 or none, whatever it is told. */
+    /** Whether TLS 1.3 is offered, which the brokers of a cluster use among themselves in any case. */
+    public boolean hasTls13() {
+        return protocols().contains(TLS_1_3);
+    }
+
+    /** Whether only some suites of TLS 1.3 are offered. BoringSSL offers either all or none, whatever it is told. */
     boolean needsJava() {
         List<String> offered = only(suites, TLS_1_3);
         return !offered.isEmpty() && !offered.equals(only(SUITES, TLS_1_3));
