@@ -57,6 +57,29 @@ final class OlderBrokerTest {
         }
     }
 
+    @Test
+    void whatAnOlderLeaderOfTheRegistryWouldIgnoreIsRefused() throws IOException {
+        try (TestCluster cluster = TestCluster.start(folder, 1);
+                RawClient client = new RawClient(cluster.broker(1).address())) {
+            Broker controller = cluster.broker(1);
+            client.call(
+                            "registerBroker",
+                            "{clusterId:'" + controller.clusterId()
+                                    + "',brokerId:2,folderId:'old',host:'127.0.0.1',port:"
+                                    + controller.address().getPort() + ",format:8}")
+                    .result();
+
+            await().untilAsserted(() -> assertThat(client.call("getSchema", "{id:1,resolved:true}")
+                            .envelope()
+                            .toString())
+                    .contains("all brokers have to be upgraded"));
+            assertThat(client.call("alterSubjects", "{normalize:true}")
+                            .envelope()
+                            .toString())
+                    .contains("all brokers have to be upgraded");
+        }
+    }
+
     /** The request that creates the group waits for the controller, and does not fail. */
     private static void createShareGroup(Broker broker) throws IOException {
         try (RawClient client = new RawClient(broker.address())) {
