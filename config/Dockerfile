@@ -7,12 +7,17 @@ RUN install -d -o mini-kafka /var/lib/kafka /bitnami /bitnami/kafka /kafka
 RUN install -d -o mini-kafka -m 700 /data /var/lib/kafka/data /bitnami/kafka/data
 # Each user may write to these, as to /tmp itself, because a container may run as another user.
 RUN install -d -o mini-kafka -m 1777 /tmp/kraft-combined-logs /tmp/kafka-logs
-COPY mini-kafka NOTICE config/container-start.sh config/container-health.sh /opt/mini-kafka/
+COPY mini-kafka NOTICE /opt/mini-kafka/
+COPY licenses /opt/mini-kafka/licenses/
+COPY config/container-start.sh config/container-health.sh config/container-tools.sh config/container-links.sh /opt/mini-kafka/
 COPY config/broker-jvm.options /opt/mini-kafka/config/
 COPY lib/mini-kafka-broker.jar lib/mini-kafka-quorum.jar lib/mini-kafka-formats.jar lib/mini-kafka-cli.jar /opt/mini-kafka/lib/
 # Earlier images had the jars here, and commands and derived images name them so.
 RUN ln -s lib/mini-kafka-broker.jar lib/mini-kafka-quorum.jar /opt/mini-kafka/
-ENV PATH=/opt/mini-kafka:$PATH
+# Compose files and Testcontainers call the start commands and tools of other images, and read or extend Confluent's bash-config.
+RUN /opt/mini-kafka/container-links.sh
+RUN install -o mini-kafka -m 644 /dev/null /etc/confluent/docker/bash-config
+ENV PATH=/opt/mini-kafka:$PATH:/opt/kafka/bin
 USER 10001
 VOLUME /data
 # Java unpacks native libraries here, such as snappy and zstd. A volume is writable also where the root is not.

@@ -1,6 +1,26 @@
 #!/bin/sh
-# The entry point of the image: runs the broker with these arguments, and with defaults that suit a container.
+# The entry point of the image: runs the broker with these arguments, and with defaults that suit a container. If the first
+# argument is a program, it runs that instead. The start commands of other images are links to this script.
 set -euf
+
+# A compose file may replace the PATH.
+PATH=$PATH${JAVA_HOME:+:$JAVA_HOME/bin}
+
+# A settings file can be executable, too, for example if it is mounted from Windows. So the first bytes of a file decide.
+is_program() {
+    case $1 in
+        '' | -* | *.properties) return 1 ;;
+        */*) [ -f "$1" ] && [ -x "$1" ] && head -c 4 "$1" | head -n 1 | LC_ALL=C grep -Eq '^(#!|.ELF)' ;;
+        *) [ ! -f "$1" ] && command -v "$1" >/dev/null ;;
+    esac
+}
+if is_program "${1:-}"; then
+    exec "$@"
+fi
+
+# Scripts for Confluent's image add variables to this file.
+# shellcheck source=/dev/null
+[ ! -f /etc/confluent/docker/bash-config ] || . /etc/confluent/docker/bash-config
 
 # With this, the broker looks for mounted settings and volumes, and takes the defaults of the image.
 export MINI_KAFKA_IMAGE=/

@@ -1,6 +1,7 @@
 package io.minikafka.broker;
 
 import io.minikafka.broker.cluster.QuorumJar;
+import io.minikafka.broker.config.Image;
 import io.minikafka.broker.dump.DumpLog;
 import io.minikafka.broker.log.LogRepair;
 import io.minikafka.common.config.ConfigException;
@@ -123,6 +124,13 @@ public final class Main {
                 + ", data in " + config.dataDir() + ", " + ProcessAge.millis(STARTED_NANOS) + " ms"
                 + SecurityStart.hint(config));
         System.out.flush();
+        if (System.getenv(Image.VARIABLE) != null) {
+            LoggerFactory.getLogger(Main.class)
+                    .info(
+                            "The broker is ready. Testcontainers waits for one of Kafka's messages: Transitioning from"
+                                    + " RECOVERY to RUNNING; Kafka Server started; [KafkaServer id={}] started",
+                            config.brokerId());
+        }
     }
 
     /** Ends the process, also if the clean stop hangs. A supervisor starts a new one, unless the status is 0. */

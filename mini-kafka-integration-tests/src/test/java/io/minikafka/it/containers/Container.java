@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A container that the {@link Engine} has started.
@@ -45,7 +46,9 @@ record Container(Process process, String address, List<String> environment, Path
     void awaitHealthy(List<String> check) {
         await().atMost(DEADLINE)
                 .until(() -> !process.isAlive()
-                        || process.info().command().orElse("").endsWith("/java"));
+                        || Stream.concat(Stream.of(process.toHandle()), process.descendants())
+                                .anyMatch(
+                                        each -> each.info().command().orElse("").endsWith("/java")));
         awaitSuccess(exec(check));
     }
 
@@ -59,7 +62,10 @@ record Container(Process process, String address, List<String> environment, Path
         return process.waitFor();
     }
 
+    /** Also ends what a command of the container has started. */
     void kill() {
+        List<ProcessHandle> started = process.descendants().toList();
         process.destroyForcibly().onExit().join();
+        started.forEach(ProcessHandle::destroyForcibly);
     }
 }

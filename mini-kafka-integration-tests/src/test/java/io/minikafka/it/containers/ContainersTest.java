@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -126,6 +127,210 @@ final class ContainersTest {
 
         assertThat(Engine.run(container.exec(List.of("sh", "-c", command))).output())
                 .contains("mini-kafka ready: broker 2");
+    }
+
+    @Test
+    void itRunsACommandInPlaceOfTheBroker() throws Exception {
+        Path script = Files.writeString(engine.volume("scripts").resolve("init"), "#!/bin/sh\necho \"$1\"; exit 7\n");
+        assertThat(script.toFile().setExecutable(true)).isTrue();
+
+        assertThat(ended("/scripts/init", "two words")).isEqualTo(new Engine.Ran(7, "two words\n"));
+        assertThat(ended("/bin/sh", "-c", "exit 3").status()).isEqualTo(3);
+        assertThat(ended("ls", "/opt/mini-kafka/licenses").output()).contains("apache-2.0.txt");
+        assertThat(ended("mini-kafka", "help").output()).startsWith("Usage: mini-kafka COMMAND");
+        assertThat(ended("dump-log", "--help").output()).contains("Usage:", "dump-log");
+    }
+
+    @Test
+    void theStartCommandsOfOtherImagesRunTheBroker() throws Exception {
+        for (String start : List.of(
+                "/etc/kafka/docker/run",
+                "/etc/confluent/docker/run",
+                "/opt/bitnami/scripts/kafka/entrypoint.sh /opt/bitnami/scripts/kafka/run.sh",
+                "start-kafka.sh",
+                "/opt/kafka/bin/kafka-server-start.sh")) {
+            assertThat(ended((start + " --help").split(" ", -1)).output())
+                    .as(start)
+                    .startsWith("Usage: mini-kafka broker");
+        }
+    }
+
+    @Test
+    void itFindsJavaIfThePathWasReplaced() throws Exception {
+        awaitLog(start(Map.of("PATH", "/usr/bin"), Map.of(), "--help"), "Usage: mini-kafka broker");
+    }
+
+    @Test
+    void anExecutableSettingsFileIsNoCommand() throws Exception {
+        Path file = Files.writeString(engine.volume("config").resolve("broker.conf"), "# mine\nnode.id=7\n");
+        assertThat(file.toFile().setExecutable(true)).isTrue();
+
+        awaitLog(start(Map.of(), Map.of("/config", "config"), "/config/broker.conf"), "mini-kafka ready: broker 7 ");
+    }
+
+    /** The module learns the published port after the start, so the container waits for a script that has the port. */
+    @Test
+    void theKafkaModuleOfTestcontainersStartsIt() throws Exception {
+        Map<String, String> variables = new HashMap<>(Map.of(
+                "CLUSTER_ID", "4L6g3nShT-eMCtK--X86sw",
+                "KAFKA_NODE_ID", "1",
+                "KAFKA_PROCESS_ROLES", "broker,controller",
+                "KAFKA_LISTENERS", "PLAINTEXT://0.0.0.0:9092,BROKER://0.0.0.0:9093,CONTROLLER://0.0.0.0:9094",
+                "KAFKA_LISTENER_SECURITY_PROTOCOL_MAP", "BROKER:PLAINTEXT,PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT",
+                "KAFKA_INTER_BROKER_LISTENER_NAME", "BROKER",
+                "KAFKA_CONTROLLER_LISTENER_NAMES", "CONTROLLER",
+                "KAFKA_CONTROLLER_QUORUM_VOTERS", "1@localhost:9094",
+                "KAFKA_LOG_FLUSH_INTERVAL_MESSAGES", Long.toString(Long.MAX_VALUE),
+                "KAFKA_GROUP_INITIAL_REBALANCE_DELAY_MS", "0"));
+        for (String name : List.of(
+                "OFFSETS_TOPIC_REPLICATION_FACTOR",
+                "OFFSETS_TOPIC_NUM_PARTITIONS",
+                "TRANSACTION_STATE_LOG_REPLICATION_FACTOR",
+                "TRANSACTION_STATE_LOG_MIN_ISR")) {
+            variables.put("KAFKA_" + name, "1");
+        }
+        String waiting = "until [ -f /tmp/starter.sh ]; do sleep 0.1; done; /tmp/starter.sh";
+        Container broker = start(variables, Map.of("/tmp", "tmp"), "sh", "-c", waiting);
+        Path script = Files.writeString(engine.volume("tmp").resolve("copying"), """
+                #!/bin/bash
+                export KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://localhost:32768,BROKER://broker:9093
+                /etc/kafka/docker/run
+                """);
+        assertThat(script.toFile().setExecutable(true)).isTrue();
+        Files.move(script, script.resolveSibling("starter.sh"));
+
+        awaitLog(broker, "Transitioning from RECOVERY to RUNNING");
+
+        try (Clients clients = clients()) {
+            clients.ask("publish 32768 " + broker.address() + " 9092");
+            assertThat(clients.ask("write localhost:32768 orders lz4")).isEqualTo("localhost:32768");
+            assertThat(clients.ask("read")).isEqualTo(ALL_READ);
+        }
+    }
+
+    /** The modules for Go and Python call the parts of Confluent's start command, and go on if one is missing. */
+    @Test
+    void thePartsOfConfluentsStartCommandStartIt() throws Exception {
+        String script = "cd /etc/confluent/docker; . ./bash-config; ./configure; ./launch";
+
+        awaitLog(start(Map.of(), Map.of(), "sh", "-c", script), "[KafkaServer id=1] started");
+    }
+
+    @Test
+    void theUsualHealthChecksPassWhateverOptionsTheBrokersJavaHas() throws Exception {
+        Container broker = run(Map.of("JAVA_TOOL_OPTIONS", "-XX:+UseParallelGC"), Map.of());
+
+        assertThat(succeeds(broker, "/opt/kafka/bin/kafka-topics.sh --bootstrap-server broker:9092 --describe"))
+                .doesNotContain("Picked up");
+        assertThat(succeeds(broker, "/bin/kafka-broker-api-versions --bootstrap-server=PLAINTEXT://localhost:9092"))
+                .contains("\"brokerId\":1");
+        String id = succeeds(broker, "/opt/bitnami/kafka/bin/kafka-cluster.sh cluster-id -b :9092");
+        assertThat(broker.log())
+                .contains("of cluster " + id.replace("Cluster ID: ", "").strip() + " at");
+        succeeds(broker, "cub kafka-ready -b localhost:9092 1 60 && nc -z localhost 9092 && nc -vz -w 30 broker 9092");
+        assertThat(shell(broker, "cub kafka-ready -b localhost:9092 2 1").status())
+                .isEqualTo(1);
+        assertThat(shell(broker, "nc -z localhost 9093").status()).isEqualTo(1);
+        assertThat(succeeds(broker, "kafka-storage random-uuid")).matches("\\w[\\w-]{21}\n");
+    }
+
+    @Test
+    void theUsualHealthChecksFailWhileTheBrokerWaitsForItsCluster() throws Exception {
+        Files.writeString(engine.volume("config").resolve("client"), "default.api.timeout.ms=1000\n");
+        Container broker = start(
+                Map.of("MINI_KAFKA_CLUSTER_BROKERS", "broker:9092,10.0.0.8:9092,10.0.0.9:9092"),
+                Map.of("/config", "config"));
+        broker.awaitHealthy(List.of("container-health.sh", "live"));
+
+        String options = " --bootstrap-server localhost:9092 --command-config /config/client";
+        for (String check : List.of(
+                "kafka-topics --list" + options,
+                "kafka-topics --describe" + options,
+                "kafka-broker-api-versions" + options,
+                "kafka-cluster cluster-id" + options,
+                "cub kafka-ready -b localhost:9092 1 1",
+                "nc -z localhost 9092",
+                "nc -z broker 9092")) {
+            Engine.Ran ran = shell(broker, check);
+            assertThat(ran.status()).as("%s: %s", check, ran.output()).isNotIn(0, 2, 127);
+        }
+    }
+
+    @Test
+    void anInitServiceWaitsForTheBrokerAndManagesTopicsWithALogin() throws Exception {
+        String module = "org.apache.kafka.common.security.scram.ScramLoginModule required ";
+        Files.writeString(
+                engine.volume("config").resolve("client"),
+                "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=SCRAM-SHA-256\nsasl.jaas.config=" + module
+                        + "username=\"app\" password=\"its\";\n");
+        String script = """
+                topics() { kafka-topics.sh --bootstrap-server 10.0.0.3:9092 --command-config /config/client "$@"; }
+                topics --create --if-not-exists --topic orders --partitions 3 --replication-factor 1 --config retention.ms=1234567
+                topics --create --topic old
+                topics --delete --topic old
+                topics --delete --topic old --if-exists
+                topics --describe --topic orders
+                echo "listed: $(topics --list --exclude-internal)."
+                topics --create --topic orders || echo "it exists"
+                topics --describe --topic old || echo "it is gone"
+                kafka-topics.sh --bootstrap-server 10.0.0.3:9092 --list || echo "no login"
+                """;
+        Map<String, String> mounts = ComposeService.anonymousVolumes("init", image);
+        mounts.put("/config", "config");
+        Container init = engine.start(new ContainerSpec("init", Map.of(), mounts, List.of("bash", "-ec", script)));
+        start(
+                Map.of(
+                        "KAFKA_CFG_LISTENERS", "SASL_PLAINTEXT://:9092",
+                        "KAFKA_CLIENT_USERS", "app",
+                        "KAFKA_CLIENT_PASSWORDS", "its"),
+                Map.of());
+
+        assertThat(init.process().waitFor()).as(init.log()).isZero();
+        assertThat(init.log())
+                .contains("orders: 3 partitions", "1234567", "listed: orders.", "it exists", "it is gone", "no login");
+    }
+
+    @Test
+    void theToolsRefuseWhatTheyCannotDoAndNameTheCommandForIt() throws Exception {
+        Map<String, String> advice = Map.of(
+                "kafka-topics --bootstrap-server :9092 --alter --topic a --partitions 2", "mini-kafka topics",
+                "kafka-topics --bootstrap-server :9092 --describe --under-replicated-partitions", "mini-kafka topics",
+                "kafka-topics --bootstrap-server :9092 --delete --topic a.*", "mini-kafka topics",
+                "kafka-topics --zookeeper zookeeper:2181 --list", "--bootstrap-server",
+                "kafka-cluster unregister --id 1", "mini-kafka cluster",
+                "kafka-storage format --add-scram x", "mini-kafka users",
+                "kafka-acls.sh --list", "mini-kafka acls",
+                "cub sr-ready localhost 8081 1", "mini-kafka doctor",
+                "nc localhost 2181", "nc -z");
+        for (Map.Entry<String, String> each : advice.entrySet()) {
+            Engine.Ran ran = ended(each.getKey().split(" ", -1));
+
+            assertThat(ran.status()).as(each.getKey()).isEqualTo(2);
+            assertThat(ran.output()).contains("is not supported", each.getValue());
+        }
+    }
+
+    private static Engine.Ran shell(Container container, String command) throws IOException, InterruptedException {
+        return Engine.run(container.exec(List.of("sh", "-c", command)));
+    }
+
+    /** Returns the output. */
+    private static String succeeds(Container container, String command) throws IOException, InterruptedException {
+        Engine.Ran ran = shell(container, command);
+        assertThat(ran.status()).as("%s: %s", command, ran.output()).isZero();
+        return ran.output();
+    }
+
+    private static void awaitLog(Container container, String text) throws IOException {
+        await().atMost(Container.DEADLINE)
+                .until(() -> !container.process().isAlive() || container.log().contains(text));
+        assertThat(container.log()).contains(text);
+    }
+
+    /** Runs a container with these arguments until it ends. */
+    private Engine.Ran ended(String... arguments) throws IOException, InterruptedException {
+        Container container = start(Map.of(), Map.of("/scripts", "scripts"), arguments);
+        return new Engine.Ran(container.process().waitFor(), container.log());
     }
 
     /** As {@code docker run --read-only}; returns when the container is healthy. */

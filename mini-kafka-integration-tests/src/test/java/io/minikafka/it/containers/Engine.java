@@ -41,7 +41,11 @@ final class Engine implements AutoCloseable {
             ip link set eth0 up
             hostname "$name"
             mount --bind "$root" "$root"
-            for folder in /usr /bin /lib /lib64 /etc /dev /proc /sys "$java"; do
+            for folder in /usr /bin /etc; do
+                mkdir -p "$root/base$folder"
+                mount --rbind "$folder" "$root/base$folder"
+            done
+            for folder in /lib /lib64 /dev /proc /sys "$java"; do
                 [ ! -e "$folder" ] || { mkdir -p "$root$folder" && mount --rbind "$folder" "$root$folder"; }
             done
             mount --bind "$hosts" "$root/etc/hosts"

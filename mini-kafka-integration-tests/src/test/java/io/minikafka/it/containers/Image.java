@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minikafka.doubles.RawClient;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * What {@code config/Dockerfile} builds. The programs and the Java of this machine stand in for the base image. An instruction
@@ -32,18 +34,46 @@ final class Image {
         this.root = root;
     }
 
-    static Image build(Path root) throws IOException {
+    static Image build(Path root) throws IOException, InterruptedException {
         Image image = new Image(root);
+        image.environment.put("JAVA_HOME", System.getProperty("java.home"));
         image.environment.put("PATH", Path.of(System.getProperty("java.home"), "bin") + ":/usr/bin:/bin");
         for (String line : Files.readAllLines(PROJECT.resolve("config/Dockerfile"))) {
             if (!line.startsWith("#")) {
                 image.obey(line);
             }
         }
+        image.addTheBase();
         return image;
     }
 
-    private void obey(String line) throws IOException {
+    /** The engine mounts directories of this machine below {@code /base}. Links merge them with those of the image. */
+    private void addTheBase() throws IOException {
+        Files.createDirectories(inside("/etc"));
+        Files.createFile(inside("/etc/hosts"));
+        Files.createSymbolicLink(inside("/bin"), Path.of("usr/bin"));
+        linkEntries("/usr/bin", inside("/usr/bin"));
+        linkEntries("/bin", inside("/usr/bin"));
+        linkEntries("/usr", inside("/usr"));
+        linkEntries("/etc", inside("/etc"));
+    }
+
+    private void linkEntries(String ofMachine, Path directory) throws IOException {
+        Files.createDirectories(directory);
+        try (Stream<Path> entries = Files.list(Path.of(ofMachine))) {
+            for (Path entry : entries.toList()) {
+                Path link = directory.resolve(entry.getFileName());
+                // The real base image has no netcat, and has Java only in JAVA_HOME.
+                if (!Files.exists(link, LinkOption.NOFOLLOW_LINKS)
+                        && !entry.endsWith("nc")
+                        && !entry.endsWith("java")) {
+                    Files.createSymbolicLink(link, directory.relativize(inside("/base" + entry)));
+                }
+            }
+        }
+    }
+
+    private void obey(String line) throws IOException, InterruptedException {
         List<String> words = List.of(line.split(" "));
         List<String> rest = words.subList(1, words.size());
         switch (words.get(0)) {
@@ -63,8 +93,17 @@ final class Image {
         }
     }
 
-    /** It only makes the user, directories and links. */
-    private void run(String line, List<String> paths) throws IOException {
+    /** It only makes the user, directories, links and empty files. */
+    private void run(String line, List<String> paths) throws IOException, InterruptedException {
+        if (line.equals("RUN /opt/mini-kafka/container-links.sh")) {
+            assertThat(Engine.run(List.of(inside(paths.get(0)).toString(), root.toString())))
+                    .isEqualTo(new Engine.Ran(0, ""));
+            return;
+        }
+        if (line.matches("RUN install [^&;/]* /dev/null \\S+")) {
+            Files.createFile(inside(paths.get(1)));
+            return;
+        }
         assertThat(line).matches("RUN (useradd|install -d|ln -s) [^&;]*");
         if (line.startsWith("RUN ln")) {
             for (String target : paths.subList(0, paths.size() - 1)) {
@@ -86,6 +125,12 @@ final class Image {
     /** The archive has the jar of each module in {@code lib}, and its other files where the project has them. */
     private static void copy(List<String> sources, Path folder) throws IOException {
         Files.createDirectories(folder);
+        if (sources.equals(List.of("licenses"))) { // without those that the build takes from the jars of libraries
+            try (Stream<Path> texts = Files.list(PROJECT.resolve("mini-kafka-distribution/licenses"))) {
+                copy(texts.map(Path::toString).toList(), folder);
+            }
+            return;
+        }
         for (String source : sources) {
             Path file = PROJECT.resolve(source.replaceFirst("^lib/(.*)\\.jar$", "$1/target/$1.jar"));
             Files.copy(file, folder.resolve(file.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
