@@ -151,6 +151,11 @@ final class Group {
         }
     }
 
+    /** @param otherwise for a commit that names an epoch; if empty, its sender counts as an unknown member */
+    void requireExistsForMember(OffsetCommit.Request commit, Optional<ErrorCode> otherwise) {
+        otherwise.filter(error -> commit.memberEpoch >= 0).ifPresent(this::requireExists);
+    }
+
     /** Answers a heartbeat. {@link Members#notifyMembers} is to follow when the answer is on its way. */
     ConsumerGroupHeartbeat.Result heartbeat(MemberHeartbeat heartbeat, MemberConnection from) {
         RequestChecks.heartbeat(heartbeat, context.config());

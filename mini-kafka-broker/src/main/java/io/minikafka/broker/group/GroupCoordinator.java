@@ -251,9 +251,7 @@ public final class GroupCoordinator {
                         request.groupId,
                         permitted.partitions.size(),
                         group -> {
-                            withoutGroup
-                                    .filter(error -> request.memberEpoch >= 0)
-                                    .ifPresent(group::requireExists);
+                            group.requireExistsForMember(request, withoutGroup);
                             group.offsets().usedBy(access.host());
                             return CompletableFuture.completedFuture(group.commit(permitted));
                         },
@@ -270,9 +268,15 @@ public final class GroupCoordinator {
      *
      * @param guard what {@link #transactionGuard} gave before. Fails with CONCURRENT_TRANSACTIONS if the transaction may have
      *     ended since then
+     * @param withoutGroup as for {@link #commitOrRefuse}
      */
     public CompletableFuture<OffsetCommit.Result> commitInTransaction(
-            Access access, OffsetCommit.Request request, long producerId, short producerEpoch, long guard) {
+            Access access,
+            OffsetCommit.Request request,
+            long producerId,
+            short producerEpoch,
+            long guard,
+            Optional<ErrorCode> withoutGroup) {
         return runtime.call(
                 access,
                 request.groupId,
@@ -285,7 +289,7 @@ public final class GroupCoordinator {
                                         + " has ended before it could commit offsets of group " + request.groupId);
                     }
                     return CompletableFuture.completedFuture(
-                            shard.commitInTransaction(access.host(), request, producerId, producerEpoch));
+                            shard.commitInTransaction(access.host(), request, producerId, producerEpoch, withoutGroup));
                 },
                 () -> {});
     }
@@ -367,7 +371,7 @@ public final class GroupCoordinator {
                 access,
                 groupId,
                 group -> {
-                    checkExists(groupId);
+                    group.requireExists(groupId.isEmpty() ? ErrorCode.INVALID_GROUP_ID : ErrorCode.GROUP_ID_NOT_FOUND);
                     return CompletableFuture.completedFuture(group.deleteOffsets(permitted.elements()));
                 },
                 () -> {});

@@ -167,9 +167,14 @@ final class GroupShard implements CoordinatorShard {
 
     /** The offsets count when the producer's transaction is committed. */
     OffsetCommit.Result commitInTransaction(
-            String host, OffsetCommit.Request request, long producerId, short producerEpoch) {
+            String host,
+            OffsetCommit.Request request,
+            long producerId,
+            short producerEpoch,
+            Optional<ErrorCode> withoutGroup) {
         try {
             return change(request.groupId, group -> {
+                group.requireExistsForMember(request, withoutGroup);
                 group.offsets().usedBy(host);
                 return group.commitInTransaction(request, producerId, producerEpoch);
             });

@@ -22,6 +22,9 @@ import java.util.stream.Stream;
  *
  * <p>A heartbeat has the epoch of the member's last answer, or the one before if that answer was lost. Only the first kind
  * changes an assignment, so a member is never more than one answer behind.
+ *
+ * <p>Members of Kafka's protocol get Apache Kafka's numbers where that rule allows it: a new group has epoch 1 before the first
+ * one joins, a removal increases the epoch, and a takeover does not.
  */
 final class HeartbeatRules {
     private static final int DEFAULT_REBALANCE_TIMEOUT_MS = 300_000;
@@ -92,9 +95,11 @@ final class HeartbeatRules {
         Member joining = Member.joining(
                 identity, subscription(heartbeat, from, Optional.empty(), Collections.emptySortedSet(), topics));
         Optional<Member> predecessor = identity.instanceId().flatMap(now::memberOfInstance);
-        return predecessor.isPresent()
-                ? takeOver(predecessor.get(), joining, now, topics)
-                : joinNew(joining, now, topics);
+        if (predecessor.isPresent()) {
+            return takeOver(predecessor.get(), joining, heartbeat.client(), now, topics);
+        }
+        boolean beginsAsInKafka = heartbeat.client() == MemberHeartbeat.Client.KAFKA && now.epoch() == 0;
+        return joinNew(joining, beginsAsInKafka ? now.inNextEpoch() : now, topics);
     }
 
     private Outcome joinNew(Member joining, Membership now, GroupTopics topics) {
@@ -110,17 +115,21 @@ final class HeartbeatRules {
     }
 
     /** The next process of a static member gets its partitions; nothing else moves. */
-    private Outcome takeOver(Member predecessor, Member joining, Membership now, GroupTopics topics) {
+    private Outcome takeOver(
+            Member predecessor, Member joining, MemberHeartbeat.Client client, Membership now, GroupTopics topics) {
         requireGone(predecessor);
         Cause cause =
                 Cause.of(Cause.Kind.TOOK_OVER, joining.id(), joining.name() + " took over from " + predecessor.name());
         Membership next = now.succeeded(predecessor, joining, cause);
-        if (!predecessor.subscription().assignsAs(joining.subscription())) {
+        boolean assignsAsBefore = predecessor.subscription().assignsAs(joining.subscription());
+        if (!assignsAsBefore) {
             next = next.retargeted(topics, subscriptionChanged(joining, predecessor.subscription()));
         }
         return new Outcome(
                 joining.id(),
-                next.answered(joining, nowNanos()),
+                assignsAsBefore && client == MemberHeartbeat.Client.KAFKA
+                        ? next.answeredInThisEpoch(joining, nowNanos())
+                        : next.answered(joining, nowNanos()),
                 cause,
                 described(joining) + " took over from " + predecessor.id());
     }
@@ -240,7 +249,7 @@ final class HeartbeatRules {
         return Stream.concat(added, removed).collect(Collectors.joining(", "));
     }
 
-    private static Outcome leave(Member member, LeaveReason reason, Membership now, GroupTopics topics) {
+    private Outcome leave(Member member, LeaveReason reason, Membership now, GroupTopics topics) {
         String text = RequestChecks.oneLine(reason.text());
         Cause cause = Cause.of(
                 reason.pollIntervalExceeded() ? Cause.Kind.POLL_INTERVAL_EXCEEDED : Cause.Kind.LEFT,
@@ -248,8 +257,14 @@ final class HeartbeatRules {
                 member.name()
                         + (reason.pollIntervalExceeded() ? " exceeded its max poll interval and left" : " left")
                         + (text.isEmpty() ? "" : ": " + text));
-        Membership next = now.without(List.of(member.id())).retargeted(topics, cause);
+        Membership next = without(List.of(member.id()), now).retargeted(topics, cause);
         return new Outcome(member.id(), next, cause, "member " + cause);
+    }
+
+    /** The group without members that have left or were removed. */
+    Membership without(List<String> memberIds, Membership now) {
+        Membership next = now.without(memberIds);
+        return memberIds.stream().anyMatch(sessions::usesKafkaProtocol) ? next.inNextEpoch() : next;
     }
 
     private Member updated(

@@ -279,14 +279,21 @@ final class LeaderAssigned implements Members {
         rebalanceCause = reason;
     }
 
-    /** Nobody waits for a member whose connection was closed while it joined: it could not assign, nor be assigned. */
+    /**
+     * A generation begins without a new member whose connection was closed while it joined: its process has probably ended.
+     * Members of the last complete generation stay, because they may still read their partitions, and so do static members.
+     */
     private ClassicMembers advanced(ClassicMembers event) {
         ClassicMembers next = rules.advance(event, nowNanos());
         if (event.state() != State.PREPARING || next.state() != State.COMPLETING) {
             return next;
         }
-        Set<String> gone = waits.disconnected();
-        return gone.isEmpty() ? next : rules.advance(rules.without(event, gone, nowNanos()), nowNanos());
+        List<ClassicMember> gone = waits.disconnected().stream()
+                .filter(id -> !stored.members().containsKey(id))
+                .flatMap(id -> Optional.ofNullable(event.members().get(id)).stream())
+                .filter(member -> member.identity().instanceId().isEmpty())
+                .toList();
+        return gone.isEmpty() ? next : rules.advance(rules.pendingAgain(event, gone, nowNanos()), nowNanos());
     }
 
     /** Writes a complete rebalance, or the end of the last member. In between, a restart finds the generation before. */

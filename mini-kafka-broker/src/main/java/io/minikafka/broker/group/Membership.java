@@ -175,9 +175,16 @@ final class Membership {
 
     /** The state after a response that lists {@code assignment}, which is a part of the assignable partitions. */
     Membership answered(Member member, Map<TopicPartition, String> assignment, long nowNanos) {
-        Member answered = member.answered(epoch + 1, assignment, nowNanos);
-        Membership next = with(answered);
-        return new Membership(groupId, epoch + 1, next.members, next.owners, target);
+        return inNextEpoch().with(member.answered(epoch + 1, assignment, nowNanos));
+    }
+
+    /** The state after the first answer to a successor. Its member id tells its requests from those of its predecessor. */
+    Membership answeredInThisEpoch(Member successor, long nowNanos) {
+        return with(successor.answered(epoch, assignable(successor), nowNanos));
+    }
+
+    Membership inNextEpoch() {
+        return new Membership(groupId, epoch + 1, members, owners, target);
     }
 
     /**

@@ -390,7 +390,7 @@ final class ServerAssigned implements Members {
     private void remove(List<String> ids, Cause.Kind kind, String detail) {
         if (!ids.isEmpty()) {
             Cause cause = new Cause(kind, ids.size() == 1 ? Optional.of(ids.get(0)) : Optional.empty(), detail);
-            become(membership.without(ids).retargeted(topics.get(), cause), cause, "member " + detail);
+            become(rules.without(ids, membership).retargeted(topics.get(), cause), cause, "member " + detail);
         }
     }
 

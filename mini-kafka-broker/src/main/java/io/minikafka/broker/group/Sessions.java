@@ -28,7 +28,7 @@ final class Sessions {
         private long heardNanos;
         private boolean notified;
         private boolean released;
-        private boolean outlivesConnection;
+        private boolean usesKafkaProtocol;
         private int seenUnderEpoch;
     }
 
@@ -39,7 +39,7 @@ final class Sessions {
 
     void heard(String memberId, MemberHeartbeat.Client client, MemberConnection from) {
         Session session = sessions.computeIfAbsent(memberId, id -> new Session());
-        session.outlivesConnection = client == MemberHeartbeat.Client.KAFKA;
+        session.usesKafkaProtocol = client == MemberHeartbeat.Client.KAFKA;
         session.heardNanos = clock.nanos();
         session.notified = false;
         session.released = false;
@@ -82,10 +82,15 @@ final class Sessions {
         sessions.get(memberId).released = true;
     }
 
+    /** Whether the member has sent a ConsumerGroupHeartbeat of Kafka's protocol since the group was loaded. */
+    boolean usesKafkaProtocol(String memberId) {
+        return sessions.get(memberId).usesKafkaProtocol;
+    }
+
     /** Whether a static member holds its instance id until it leaves or its session ends, as in Kafka's protocol. */
     boolean holdsInstanceForSession(Member member) {
         Session session = sessions.get(member.id());
-        return session.outlivesConnection && !session.released;
+        return session.usesKafkaProtocol && !session.released;
     }
 
     /** Whether the process of a static member seems to have ended, so that the next one may take its place. */

@@ -34,6 +34,9 @@ final class ShareMembers implements Members {
     /** A member learns of a new topic by a heartbeat, so it sends more of them while one of its topics is missing. */
     private static final int MISSING_TOPIC_INTERVAL_MS = 500;
 
+    /** The epoch of the first member, as in Apache Kafka. */
+    private static final int FIRST_EPOCH = 2;
+
     private final String groupId;
     private final GroupContext context;
     private final Supplier<GroupTopics> topics;
@@ -131,7 +134,7 @@ final class ShareMembers implements Members {
                 heartbeat.member(),
                 names,
                 assigned,
-                isSame ? before.assignedEpoch() : epoch + 1,
+                isSame ? before.assignedEpoch() : Math.max(epoch + 1, FIRST_EPOCH),
                 context.clock().nanos());
         long bytes = memory.bytes() + member.bytes() - (before == null ? 0 : before.bytes());
         memory.usedBy(heartbeat.member().host());

@@ -102,7 +102,7 @@ public final class TransactionHandlers implements HandlerSet {
     }
 
     private CompletableFuture<OffsetCommit.Result> commitOffsets(Access access, TxnOffsetCommit.Request request) {
-        return offsets.commit(access, sender(request.producer), asMember(request.offsets));
+        return offsets.commit(access, sender(request.producer), asMember(request.offsets), Optional.empty());
     }
 
     /**

@@ -62,6 +62,7 @@ final class ConsumerGroupApi {
                     ErrorCode.KAFKA_INVALID_REQUEST,
                     "MemberId is blank; allowed only for a member that joins with version 0");
         }
+        requireGroupId(request.groupId);
         MemberIdentity member = new MemberIdentity(
                 request.memberId,
                 Optional.ofNullable(request.instanceId),
@@ -84,6 +85,13 @@ final class ConsumerGroupApi {
                 groups.prepareSubscription(call.client().access(), request.groupId, request.subscribedTopicRegex);
                 serving.run();
             });
+        }
+    }
+
+    /** The two heartbeats differ in this error from the requests of classic members, which get INVALID_GROUP_ID. */
+    static void requireGroupId(String groupId) {
+        if (groupId.isEmpty()) {
+            throw new BrokerException(ErrorCode.KAFKA_INVALID_REQUEST, "GroupId can't be empty.");
         }
     }
 
@@ -173,7 +181,7 @@ final class ConsumerGroupApi {
         }
         if (group.group().state() == GroupState.DEAD || group.group().type() != GroupType.CONSUMER) {
             answer.errorCode = call.code(ErrorCode.GROUP_ID_NOT_FOUND);
-            answer.errorMessage = "there is no consumer group " + answer.groupId;
+            answer.errorMessage = GroupAdminApi.notFound(group.group(), GroupType.CONSUMER);
             return answer;
         }
         answer.groupState = group.group().state().kafkaName();
@@ -195,7 +203,7 @@ final class ConsumerGroupApi {
         answer.clientId = member.identity().clientId();
         answer.clientHost = "/" + member.identity().host();
         answer.subscribedTopicNames = List.copyOf(member.subscription().topics());
-        answer.subscribedTopicRegex = member.subscription().regex().orElse(null);
+        answer.subscribedTopicRegex = member.subscription().regex().orElse("");
         answer.assignment = assignment(member.assigned());
         answer.targetAssignment = assignment(member.target());
         answer.memberType = (byte) (member.protocol() == GroupType.CONSUMER ? 1 : 0);

@@ -123,24 +123,34 @@ final class GroupAdminApi {
             answer.groupState = GroupState.DEAD.kafkaName();
             if (call.version() >= UNKNOWN_GROUP_IS_AN_ERROR) {
                 answer.errorCode = call.code(ErrorCode.GROUP_ID_NOT_FOUND);
-                answer.errorMessage = "there is no classic group " + answer.groupId;
+                answer.errorMessage = notFound(group.group(), GroupType.CLASSIC);
             }
             return answer;
         }
         answer.groupState = group.group().state().kafkaName();
         answer.protocolType = group.group().protocolType();
-        answer.protocolData = group.protocol();
-        answer.members = group.members().stream().map(GroupAdminApi::described).toList();
+        boolean isStable = group.group().state() == GroupState.STABLE;
+        answer.protocolData = isStable ? group.protocol() : "";
+        answer.members = group.members().stream()
+                .map(member -> described(member, isStable))
+                .toList();
         return answer;
     }
 
-    private static DescribedGroupMember described(GroupDescription.Member member) {
+    /** The message of GROUP_ID_NOT_FOUND in a description. It is Apache Kafka's, because tools print it and scripts look for it. */
+    static String notFound(GroupListing group, GroupType asked) {
+        return "Group " + group.groupId()
+                + (group.state() == GroupState.DEAD ? " not found." : " is not a " + asked.wireName() + " group.");
+    }
+
+    /** During a rebalance, the metadata and the assignment may belong to different generations, so both are left out. */
+    private static DescribedGroupMember described(GroupDescription.Member member, boolean isStable) {
         DescribedGroupMember answer = new DescribedGroupMember();
         answer.memberId = member.identity().memberId();
         answer.groupInstanceId = member.identity().instanceId().orElse(null);
         answer.clientId = member.identity().clientId();
         answer.clientHost = "/" + member.identity().host();
-        member.classic().ifPresent(bytes -> {
+        member.classic().filter(bytes -> isStable).ifPresent(bytes -> {
             answer.memberMetadata = bytes.metadata().array();
             answer.memberAssignment = bytes.assignment().array();
         });

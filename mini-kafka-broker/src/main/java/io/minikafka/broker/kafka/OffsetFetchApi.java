@@ -139,8 +139,9 @@ final class OffsetFetchApi {
                 answer.errorCode = call.code(BrokerException.of(failure).code());
                 return answer;
             }
-            answer.topics = unknown;
+            answer.topics = new ArrayList<>();
             byTopic(result).forEach((name, committed) -> answer.topics.add(topic(name, committed, call)));
+            answer.topics.addAll(unknown);
             return answer;
         });
     }

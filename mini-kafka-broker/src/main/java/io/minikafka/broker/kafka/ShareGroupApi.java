@@ -51,6 +51,7 @@ final class ShareGroupApi {
     }
 
     private void heartbeat(ShareGroupHeartbeatRequest request, KafkaCall<ShareGroupHeartbeatResponse> call) {
+        ConsumerGroupApi.requireGroupId(request.groupId);
         ShareHeartbeat heartbeat = new ShareHeartbeat(
                 new MemberIdentity(
                         request.memberId,
@@ -119,7 +120,10 @@ final class ShareGroupApi {
             return failed(id, call.code(group.refusal()), group.refusal().get().message);
         }
         if (group.group().type() != GroupType.SHARE) {
-            return failed(id, call.code(ErrorCode.GROUP_ID_NOT_FOUND), "there is no share group " + id);
+            return failed(
+                    id,
+                    call.code(ErrorCode.GROUP_ID_NOT_FOUND),
+                    GroupAdminApi.notFound(group.group(), GroupType.SHARE));
         }
         DescribedGroup answer = new DescribedGroup();
         answer.groupId = id;

@@ -6,6 +6,7 @@ import io.minikafka.broker.transaction.TransactionVersion;
 import io.minikafka.broker.transaction.TransactionalOffsets;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.OffsetCommit;
+import io.minikafka.common.error.ErrorCode;
 import io.minikafka.wire.message.TxnOffsetCommitRequest;
 import io.minikafka.wire.message.TxnOffsetCommitRequest.TxnOffsetCommitRequestPartition;
 import io.minikafka.wire.message.TxnOffsetCommitResponse;
@@ -53,7 +54,8 @@ final class TxnOffsetCommitApi {
                 request.generationId,
                 Optional.ofNullable(request.groupInstanceId),
                 partitions);
-        call.replyWith(offsets.commit(call.client().access(), sender, commit), result -> {
+        Optional<ErrorCode> withoutGroup = Optional.of(ErrorCode.ILLEGAL_GENERATION);
+        call.replyWith(offsets.commit(call.client().access(), sender, commit, withoutGroup), result -> {
             Iterator<OffsetCommit.Committed> next = result.partitions.iterator();
             return committed(request, () -> call.code(next.next().error));
         });

@@ -6,6 +6,8 @@ import io.minikafka.broker.security.Access;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.api.OffsetCommit;
+import io.minikafka.common.error.ErrorCode;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Commits offsets of groups in transactions. Threads: any. */
@@ -21,22 +23,24 @@ public final class TransactionalOffsets {
     /**
      * Adds offsets to the sender's transaction. They count when it is committed.
      *
+     * @param withoutGroup the error for a member of a group that does not exist, in place of UNKNOWN_MEMBER_ID
      * @throws BrokerException TRANSACTIONAL_ID_AUTHORIZATION_FAILED, GROUP_AUTHORIZATION_FAILED
      * @return fails as {@link TransactionEntry#enter} and {@link GroupCoordinator#commitInTransaction} do
      */
     public CompletableFuture<OffsetCommit.Result> commit(
-            Access access, TransactionSender sender, OffsetCommit.Request offsets) {
+            Access access, TransactionSender sender, OffsetCommit.Request offsets, Optional<ErrorCode> withoutGroup) {
         access.require(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, sender.transactionalId());
-        return PermittedCommits.commit(access, offsets, permitted -> commitPermitted(access, sender, permitted));
+        return PermittedCommits.commit(
+                access, offsets, permitted -> commitPermitted(access, sender, permitted, withoutGroup));
     }
 
     private CompletableFuture<OffsetCommit.Result> commitPermitted(
-            Access access, TransactionSender sender, OffsetCommit.Request offsets) {
+            Access access, TransactionSender sender, OffsetCommit.Request offsets, Optional<ErrorCode> withoutGroup) {
         ProducerIdAndEpoch producer = sender.producer();
         long guard = groups.transactionGuard(producer.producerId());
         return transactions
                 .enterOffsets(access, sender, offsets.groupId)
                 .thenCompose(entered -> groups.commitInTransaction(
-                        access, offsets, producer.producerId(), producer.producerEpoch(), guard));
+                        access, offsets, producer.producerId(), producer.producerEpoch(), guard, withoutGroup));
     }
 }

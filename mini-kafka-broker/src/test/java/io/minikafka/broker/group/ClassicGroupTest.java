@@ -96,57 +96,6 @@ final class ClassicGroupTest extends ClassicTestBase {
     }
 
     @Test
-    void aClientThatDiedWithItsNewIdDelaysNobodyForLong() {
-        ClassicTestMember first = member().join();
-        ClassicTestMember second = member();
-        second.sendJoin();
-        second.connection.open = false;
-
-        harness.clock.advanceMs(300);
-
-        assertThat(first.joined().members()).hasSize(1);
-    }
-
-    /** It has got its member id, and has closed that connection. */
-    private static ClassicTestMember disconnectedWithId(GroupHarness harness) {
-        ClassicTestMember member = new ClassicTestMember(harness);
-        member.sendJoin();
-        member.id = member.joining.join().memberId();
-        member.connection.open = false;
-        member.connection = new TestConnection();
-        return member;
-    }
-
-    @Test
-    void aNewIdIsValidOnAnotherConnectionUntilItsSessionEnds() {
-        ClassicTestMember inTime = disconnectedWithId(harness);
-        ClassicTestMember late = disconnectedWithId(harness);
-        String id = inTime.id;
-
-        harness.clock.advanceMs(9_000);
-        inTime.sendJoin();
-        harness.clock.advanceMs(100);
-        assertThat(inTime.joined().memberId()).isEqualTo(id);
-
-        harness.clock.advanceMs(900);
-        assertRefused(ErrorCode.UNKNOWN_MEMBER_ID, () -> late.join().joined());
-    }
-
-    @Test
-    void idsOfClosedConnectionsKeepNoMemberOutOfAFullGroup() {
-        GroupHarness small = new GroupHarness(new GroupConfig(
-                1_000, 10_000, 7_000, 3_000, 100, new GroupConfig.Limits(1, 16, 64 << 20), GroupHarness.EXPIRY));
-        ClassicTestMember gone = disconnectedWithId(small);
-        small.clock.advanceMs(300);
-
-        ClassicTestMember next = new ClassicTestMember(small).join();
-        small.clock.advanceMs(100);
-
-        assertThat(next.joined().members()).hasSize(1);
-        assertRefused(ErrorCode.UNKNOWN_MEMBER_ID, () -> gone.join().joined());
-    }
-
-    @Test
     void aGroupIsDeletedWithTheIdsThatNobodyHasJoinedWith() {
         disconnectedWithId(harness);
 
@@ -299,18 +248,6 @@ final class ClassicGroupTest extends ClassicTestBase {
 
         assertRefused(ErrorCode.REBALANCE_IN_PROGRESS, second::synced);
         assertThat(second.join().joined().leader()).isEqualTo(second.id);
-    }
-
-    @Test
-    void theRebalanceDoesNotWaitForAClientThatDisconnectedWhileJoining() {
-        ClassicTestMember first = member().join();
-        ClassicTestMember second = member().join();
-        first.connection.open = false;
-
-        harness.clock.advanceMs(100);
-
-        assertThat(second.joined().leader()).isEqualTo(second.id);
-        assertThat(second.joined().members()).hasSize(1);
     }
 
     @Test

@@ -125,7 +125,12 @@ final class GroupMemoryTest {
             OffsetCommit.Request commit = new OffsetCommit.Request("small-" + i, "", -1, List.of(element));
             (inTransactions
                             ? harness.coordinator.commitInTransaction(
-                                    access, commit, i, (short) 0, harness.coordinator.transactionGuard(i))
+                                    access,
+                                    commit,
+                                    i,
+                                    (short) 0,
+                                    harness.coordinator.transactionGuard(i),
+                                    Optional.empty())
                             : harness.coordinator.commit(access, commit))
                     .join();
         }

@@ -64,21 +64,44 @@ final class KafkaHeartbeatTest {
     void anAbsentFieldMeansAsBefore() {
         assertThat(join("a", topics("orders")).assignment).contains(orders(0, 1, 2, 3));
 
-        ConsumerGroupHeartbeat.Result answer = beat("a", 1);
+        ConsumerGroupHeartbeat.Result answer = beat("a", 2);
 
         assertThat(answer.assignment).isEmpty();
-        assertThat(answer.memberEpoch).isEqualTo(1);
+        assertThat(answer.memberEpoch).isEqualTo(2);
         assertThat(harness.described().members.get(0).subscribedTopics).containsExactly("orders");
         assertThat(harness.owners()).hasSize(4);
+    }
+
+    @Test
+    void theEpochsOfJoinsTakeoversAndRemovalsAreThoseOfApacheKafka() {
+        Optional<String> instance = Optional.of("i");
+        assertThat(send("a", 0, instance, topics("orders"), Optional.of(Set.of())).memberEpoch)
+                .as("the first member")
+                .isEqualTo(2);
+
+        send("a", -2, instance, AS_BEFORE, Optional.empty());
+        assertThat(send("b", 0, instance, topics("orders"), Optional.of(Set.of())).memberEpoch)
+                .as("its successor")
+                .isEqualTo(2);
+        harness.restart();
+        assertThat(beat("b", 2).memberEpoch).isEqualTo(2);
+        assertThat(harness.owners()).hasSize(4).containsEntry(order(0), "b");
+
+        beat("b", -1);
+        assertThat(join("c", topics("orders")).memberEpoch).as("after a leave").isEqualTo(4);
+        harness.clock.advanceMs(45_000);
+        assertThat(join("d", topics("orders")).memberEpoch)
+                .as("after the end of a session")
+                .isEqualTo(6);
     }
 
     @Test
     void anAssignedPartitionThatIsNotNamedYetIsNotRevoked() {
         join("a", topics("orders"));
 
-        ConsumerGroupHeartbeat.Result answer = send("a", 1, Optional.empty(), AS_BEFORE, Optional.of(Set.of(order(0))));
+        ConsumerGroupHeartbeat.Result answer = send("a", 2, Optional.empty(), AS_BEFORE, Optional.of(Set.of(order(0))));
 
-        assertThat(answer.memberEpoch).isEqualTo(1);
+        assertThat(answer.memberEpoch).isEqualTo(2);
         assertThat(answer.assignment).contains(orders(0, 1, 2, 3));
         assertThat(harness.owners()).hasSize(4);
     }
@@ -88,12 +111,12 @@ final class KafkaHeartbeatTest {
         assertThat(join("a", topics("orders")).heartbeatIntervalMs).isEqualTo(3_000);
 
         assertThat(join("b", topics("orders")).heartbeatIntervalMs).isEqualTo(100);
-        ConsumerGroupHeartbeat.Result revoke = beat("a", 1);
+        ConsumerGroupHeartbeat.Result revoke = beat("a", 2);
         assertThat(revoke.heartbeatIntervalMs).isEqualTo(100);
         Set<TopicPartition> kept = Set.copyOf(revoke.assignment.orElseThrow());
         assertThat(kept).hasSize(2);
         send("a", revoke.memberEpoch, Optional.empty(), AS_BEFORE, Optional.of(kept));
-        ConsumerGroupHeartbeat.Result assigned = beat("b", 2);
+        ConsumerGroupHeartbeat.Result assigned = beat("b", 3);
 
         assertThat(assigned.assignment.orElseThrow()).hasSize(2).doesNotContainAnyElementsOf(kept);
         assertThat(assigned.heartbeatIntervalMs).isEqualTo(3_000);
@@ -104,7 +127,7 @@ final class KafkaHeartbeatTest {
         harness.setTopic("refunds", 1);
         join("a", topics("orders"));
 
-        ConsumerGroupHeartbeat.Result revoke = send("a", 1, Optional.empty(), topics("refunds"), Optional.empty());
+        ConsumerGroupHeartbeat.Result revoke = send("a", 2, Optional.empty(), topics("refunds"), Optional.empty());
         ConsumerGroupHeartbeat.Result meanwhile = beat("a", revoke.memberEpoch);
         ConsumerGroupHeartbeat.Result revoked =
                 send("a", revoke.memberEpoch, Optional.empty(), AS_BEFORE, Optional.of(Set.of()));
@@ -125,7 +148,7 @@ final class KafkaHeartbeatTest {
         harness.deleteTopic("order-archive");
         harness.restart();
 
-        ConsumerGroupHeartbeat.Result revoke = beat("a", 1);
+        ConsumerGroupHeartbeat.Result revoke = beat("a", 2);
         assertThat(revoke.assignment).contains(orders(0, 1, 2, 3));
         Set<TopicPartition> kept = Set.copyOf(orders(0, 1, 2, 3));
         assertThat(send("a", revoke.memberEpoch, Optional.empty(), AS_BEFORE, Optional.of(kept))
@@ -188,8 +211,8 @@ final class KafkaHeartbeatTest {
         ClassicTestBase.assertRefused(
                 ErrorCode.UNRELEASED_INSTANCE_ID,
                 () -> send("b", 0, instance, topics("orders"), Optional.of(Set.of())));
-        assertThat(send("a", 1, instance, AS_BEFORE, Optional.empty()).memberEpoch)
-                .isEqualTo(1);
+        assertThat(send("a", 2, instance, AS_BEFORE, Optional.empty()).memberEpoch)
+                .isEqualTo(2);
 
         harness.clock.advanceMs(45_000);
         assertThat(send("b", 0, instance, topics("orders"), Optional.of(Set.of())).assignment)

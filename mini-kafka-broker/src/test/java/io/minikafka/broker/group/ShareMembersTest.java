@@ -171,6 +171,12 @@ final class ShareMembersTest {
     }
 
     @Test
+    void theFirstMemberHasEpochTwo() {
+        assertThat(beat("a", 0, "orders").memberEpoch).isEqualTo(2);
+        assertThat(beat("b", 0, "orders").memberEpoch).isEqualTo(3);
+    }
+
+    @Test
     void anEpochThatWasNeverGivenIsFenced() {
         int epoch = beat("a", 0, "orders").memberEpoch;
 
@@ -224,8 +230,8 @@ final class ShareMembersTest {
         assertThat(harness.commit(commit)).containsExactly(Optional.of(ErrorCode.GROUP_ID_NOT_FOUND));
         assertFails(
                 ErrorCode.GROUP_ID_NOT_FOUND,
-                () -> outcome(
-                        groups.commitInTransaction(Access.BROKER, commit, 7, (short) 0, groups.transactionGuard(7))));
+                () -> outcome(groups.commitInTransaction(
+                        Access.BROKER, commit, 7, (short) 0, groups.transactionGuard(7), Optional.empty())));
         assertFails(ErrorCode.GROUP_ID_NOT_FOUND, () -> outcome(groups.deleteOffsets(Access.BROKER, GROUP, orders(0))));
         assertThat(harness.committed(order(0))).isEqualTo(-1);
         assertThat(outcome(groups.observe())).isEmpty();

@@ -37,7 +37,12 @@ final class TransactionalOffsetsTest {
                 .map(partition -> new OffsetCommit.Partition(partition, Optional.empty(), offset, ""))
                 .toList();
         outcome(harness.coordinator.commitInTransaction(
-                Access.BROKER, new OffsetCommit.Request(GROUP, "", -1, elements), PRODUCER, (short) epoch, guard));
+                Access.BROKER,
+                new OffsetCommit.Request(GROUP, "", -1, elements),
+                PRODUCER,
+                (short) epoch,
+                guard,
+                Optional.empty()));
     }
 
     /** As the coordinator ends the transaction of the epoch before. */
@@ -174,7 +179,8 @@ final class TransactionalOffsetsTest {
         OffsetCommit.Request ofNobody = new OffsetCommit.Request(
                 GROUP, "unknown", 1, List.of(new OffsetCommit.Partition(order(0), Optional.empty(), 11, "")));
 
-        outcome(harness.coordinator.commitInTransaction(Access.BROKER, ofNobody, PRODUCER, (short) 4, guard));
+        outcome(harness.coordinator.commitInTransaction(
+                Access.BROKER, ofNobody, PRODUCER, (short) 4, guard, Optional.empty()));
 
         assertThat(openTransactions()).isEmpty();
         end(5, true);

@@ -6,6 +6,7 @@ import io.minikafka.broker.security.Access;
 import io.minikafka.common.api.OffsetCommit;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** A transaction that commits one offset. Its own coordinator never fails, and ends it after a while. */
@@ -38,7 +39,12 @@ final class SimOffsetTransaction {
                 ? CompletableFuture.failedFuture(
                         new BrokerException(ErrorCode.COORDINATOR_NOT_AVAILABLE, "the transaction has ended"))
                 : groups.commitInTransaction(
-                        Access.BROKER, request, producerId, (short) 0, groups.transactionGuard(producerId));
+                        Access.BROKER,
+                        request,
+                        producerId,
+                        (short) 0,
+                        groups.transactionGuard(producerId),
+                        Optional.empty());
     }
 
     /** Otherwise it is aborted. No effect after its end. */

@@ -124,6 +124,25 @@ final class KafkaGroupErrorsTest extends KafkaTestBase {
         assertThat(describe(6).errorCode()).isEqualTo(Errors.GROUP_ID_NOT_FOUND.code());
     }
 
+    @Test
+    void aDescriptionSaysWhetherTheGroupIsMissingOrOfAnotherType() throws IOException {
+        assertThat(describe(6).errorMessage()).isEqualTo("Group billing not found.");
+        join("one");
+        assertThat(describe(6).errorMessage()).isEqualTo("Group billing is not a classic group.");
+    }
+
+    @Test
+    void aMemberWithoutARegularExpressionIsDescribedWithAnEmptyOne() throws IOException {
+        join("one");
+        var request = new ConsumerGroupDescribeRequestData().setGroupIds(List.of("billing"));
+
+        var response =
+                (ConsumerGroupDescribeResponse) client.call(new ConsumerGroupDescribeRequest.Builder(request).build());
+
+        assertThat(response.data().groups().get(0).members().get(0).subscribedTopicRegex())
+                .isEmpty();
+    }
+
     private Errors heartbeat(String member, int epoch) throws IOException {
         var request = new ConsumerGroupHeartbeatRequestData()
                 .setGroupId("billing")

@@ -21,10 +21,12 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.GroupNotEmptyException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
+import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
@@ -32,9 +34,11 @@ import org.apache.kafka.common.message.LeaveGroupRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
+import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
+import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
 import org.apache.kafka.common.protocol.Errors;
@@ -42,14 +46,18 @@ import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.ConsumerGroupHeartbeatRequest;
 import org.apache.kafka.common.requests.DeleteGroupsRequest;
+import org.apache.kafka.common.requests.DescribeGroupsRequest;
+import org.apache.kafka.common.requests.DescribeGroupsResponse;
 import org.apache.kafka.common.requests.FindCoordinatorRequest;
 import org.apache.kafka.common.requests.HeartbeatRequest;
 import org.apache.kafka.common.requests.JoinGroupRequest;
 import org.apache.kafka.common.requests.JoinGroupResponse;
 import org.apache.kafka.common.requests.LeaveGroupRequest;
 import org.apache.kafka.common.requests.OffsetCommitRequest;
+import org.apache.kafka.common.requests.OffsetDeleteRequest;
 import org.apache.kafka.common.requests.OffsetFetchRequest;
 import org.apache.kafka.common.requests.OffsetFetchResponse;
+import org.apache.kafka.common.requests.ShareGroupHeartbeatRequest;
 import org.apache.kafka.common.requests.SyncGroupRequest;
 import org.apache.kafka.common.requests.WriteTxnMarkersRequest;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -162,6 +170,18 @@ final class KafkaGroupsWithoutMembersTest extends KafkaTestBase {
     }
 
     @Test
+    void aMemberOfAGroupThatDoesNotExistHasAnIllegalGenerationInATransaction() {
+        @SuppressWarnings({"deprecation", "removal"}) // the group of a real member exists
+        var sender = new ConsumerGroupMetadata("billing", 1, "gone", Optional.empty());
+
+        try (var producer = transactionalProducer()) {
+            assertThatThrownBy(
+                            () -> producer.sendOffsetsToTransaction(Map.of(ORDERS, new OffsetAndMetadata(5)), sender))
+                    .hasMessageContaining(Errors.ILLEGAL_GENERATION.message());
+        }
+    }
+
+    @Test
     void aConsumerThatHasLeftItsGroupCommitsWhatItAssignsToItselfAlsoInATransaction() throws IOException {
         Map<String, Object> settings = Map.of(
                 "bootstrap.servers",
@@ -257,14 +277,67 @@ final class KafkaGroupsWithoutMembersTest extends KafkaTestBase {
         var leaving = List.of(new LeaveGroupRequestData.MemberIdentity().setMemberId("m"));
         var heartbeat =
                 new ConsumerGroupHeartbeatRequestData().setMemberId("m").setSubscribedTopicNames(List.of("orders"));
+        var share = new ShareGroupHeartbeatRequestData().setMemberId("m").setSubscribedTopicNames(List.of("orders"));
 
         assertThat(List.of(
                         errors(join("", "consumer"), 3),
                         errors(new SyncGroupRequest.Builder(new SyncGroupRequestData()), 3),
                         errors(new HeartbeatRequest.Builder(new HeartbeatRequestData()), 3),
-                        errors(new LeaveGroupRequest.Builder("", leaving), 2),
-                        errors(new ConsumerGroupHeartbeatRequest.Builder(heartbeat), 1)))
+                        errors(new LeaveGroupRequest.Builder("", leaving), 2)))
                 .containsOnly(Set.of(Errors.INVALID_GROUP_ID));
+        assertThat(List.of(
+                        errors(new ConsumerGroupHeartbeatRequest.Builder(heartbeat), 1),
+                        errors(new ShareGroupHeartbeatRequest.Builder(share), 1)))
+                .containsOnly(Set.of(Errors.INVALID_REQUEST));
+    }
+
+    @Test
+    void theEmptyGroupIdIsInvalidInOffsetDeleteUnlessItHasOffsets() throws IOException {
+        var delete = new OffsetDeleteRequest.Builder(new OffsetDeleteRequestData().setGroupId(""));
+        assertThat(errors(delete, 0)).containsExactly(Errors.INVALID_GROUP_ID);
+
+        commit("", "", -1, 7);
+
+        assertThat(errors(delete, 0)).containsExactly(Errors.NONE);
+    }
+
+    @Test
+    void aGroupInARebalanceIsDescribedWithoutItsProtocol() throws IOException {
+        assertThat(errors(join("billing", "connect"), 3)).containsExactly(Errors.NONE);
+
+        var describe = new DescribeGroupsRequest.Builder(new DescribeGroupsRequestData().setGroups(List.of("billing")));
+        var group = ((DescribeGroupsResponse) call(describe, 6)).data().groups().get(0);
+
+        assertThat(group.groupState()).isEqualTo("CompletingRebalance");
+        assertThat(group.protocolData()).isEmpty();
+        assertThat(group.members().get(0).memberMetadata()).isEmpty();
+    }
+
+    @Test
+    void unknownTopicIdsComeLastInAnOffsetFetch() throws Exception {
+        Uuid orders = admin.describeTopics(List.of("orders"))
+                .allTopicNames()
+                .get()
+                .get("orders")
+                .topicId();
+        Uuid unknown = Uuid.randomUuid();
+        var asked = new OffsetFetchRequestGroup().setGroupId("billing");
+        for (Uuid id : List.of(unknown, orders)) {
+            asked.topics()
+                    .add(new OffsetFetchRequestData.OffsetFetchRequestTopics()
+                            .setTopicId(id)
+                            .setPartitionIndexes(List.of(0)));
+        }
+        var request = OffsetFetchRequest.Builder.forTopicIdsOrNames(
+                new OffsetFetchRequestData().setGroups(List.of(asked)), false);
+
+        assertThat(((OffsetFetchResponse) call(request, 10))
+                        .data()
+                        .groups()
+                        .get(0)
+                        .topics())
+                .map(topic -> topic.topicId())
+                .containsExactly(orders, unknown);
     }
 
     private static JoinGroupRequest.Builder join(String group, String protocolType) {
@@ -273,7 +346,10 @@ final class KafkaGroupsWithoutMembersTest extends KafkaTestBase {
                 .setProtocolType(protocolType)
                 .setSessionTimeoutMs(60_000)
                 .setRebalanceTimeoutMs(60_000);
-        request.protocols().add(new JoinGroupRequestData.JoinGroupRequestProtocol().setName("any"));
+        request.protocols()
+                .add(new JoinGroupRequestData.JoinGroupRequestProtocol()
+                        .setName("any")
+                        .setMetadata(new byte[] {1}));
         return new JoinGroupRequest.Builder(request);
     }
 

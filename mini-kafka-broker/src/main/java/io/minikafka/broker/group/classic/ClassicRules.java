@@ -249,6 +249,14 @@ public final class ClassicRules {
         return rebalancing(next.with(rest), "", nowNanos);
     }
 
+    /** The group without these members, whose ids stay valid for their next JoinGroup request. */
+    public ClassicMembers pendingAgain(ClassicMembers now, List<ClassicMember> members, long nowNanos) {
+        Map<String, PendingId> pending = new HashMap<>(now.pending());
+        members.forEach(member -> pending.put(member.id(), new PendingId(member.sessionTimeoutMs(), false)));
+        return without(now, members.stream().map(ClassicMember::id).toList(), nowNanos)
+                .withPending(pending);
+    }
+
     /** All members have to join again. */
     public ClassicMembers rebalance(ClassicMembers now, long nowNanos) {
         return now.state() == State.EMPTY ? now : rebalancing(now, "", nowNanos);
