@@ -45,6 +45,7 @@ final class ShareMembers implements Members {
     private final DeadlineTimer timer;
     private final SortedMap<String, ShareMember> members = new TreeMap<>();
     private int epoch;
+    private boolean topicsChangedInThisEpoch;
 
     /**
      * @param assigned those of its topics that existed at its last heartbeat
@@ -127,14 +128,19 @@ final class ShareMembers implements Members {
         List<GroupTopic> assigned = names.stream()
                 .flatMap(name -> topics.get().topic(name).stream())
                 .toList();
-        boolean isSame = before != null
-                && before.topics().equals(names)
-                && before.assigned().equals(assigned);
+        int assignedEpoch;
+        if (before == null || !before.topics().equals(names)) {
+            assignedEpoch = Math.max(epoch + 1, FIRST_EPOCH);
+        } else if (before.assigned().equals(assigned)) {
+            assignedEpoch = before.assignedEpoch();
+        } else { // a change of topics begins one epoch for all members
+            assignedEpoch = Math.max(topicsChangedInThisEpoch ? epoch + 1 : epoch, heartbeat.memberEpoch() + 1);
+        }
         ShareMember member = new ShareMember(
                 heartbeat.member(),
                 names,
                 assigned,
-                isSame ? before.assignedEpoch() : Math.max(epoch + 1, FIRST_EPOCH),
+                assignedEpoch,
                 context.clock().nanos());
         long bytes = memory.bytes() + member.bytes() - (before == null ? 0 : before.bytes());
         memory.usedBy(heartbeat.member().host());
@@ -142,7 +148,10 @@ final class ShareMembers implements Members {
 
         memory.set(bytes);
         members.put(heartbeat.member().memberId(), member);
-        epoch = Math.max(epoch, member.assignedEpoch());
+        if (assignedEpoch > epoch) {
+            epoch = assignedEpoch;
+            topicsChangedInThisEpoch = false;
+        }
         timer.setNoLaterThan(member.heardNanos() + sessionNanos(), this::endSessions);
         if (before == null) {
             log.happened(heartbeat.member().memberId() + " joined");
@@ -206,6 +215,11 @@ final class ShareMembers implements Members {
                                 ? Optional.empty()
                                 : Optional.of(ErrorCode.UNKNOWN_MEMBER_ID)))
                 .toList();
+    }
+
+    @Override
+    public void topicsChanged() {
+        topicsChangedInThisEpoch = true;
     }
 
     @Override

@@ -1,8 +1,12 @@
 package io.minikafka.broker.group;
 
+import static io.minikafka.broker.group.GroupHarness.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.security.Access;
+import io.minikafka.common.api.DeleteGroups;
 import io.minikafka.common.error.ErrorCode;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Members of the classic protocol whose connection is closed before they have joined. */
@@ -56,6 +60,16 @@ final class ClassicDisconnectTest extends ClassicTestBase {
 
         assertThat(next.joined().members()).hasSize(1);
         assertRefused(ErrorCode.UNKNOWN_MEMBER_ID, () -> gone.join().joined());
+    }
+
+    @Test
+    void aGroupIsDeletedWithTheIdsThatNobodyHasJoinedWith() {
+        disconnectedWithId(harness);
+
+        var deleted = harness.coordinator.delete(Access.BROKER, new DeleteGroups.Request(List.of(GROUP)));
+
+        assertThat(deleted.join().groups.get(0).error).isEmpty();
+        assertThat(harness.coordinator.list(Access.BROKER).join().groups).isEmpty();
     }
 
     @Test

@@ -96,16 +96,6 @@ final class ClassicGroupTest extends ClassicTestBase {
     }
 
     @Test
-    void aGroupIsDeletedWithTheIdsThatNobodyHasJoinedWith() {
-        disconnectedWithId(harness);
-
-        var deleted = harness.coordinator.delete(Access.BROKER, new DeleteGroups.Request(List.of(GROUP)));
-
-        assertThat(deleted.join().groups.get(0).error).isEmpty();
-        assertThat(harness.coordinator.list(Access.BROKER).join().groups).isEmpty();
-    }
-
-    @Test
     void aSecondMemberMakesTheFirstJoinAgain() {
         ClassicTestMember first = member();
         ClassicTestMember second = member();

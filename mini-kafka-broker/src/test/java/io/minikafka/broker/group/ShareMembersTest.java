@@ -177,6 +177,20 @@ final class ShareMembersTest {
     }
 
     @Test
+    void aNewTopicBeginsOneEpochForAllMembers() {
+        beat("a", 0, "jobs");
+        beat("b", 0, "jobs");
+
+        harness.setTopic("jobs", 1);
+
+        assertThat(List.of(beat("a", 2), beat("b", 3), beat("b", 3))).allSatisfy(answer -> {
+            assertThat(answer.memberEpoch).isEqualTo(4);
+            assertThat(answer.assignment).contains(List.of(new TopicPartition("jobs", 0)));
+        });
+        assertThat(beat("b", 4).assignment).isEmpty();
+    }
+
+    @Test
     void anEpochThatWasNeverGivenIsFenced() {
         int epoch = beat("a", 0, "orders").memberEpoch;
 
