@@ -34,26 +34,43 @@ final class BuiltInImports {
 
     private BuiltInImports() {}
 
-    static Optional<FileDescriptor> find(String name) {
+    /** The files that declare types for records. */
+    static Stream<String> names() {
+        Stream<String> common = Stream.of(
+                        "calendar_period color date datetime dayofweek decimal expr fraction interval latlng",
+                        "localized_text money month phone_number postal_address quaternion timeofday")
+                .flatMap(names -> Stream.of(names.split(" ", -1)))
+                .map(name -> "google/type/" + name + ".proto");
+        Stream<String> confluent =
+                Stream.of("confluent/meta.proto", "confluent/type/decimal.proto", "confluent/type/variant.proto");
+        return Stream.of(ofLibrary().map(FileDescriptor::getName), common, confluent)
+                .flatMap(names -> names);
+    }
+
+    private static Stream<FileDescriptor> ofLibrary() {
         return Stream.of(
-                        AnyProto.getDescriptor(),
-                        ApiProto.getDescriptor(),
-                        DescriptorProtos.getDescriptor(),
-                        DurationProto.getDescriptor(),
-                        EmptyProto.getDescriptor(),
-                        FieldMaskProto.getDescriptor(),
-                        JavaFeaturesProto.getDescriptor(),
-                        JsonEnumvalueOptionsProto.getDescriptor(),
-                        JsonOptionsProto.getDescriptor(),
-                        SourceContextProto.getDescriptor(),
-                        StructProto.getDescriptor(),
-                        TimestampProto.getDescriptor(),
-                        TypeProto.getDescriptor(),
-                        WrappersProto.getDescriptor())
+                AnyProto.getDescriptor(),
+                ApiProto.getDescriptor(),
+                DescriptorProtos.getDescriptor(),
+                DurationProto.getDescriptor(),
+                EmptyProto.getDescriptor(),
+                FieldMaskProto.getDescriptor(),
+                JavaFeaturesProto.getDescriptor(),
+                JsonEnumvalueOptionsProto.getDescriptor(),
+                JsonOptionsProto.getDescriptor(),
+                SourceContextProto.getDescriptor(),
+                StructProto.getDescriptor(),
+                TimestampProto.getDescriptor(),
+                TypeProto.getDescriptor(),
+                WrappersProto.getDescriptor());
+    }
+
+    static Optional<FileDescriptor> find(String name) {
+        return ofLibrary()
                 .filter(file -> file.getName().equals(name))
                 .findFirst()
                 .or(() -> Optional.ofNullable(text(name))
-                        .map(text -> ProtobufFormat.parseText(text, Map.of(), ParseMode.REFERENCE, HeapUse.unlimited())
+                        .map(text -> ProtobufFormat.parseValid(text, Map.of(), ParseMode.REFERENCE, HeapUse.unlimited())
                                 .file()));
     }
 

@@ -59,6 +59,7 @@ final class JsonRules {
     }
 
     private void fields(Descriptor type, JsonNode value, DataPath at) {
+        symbols.requireKnownFields(type);
         Map<String, FieldDescriptor> fields = fieldsByName.computeIfAbsent(type, JsonRules::byName);
         value.forEachEntry((name, member) -> {
             FieldDescriptor field = fields.get(name);

@@ -1,8 +1,11 @@
 package io.minikafka.formats.protobuf;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.DescriptorProtos.MethodDescriptorProto;
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
@@ -19,57 +22,88 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Has the library resolve the names of a file, and writes what it found into the descriptor, as protoc would. */
 final class Linker {
     private final FileDescriptorProto.Builder file;
     private final BiFunction<String, String, FormatException> error;
-    private final List<FileDescriptor> imports = new ArrayList<>();
+    private final Imports imports;
+    private final Violations violations;
+    private boolean searchesTypes; // once the library has refused the file
 
     /** {@code error} makes an exception from the name of an element and a reason. */
     Linker(
             FileDescriptorProto.Builder file,
-            Function<String, Optional<FileDescriptor>> files,
+            Imports imports,
+            Violations violations,
             BiFunction<String, String, FormatException> error) {
         this.file = file;
+        this.imports = imports;
+        this.violations = violations;
         this.error = error;
-        Set<String> names = new HashSet<>();
-        Stream.concat(file.getDependencyList().stream(), file.getOptionDependencyList().stream())
-                .filter(name -> !names.add(name))
-                .forEach(name -> {
-                    throw error.apply('"' + name, name + " is imported twice");
-                });
-        for (String name : file.getDependencyList()) {
-            imports.add(files.apply(name)
-                    .orElseThrow(() -> error.apply(
-                            '"' + name,
-                            "the import " + name + " is not built in, so it needs a reference of this name")));
-        }
-        // Generated code does not know the files of "import option", so clients cannot register them.
-        file.getOptionDependencyList().forEach(name -> files.apply(name).ifPresent(imports::add));
     }
 
     /**
      * The result has no custom options: the library would keep custom features for ever. It is named by its content, so one
      * result serves under every name by which it is imported.
+     *
+     * @return empty after a fatal violation
      */
-    FileDescriptor link() {
+    Optional<FileDescriptor> link() {
         Elements.walk(file, Linker::check);
         FileDescriptorProto.Builder bare = Symbols.NONE.interpret(file.buildPartial()).toBuilder();
-        bare.clearDependency()
-                .addAllDependency(imports.stream().map(FileDescriptor::getName).toList());
+        Elements.walk(bare, this::separateJsonNames);
+        if (searchesTypes) {
+            TypeSearch.resolve(bare, imports);
+        }
+        imports.writeTo(bare, (name, imported) -> imported.getName());
+        List<FileDescriptor> dependencies = new ArrayList<>(imports.files());
+        if (searchesTypes) {
+            bare.addDependency(UnknownType.FILE.getName());
+            dependencies.add(UnknownType.FILE);
+        }
         bare.setName(UUID.nameUUIDFromBytes(bare.buildPartial().toByteArray()).toString());
         try {
             FileDescriptor linked =
-                    FileDescriptor.buildFrom(bare.buildPartial(), imports.toArray(FileDescriptor[]::new));
+                    FileDescriptor.buildFrom(bare.buildPartial(), dependencies.toArray(FileDescriptor[]::new));
             resolve(linked);
-            return linked;
+            return Optional.of(linked);
         } catch (DescriptorValidationException e) {
             String name = e.getProblemSymbolName();
-            throw error.apply(name, (name.equals(bare.getName()) ? "" : name + ": ") + e.getDescription());
+            Supplier<FormatException> refusal =
+                    () -> error.apply(name, (name.equals(bare.getName()) ? "" : name + ": ") + e.getDescription());
+            if (searchesTypes) {
+                violations.addFatal(refusal);
+                return Optional.empty();
+            }
+            violations.add(refusal);
+            searchesTypes = true;
+            return link();
         }
+    }
+
+    /** The library would give a JSON member to the last field that has its name. So fields that share one keep only their own names. */
+    private void separateJsonNames(Message.Builder element, String name) {
+        if (element instanceof DescriptorProto.Builder message) {
+            Map<String, Integer> uses = new HashMap<>();
+            Set<String> jsonNames = new HashSet<>();
+            for (FieldDescriptorProto.Builder field : message.getFieldBuilderList()) {
+                Stream.of(field.getName(), jsonName(field)).distinct().forEach(one -> uses.merge(one, 1, Integer::sum));
+                if (!jsonNames.add(jsonName(field)) && file.getSyntax().equals("proto3")) {
+                    String fullName = Elements.join(name, field.getName());
+                    violations.add(() -> error.apply(fullName, fullName + " has the JSON name of another field"));
+                }
+            }
+            message.getFieldBuilderList().stream()
+                    .filter(field -> uses.get(jsonName(field)) > 1)
+                    .forEach(field -> field.setJsonName(field.getName()));
+        }
+    }
+
+    private static String jsonName(FieldDescriptorProto.Builder field) {
+        return field.hasJsonName() ? field.getJsonName() : Elements.jsonName(field.getName());
     }
 
     /** Refuses what only a descriptor can have, and what the library would crash on or spend seconds with. */
@@ -101,18 +135,25 @@ final class Linker {
         });
         for (ServiceDescriptor service : linked.getServices()) {
             for (MethodDescriptor method : service.getMethods()) {
-                file.getServiceBuilder(service.getIndex())
-                        .getMethodBuilder(method.getIndex())
-                        .setInputType("." + method.getInputType().getFullName())
-                        .setOutputType("." + method.getOutputType().getFullName());
+                MethodDescriptorProto.Builder written =
+                        file.getServiceBuilder(service.getIndex()).getMethodBuilder(method.getIndex());
+                written.setInputType(typeName(method.getInputType(), written.getInputType()))
+                        .setOutputType(typeName(method.getOutputType(), written.getOutputType()));
             }
         }
     }
 
+    private static String typeName(Descriptor type, String written) {
+        return type.getFile().equals(UnknownType.FILE) ? written : "." + type.getFullName();
+    }
+
     private static void resolve(FieldDescriptorProto.Builder field, FieldDescriptor linked) {
-        field.setJsonName(linked.getJsonName()).setLabel(field.getLabel());
+        field.setJsonName(jsonName(field)).setLabel(field.getLabel());
         if (linked.isExtension()) {
-            field.setExtendee("." + linked.getContainingType().getFullName());
+            field.setExtendee(typeName(linked.getContainingType(), field.getExtendee()));
+        }
+        if (UnknownType.isTypeOf(linked)) {
+            return;
         }
         if (linked.getJavaType() == FieldDescriptor.JavaType.ENUM) {
             field.setType(FieldDescriptorProto.Type.TYPE_ENUM)

@@ -39,6 +39,7 @@ record MessageBounds(Symbols symbols, Steps steps) {
 
     private void fields(Descriptor type, CodedInputStream in, int depth) throws IOException {
         Steps.checkDepth(depth);
+        symbols.requireKnownFields(type);
         steps.take(type.getFieldCount() / FIELDS_PER_STEP);
         if (type.getOptions().getMessageSetWireFormat()) {
             throw new IOException(type.getFullName() + " has message_set_wire_format, which is not supported");
@@ -59,6 +60,8 @@ record MessageBounds(Symbols symbols, Steps steps) {
                 fields(field.getMessageType(), in, depth + 1);
             } else if (field.getType() == FieldDescriptor.Type.MESSAGE) {
                 check(field.getMessageType(), in.readBytes(), depth + 1);
+            } else if (field.getType() == FieldDescriptor.Type.ENUM && !field.hasPresence() && !field.isRepeated()) {
+                enumValue(field, in.readEnum());
             } else if (any && field.getName().equals("type_url")) {
                 url = in.readString();
             } else if (any && field.getName().equals("value")) {
@@ -70,6 +73,13 @@ record MessageBounds(Symbols symbols, Steps steps) {
         Descriptor inner = url.isEmpty() ? null : symbols.types().getDescriptorForTypeUrl(url);
         if (inner != null) {
             check(inner, content, depth + 1);
+        }
+    }
+
+    /** Only an invalid file has a closed enum without presence. The library would show an unknown number as the first value. */
+    private static void enumValue(FieldDescriptor field, int number) throws IOException {
+        if (field.getEnumType().isClosed() && field.getEnumType().findValueByNumber(number) == null) {
+            throw new IOException("the closed enum of the field " + field.getName() + " has no value " + number);
         }
     }
 

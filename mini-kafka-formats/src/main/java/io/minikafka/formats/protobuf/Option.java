@@ -34,11 +34,13 @@ record Option(int position, String scope, List<String> path, List<String> value)
         } while (tokens.accept("."));
         tokens.expect("=");
         List<String> value = new ArrayList<>();
+        boolean isList = tokens.peek().equals("[");
         int depth = 0;
         do {
             String token = tokens.peek();
             depth += token.equals("{") || token.equals("<") ? 1 : token.equals("}") || token.equals(">") ? -1 : 0;
-            if (token.isEmpty() || (value.isEmpty() && ";,]}>[".contains(token))) {
+            depth += isList && token.equals("[") ? 1 : isList && token.equals("]") ? -1 : 0;
+            if (token.isEmpty() || (value.isEmpty() && ";,]}>".contains(token))) {
                 throw tokens.expected("the value of the option");
             }
             if (depth + path.size() - 1 > MAX_DEPTH) {
@@ -47,6 +49,14 @@ record Option(int position, String scope, List<String> path, List<String> value)
             value.add(readToken(tokens));
         } while (depth > 0);
         return new Option(position, scope, path, value);
+    }
+
+    String name() {
+        return String.join(".", path);
+    }
+
+    boolean hasExtension() {
+        return path.stream().anyMatch(part -> part.startsWith("("));
     }
 
     private static String readToken(Tokens tokens) {
@@ -76,6 +86,9 @@ record Option(int position, String scope, List<String> path, List<String> value)
             field = find(field, part, from, symbols);
             key.add(field);
             names.add(field.isExtension() ? "[" + field.getFullName() + "]" : field.getName());
+        }
+        if (value.get(0).equals("[")) {
+            throw refusal("has a list as its value; repeat the option for each element");
         }
         if (!field.isRepeated() && !taken.add(key)) {
             throw refusal("is set twice");
@@ -117,6 +130,6 @@ record Option(int position, String scope, List<String> path, List<String> value)
     }
 
     private FormatException refusal(String reason) {
-        return new FormatException("the option " + String.join(".", path) + " " + reason);
+        return new FormatException("the option " + name() + " " + reason);
     }
 }

@@ -19,7 +19,6 @@ import com.google.protobuf.DescriptorProtos.SymbolVisibility;
 import com.google.protobuf.Message;
 import io.minikafka.common.formats.FormatException;
 import io.minikafka.common.formats.ParseMode;
-import io.minikafka.common.formats.Steps;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -39,27 +38,26 @@ import java.util.stream.Stream;
  * the enclosing message without the package, which the text may name later.
  */
 final class ProtoParser {
-    private static final int MAX_FIELD_NUMBER = (1 << 29) - 1;
+    static final int MAX_FIELD_NUMBER = (1 << 29) - 1;
     private static final Map<String, FieldDescriptorProto.Type> SCALARS = Stream.of(FieldDescriptorProto.Type.values())
             .filter(type -> type != TYPE_GROUP && type != TYPE_MESSAGE && type != TYPE_ENUM)
             .collect(Collectors.toUnmodifiableMap(ProtoPrinter::keyword, type -> type));
 
-    private record CustomOption(Message.Builder owner, Option option) {}
-
     private final Tokens tokens;
+    private final Violations violations;
+    private final OptionSetter options;
     private final FileDescriptorProto.Builder file = FileDescriptorProto.newBuilder();
     private final Map<String, Integer> positions = new HashMap<>();
-    private final List<CustomOption> customOptions = new ArrayList<>();
-    private final Set<List<Object>> takenOptions = new HashSet<>();
     private final boolean countsAllEntries;
     /** How many map fields each message has so far, by its name. */
     private final Map<String, Integer> mapFields = new HashMap<>();
 
     private final Set<String> afterMap = new HashSet<>();
-    private long steps;
 
-    ProtoParser(String text, ParseMode mode) {
-        tokens = new Tokens(text);
+    ProtoParser(String text, ParseMode mode, Violations violations) {
+        this.violations = violations;
+        tokens = new Tokens(text, violations);
+        options = new OptionSetter(file, tokens, violations);
         countsAllEntries = mode == ParseMode.OLD_RECORDS;
     }
 
@@ -88,13 +86,8 @@ final class ProtoParser {
         return file;
     }
 
-    boolean hasCustomOptions() {
-        return !customOptions.isEmpty();
-    }
-
-    /** The second pass: sets the options that need the linked file. */
-    void applyCustomOptions(Symbols symbols) {
-        customOptions.forEach(custom -> apply(custom.owner(), custom.option(), symbols));
+    OptionSetter options() {
+        return options;
     }
 
     /** An error at the place of the element, or of the import, with this name. */
@@ -177,7 +170,10 @@ final class ProtoParser {
 
     private String declare(String scope) {
         int position = tokens.position();
-        String name = tokens.word();
+        String name = tokens.word() + (tokens.peek().equals(".") ? tokens.name() : "");
+        if (name.contains(".")) {
+            violations.addFatal(() -> tokens.error(position, "the name of a declaration may not have a dot"));
+        }
         positions.put(Elements.checkLength(join(scope, name)), position);
         return name;
     }
@@ -220,13 +216,15 @@ final class ProtoParser {
                                 message.addReservedRangeBuilder().setStart(from).setEnd(to + 1));
             } else if (tokens.accept("extensions")) {
                 List<Message.Builder> ranges = new ArrayList<>();
-                ranges(
-                        1,
-                        lastNumber(message),
-                        (from, to) -> ranges.add(message.addExtensionRangeBuilder()
-                                .setStart(from)
-                                .setEnd(to + 1)));
-                optionList(() -> set(ranges, Option.read(tokens, parent(name))));
+                do {
+                    range(
+                            1,
+                            lastNumber(message),
+                            (from, to) -> ranges.add(message.addExtensionRangeBuilder()
+                                    .setStart(from)
+                                    .setEnd(to + 1)));
+                } while (tokens.accept(","));
+                optionList(() -> options.set(ranges, Option.read(tokens, parent(name))));
                 tokens.expect(";");
             } else if (!declaration(name, nested, message::addEnumTypeBuilder, message::addExtensionBuilder)) {
                 field(message.addFieldBuilder(), name, isMap() ? message::addNestedTypeBuilder : nested);
@@ -265,7 +263,10 @@ final class ProtoParser {
             mapFields.merge(scope, 1, Integer::sum);
         } else {
             label(field);
-            if (tokens.peek().equals("group") && !file.hasSyntax()) {
+            if (isGroup()) {
+                if (file.hasSyntax()) {
+                    violations.add(() -> tokens.error(tokens.position(), "a group is only allowed in proto2"));
+                }
                 tokens.next();
                 group = messages.get().setName(declare(scope));
                 field.setType(TYPE_GROUP)
@@ -283,6 +284,12 @@ final class ProtoParser {
         } else {
             message(group, join(scope, group.getName()));
         }
+    }
+
+    /** After proto2, group may also be the name of a type. */
+    private boolean isGroup() {
+        return tokens.peek().equals("group")
+                && (!file.hasSyntax() || tokens.peek(4).equals("{"));
     }
 
     private boolean isMap() {
@@ -330,6 +337,10 @@ final class ProtoParser {
     }
 
     private FieldDescriptorProto.Builder type(FieldDescriptorProto.Builder field) {
+        if (isMap()) {
+            violations.addFatal(() -> tokens.error(tokens.position(), "a map may only be a plain field of a message"));
+            return field.setTypeName(tokens.bracketed());
+        }
         return SCALARS.containsKey(tokens.peek())
                 ? field.setType(SCALARS.get(tokens.next()))
                 : field.setTypeName(tokens.name());
@@ -339,36 +350,11 @@ final class ProtoParser {
         if (!field.hasJsonName() && tokens.accept("json_name")) {
             tokens.expect("=");
             field.setJsonName(tokens.string().toStringUtf8());
-        } else if (!field.hasDefaultValue() && tokens.accept("default")) {
-            tokens.expect("=");
-            defaultValue(field);
+        } else if (!field.hasDefaultValue() && tokens.peek().equals("default")) {
+            DefaultValue.read(tokens, field, options);
         } else {
             Option option = Option.read(tokens, scope);
-            set(option.path().get(0).equals("features") ? featureOwners : List.of(field), option);
-        }
-    }
-
-    private void defaultValue(FieldDescriptorProto.Builder field) {
-        switch (field.hasType() ? field.getType() : TYPE_ENUM) {
-            case TYPE_STRING -> field.setDefaultValueBytes(tokens.string());
-            case TYPE_BYTES -> field.setDefaultValue(ProtoPrinter.escape(tokens.string()));
-            case TYPE_ENUM -> field.setDefaultValue(tokens.word());
-            case TYPE_BOOL -> {
-                if (!tokens.peek().matches("true|false")) {
-                    throw tokens.expected("true or false");
-                }
-                field.setDefaultValue(tokens.next());
-            }
-            default -> {
-                String sign = tokens.accept("-") ? "-" : "";
-                field.setDefaultValue(
-                        tokens.accept("nan")
-                                ? "nan"
-                                : sign
-                                        + (tokens.accept("inf")
-                                                ? "inf"
-                                                : tokens.atInteger() ? tokens.unsigned() : tokens.number()));
-            }
+            options.set(option.path().get(0).equals("features") ? featureOwners : List.of(field), option);
         }
     }
 
@@ -387,28 +373,31 @@ final class ProtoParser {
                     type.addValueBuilder().setName(declare(join(scope, type.getName())));
             tokens.expect("=");
             value.setNumber(tokens.integer(Integer.MIN_VALUE, Integer.MAX_VALUE));
-            optionList(() -> set(List.of(value), Option.read(tokens, scope)));
+            optionList(() -> options.set(List.of(value), Option.read(tokens, scope)));
             tokens.expect(";");
         });
     }
 
     private void reserved(int min, int max, Consumer<String> name, BiConsumer<Integer, Integer> range) {
-        if (tokens.atString() || Tokens.isWord(tokens.peek())) {
-            do {
+        boolean hasNames = tokens.atString() || Tokens.isWord(tokens.peek());
+        do {
+            boolean isName = tokens.atString() || Tokens.isWord(tokens.peek());
+            if (isName != hasNames) {
+                violations.add(() -> tokens.expected(hasNames ? "a name" : "a whole number"));
+            }
+            if (isName) {
                 name.accept(file.hasEdition() ? tokens.word() : tokens.string().toStringUtf8());
-            } while (tokens.accept(","));
-        } else {
-            ranges(min, max, range);
-        }
+            } else {
+                range(min, max, range);
+            }
+        } while (tokens.accept(","));
         tokens.expect(";");
     }
 
     /** Both ends of a range belong to it. */
-    private void ranges(int min, int max, BiConsumer<Integer, Integer> range) {
-        do {
-            int from = tokens.integer(min, max);
-            range.accept(from, !tokens.accept("to") ? from : tokens.accept("max") ? max : tokens.integer(from, max));
-        } while (tokens.accept(","));
+    private void range(int min, int max, BiConsumer<Integer, Integer> range) {
+        int from = tokens.integer(min, max);
+        range.accept(from, !tokens.accept("to") ? from : tokens.accept("max") ? max : tokens.integer(from, max));
     }
 
     private void service(ServiceDescriptorProto.Builder service) {
@@ -440,7 +429,7 @@ final class ProtoParser {
         if (!tokens.accept("option")) {
             return tokens.accept(";");
         }
-        set(List.of(owner), Option.read(tokens, scope));
+        options.set(List.of(owner), Option.read(tokens, scope));
         tokens.expect(";");
         return true;
     }
@@ -451,31 +440,6 @@ final class ProtoParser {
                 option.run();
             } while (tokens.accept(","));
             tokens.expect("]");
-        }
-    }
-
-    private void set(List<Message.Builder> owners, Option option) {
-        // Each range of one statement gets a copy of its options, so a short text could ask for gigabytes.
-        steps += (long) owners.size() * (tokens.position() - option.position());
-        if (steps > Steps.MAX) {
-            throw tokens.error(option.position(), "the options take more than " + Steps.MAX + " steps");
-        }
-        for (Message.Builder owner : owners) {
-            if (option.path().get(0).equals("features") && !file.hasEdition()) {
-                throw tokens.error(option.position(), "features need an edition");
-            } else if (option.value().size() > 1 || option.path().stream().anyMatch(part -> part.startsWith("("))) {
-                customOptions.add(new CustomOption(owner, option));
-            } else {
-                apply(owner, option, Symbols.NONE);
-            }
-        }
-    }
-
-    private void apply(Message.Builder owner, Option option, Symbols symbols) {
-        try {
-            option.apply(owner, file.getPackage(), symbols, takenOptions);
-        } catch (FormatException e) {
-            throw tokens.error(option.position(), e.getMessage());
         }
     }
 }

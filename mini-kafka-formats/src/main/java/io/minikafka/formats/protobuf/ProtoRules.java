@@ -29,16 +29,18 @@ final class ProtoRules {
 
     private final String syntax;
     private final BiFunction<String, String, FormatException> error;
+    private final Violations violations;
     private final Set<String> names = new HashSet<>();
 
-    private ProtoRules(String syntax, BiFunction<String, String, FormatException> error) {
+    private ProtoRules(String syntax, Violations violations, BiFunction<String, String, FormatException> error) {
         this.syntax = syntax;
+        this.violations = violations;
         this.error = error;
     }
 
-    /** Throws what {@code error} makes of the full name of an element and the reason. */
-    static void check(FileDescriptor file, BiFunction<String, String, FormatException> error) {
-        ProtoRules rules = new ProtoRules(file.toProto().getSyntax(), error);
+    /** Adds what {@code error} makes of the full name of an element and the reason. */
+    static void check(FileDescriptor file, Violations violations, BiFunction<String, String, FormatException> error) {
+        ProtoRules rules = new ProtoRules(file.toProto().getSyntax(), violations, error);
         Elements.messages(file).forEach(rules::message);
         file.getEnumTypes().forEach(rules::enumeration);
         Set<List<Object>> numbers = new HashSet<>();
@@ -59,15 +61,11 @@ final class ProtoRules {
                 .getExtensionRangeList()
                 .forEach(range -> claim(numbers, range.getStart(), range.getEnd() - 1, message, "for extensions"));
         Set<String> reserved = new HashSet<>(message.toProto().getReservedNameList());
-        Set<String> jsonNames = new HashSet<>();
         for (FieldDescriptor field : message.getFields()) {
             field(field);
             claim(numbers, field.getNumber(), field.getNumber(), field, "taken");
             refuseIf(reserved.contains(field.getName()), field, "has a reserved name");
-            refuseIf(
-                    syntax.equals("proto3") && !jsonNames.add(field.getJsonName()),
-                    field,
-                    "has the JSON name of another field");
+            unusableIf(message.isExtensionNumber(field.getNumber()), field, "has a number that is for extensions");
         }
         for (OneofDescriptor oneof : message.getRealOneofs()) {
             declare(oneof, oneof.getFullName());
@@ -80,11 +78,13 @@ final class ProtoRules {
                     .map(field -> field.getName() + field.getNumber())
                     .sorted()
                     .toList();
-            refuseIf(
+            if (unusableIf(
                     message.getFields().size() != 2 || !parts.equals(List.of("key1", "value2")),
                     message,
-                    "is a map entry, so its fields must be key = 1 and value = 2");
-            refuseIf(
+                    "is a map entry, so its fields must be key = 1 and value = 2")) {
+                return;
+            }
+            unusableIf(
                     !KEY_TYPES.contains(message.findFieldByNumber(1).getJavaType()),
                     message,
                     "needs a key that is a whole number, a bool or a string");
@@ -93,6 +93,10 @@ final class ProtoRules {
 
     private void field(FieldDescriptor field) {
         declare(field, field.getFullName());
+        unusableIf(
+                !field.isExtension() && field.getNumber() > ProtoParser.MAX_FIELD_NUMBER,
+                field,
+                "has a number above " + ProtoParser.MAX_FIELD_NUMBER);
         boolean closed = field.getType() == FieldDescriptor.Type.ENUM
                 && field.getEnumType().isClosed();
         refuseIf(
@@ -122,10 +126,10 @@ final class ProtoRules {
         boolean ofOptions = field.getContainingType().getFullName().matches("google\\.protobuf\\.\\w+Options");
         refuseIf(syntax.equals("proto3") && !ofOptions, field, "extends a message, but proto3 may only extend options");
         refuseIf(field.isRequired(), field, "is an extension, so it cannot be required");
-        refuseIf(
-                !numbers.add(List.of(field.getContainingType(), field.getNumber())),
-                field,
-                "has the number of another extension");
+        boolean repeats = !numbers.add(List.of(field.getContainingType(), field.getNumber()));
+        boolean ofRecords = !ofOptions && !field.getContainingType().getFile().equals(UnknownType.FILE);
+        refuseIf(repeats, field, "has the number of another extension");
+        unusableIf(repeats && ofRecords, field, "has the number of another extension");
     }
 
     private void enumeration(EnumDescriptor type) {
@@ -177,7 +181,19 @@ final class ProtoRules {
 
     private void refuseIf(boolean wrong, GenericDescriptor element, String reason) {
         if (wrong) {
-            throw error.apply(element.getFullName(), element.getFullName() + " " + reason);
+            violations.add(() -> error(element, reason));
         }
+    }
+
+    /** Returns {@code wrong}. */
+    private boolean unusableIf(boolean wrong, GenericDescriptor element, String reason) {
+        if (wrong) {
+            violations.addFatal(() -> error(element, reason));
+        }
+        return wrong;
+    }
+
+    private FormatException error(GenericDescriptor element, String reason) {
+        return error.apply(element.getFullName(), element.getFullName() + " " + reason);
     }
 }

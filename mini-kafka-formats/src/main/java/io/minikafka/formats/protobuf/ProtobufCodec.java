@@ -54,6 +54,8 @@ final class ProtobufCodec {
                     .orElseThrow(() ->
                             new FormatException("the schema has no message at the indexes " + Arrays.toString(path)));
             return read(type, rest, steps);
+        } catch (FormatException.NoJson e) {
+            throw e; // the indexes name a message, so the bytes must not be taken for the first one
         } catch (FormatException withIndexes) {
             try {
                 return read(find(""), payload.slice(), steps);

@@ -84,6 +84,17 @@ final class ProtobufCompatibility {
     }
 
     private void field(FieldDescriptor read, FieldDescriptor written) {
+        if (UnknownType.isTypeOf(read) || UnknownType.isTypeOf(written)) {
+            // A linked file is named by its content, and both schemas may refer to the same one.
+            if (!read.getFile().getName().equals(written.getFile().getName())
+                    || !read.getFullName().equals(written.getFullName())) {
+                refuse(
+                        read,
+                        UnknownType.describe(UnknownType.isTypeOf(read) ? read : written)
+                                + ", so it cannot be compared; if the type is unchanged, set the compatibility to NONE for one registration");
+            }
+            return;
+        }
         boolean sameGroup = group(read) == group(written);
         boolean messages = sameGroup && read.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
         boolean otherMessage = messages

@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /** Reads a schema that is {@code .proto} text, or a {@code FileDescriptorProto} in base64. */
 public final class ProtobufFormat implements Format {
@@ -36,22 +37,50 @@ public final class ProtobufFormat implements Format {
                 : parseText(text, references, mode, heap);
     }
 
-    static ProtobufSchema parseText(String text, Map<String, ParsedSchema> references, ParseMode mode, HeapUse heap) {
-        ProtoParser parser = new ProtoParser(text, mode);
+    /** Only wrong syntax and the limits are refused here. The result names any other error as its violation. */
+    static ParsedSchema parseText(String text, Map<String, ParsedSchema> references, ParseMode mode, HeapUse heap) {
+        Violations violations = new Violations();
+        ProtoParser parser = new ProtoParser(text, mode, violations);
         FileDescriptorProto.Builder file = parser.parse();
+        OptionSetter options = parser.options();
         weigh(file, heap);
-        heap.add(parser.hasCustomOptions() ? BYTES_OF_A_CHAR_WITH_OPTIONS * text.length() : 0);
-        Linker linker = new Linker(file, name -> find(name, references), parser::error);
-        FileDescriptor linked = linker.link();
+        heap.add(options.hasCustom() ? BYTES_OF_A_CHAR_WITH_OPTIONS * text.length() : 0);
+        Imports imports = new Imports(file, references, violations, parser::error);
+        Linker linker = new Linker(file, imports, violations, parser::error);
+        Optional<FileDescriptor> linked = linker.link();
         Symbols symbols = Symbols.NONE;
-        if (parser.hasCustomOptions()) {
-            symbols = Symbols.forOptions(linked);
-            parser.applyCustomOptions(symbols);
+        if (linked.isPresent() && options.hasCustom()) {
+            symbols = Symbols.forOptions(linked.get());
+            options.setCustom(symbols);
             linked = linker.link(); // features may be among them
         }
-        ProtoRules.check(linked, parser::error);
-        return new ProtobufSchema(
-                text, references, symbols.interpret(file.buildPartial()), linked, parser.messagesAfterMap(), mode);
+        linked.ifPresent(usable -> ProtoRules.check(usable, violations, parser::error));
+        FileDescriptorProto descriptor = symbols.interpret(file.buildPartial());
+        Optional<InvalidFile> invalid = Optional.empty();
+        if (violations.first().isPresent()) {
+            heap.add(ELEMENT_BYTES * options.addUninterpreted());
+            weigh(file, heap);
+            invalid = Optional.of(new InvalidFile(violations.first().get(), symbols.interpret(file.buildPartial())));
+            FileDescriptorProto.Builder linkable = descriptor.toBuilder();
+            imports.writeTo(linkable, (name, imported) -> name);
+            descriptor = linkable.clearOptionDependency().buildPartial();
+        }
+        return violations.fatal().isPresent()
+                ? new UnusableSchema(
+                        text,
+                        references,
+                        descriptor,
+                        invalid.orElseThrow(),
+                        violations.fatal().get())
+                : new ProtobufSchema(
+                        text, references, descriptor, linked.orElseThrow(), parser.messagesAfterMap(), mode, invalid);
+    }
+
+    /** Also refuses a text with a violation. */
+    static ProtobufSchema parseValid(String text, Map<String, ParsedSchema> references, ParseMode mode, HeapUse heap) {
+        ParsedSchema schema = parseText(text, references, mode, heap);
+        schema.violations(); // throws the first
+        return (ProtobufSchema) schema;
     }
 
     /** Counts what the library is going to make of a file, in which it keeps the full name of each element. */
@@ -72,13 +101,19 @@ public final class ProtobufFormat implements Format {
             throw new FormatException("the descriptor has " + file.getEdition() + "; allowed: 2023 and 2024");
         }
         weigh(file, heap); // it is linked, and then its text
-        Symbols symbols = Symbols.forOptions(
-                new Linker(file, name -> find(name, references), (name, reason) -> new FormatException(reason)).link());
+        Violations violations = new Violations();
+        BiFunction<String, String, FormatException> error = (name, reason) -> new FormatException(reason);
+        Optional<FileDescriptor> linked =
+                new Linker(file, new Imports(file, references, violations, error), violations, error).link();
+        if (violations.first().isPresent()) {
+            throw new FormatException(violations.first().get());
+        }
+        Symbols symbols = Symbols.forOptions(linked.orElseThrow());
         FileDescriptorProto sent = symbols.interpret(file.buildPartial());
         String text = ProtoPrinter.print(sent, symbols);
         ProtobufSchema schema;
         try {
-            schema = parseText(text, references, mode, heap);
+            schema = parseValid(text, references, mode, heap);
         } catch (FormatException.TooLarge e) {
             throw e;
         } catch (FormatException e) {
@@ -98,14 +133,5 @@ public final class ProtobufFormat implements Format {
             throw new FormatException(
                     "the schema is neither .proto text nor a FileDescriptorProto in base64: " + e.getMessage());
         }
-    }
-
-    /** Options extend the library's own descriptor.proto, so no reference replaces that. */
-    private static Optional<FileDescriptor> find(String name, Map<String, ParsedSchema> references) {
-        if (references.get(name) instanceof ProtobufSchema reference
-                && !name.equals("google/protobuf/descriptor.proto")) {
-            return Optional.of(reference.file());
-        }
-        return BuiltInImports.find(name);
     }
 }

@@ -18,13 +18,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** A valid {@code .proto} file. */
+/** A {@code .proto} file whose messages can be read. It is valid, or has a violation that does not prevent this. */
 final class ProtobufSchema extends ParsedSchema {
     private final String text;
     private final FileDescriptorProto descriptor;
     private final FileDescriptor file;
     private final Set<String> afterMap;
     private final ParseMode mode;
+    private final Optional<InvalidFile> invalid;
     private volatile ProtobufCodec codec; // made by the first thread that needs it; a race only makes an equal one
 
     /**
@@ -38,13 +39,15 @@ final class ProtobufSchema extends ParsedSchema {
             FileDescriptorProto descriptor,
             FileDescriptor file,
             Set<String> afterMap,
-            ParseMode mode) {
+            ParseMode mode,
+            Optional<InvalidFile> invalid) {
         super(SchemaType.PROTOBUF, references);
         this.text = text;
         this.descriptor = descriptor;
         this.file = file;
         this.afterMap = afterMap;
         this.mode = mode;
+        this.invalid = invalid;
     }
 
     FileDescriptor file() {
@@ -58,9 +61,22 @@ final class ProtobufSchema extends ParsedSchema {
 
     @Override
     public String serialized() {
+        return serialize(descriptor);
+    }
+
+    static String serialize(FileDescriptorProto descriptor) {
         return Base64.getEncoder()
                 .encodeToString(
                         descriptor.toBuilder().setName("default").buildPartial().toByteArray());
+    }
+
+    /** See {@link InvalidFile#refusal}. */
+    @Override
+    public List<String> violations() {
+        if (invalid.isPresent()) {
+            throw invalid.get().refusal();
+        }
+        return List.of();
     }
 
     @Override
@@ -91,7 +107,7 @@ final class ProtobufSchema extends ParsedSchema {
         FileDescriptorProto.Builder moved = descriptor.toBuilder();
         moved.getMessageTypeBuilderList().forEach(ProtobufSchema::moveEntriesToTheEnd);
         FileDescriptorProto result = moved.buildPartial();
-        return result.equals(descriptor)
+        return result.equals(descriptor) || invalid.isPresent() // printing would drop what is invalid
                 ? Optional.empty()
                 : Optional.of(ProtoPrinter.print(result, Symbols.forOptions(file)));
     }
@@ -128,12 +144,16 @@ final class ProtobufSchema extends ParsedSchema {
 
     @Override
     protected byte[] normalForm(boolean normalize) {
-        return NormalForm.of(descriptor, normalize).toByteArray();
+        return invalid.isPresent()
+                ? invalid.get().normalForm(normalize)
+                : NormalForm.of(descriptor, normalize).toByteArray();
     }
 
     @Override
     protected List<String> compare(ParsedSchema writer, Steps steps) {
-        return ProtobufCompatibility.reasons(file, ((ProtobufSchema) writer).file, steps);
+        return writer instanceof UnusableSchema unusable
+                ? unusable.compare(this, steps)
+                : ProtobufCompatibility.reasons(file, ((ProtobufSchema) writer).file, steps);
     }
 
     private ProtobufCodec codec() {

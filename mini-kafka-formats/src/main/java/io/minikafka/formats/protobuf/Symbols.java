@@ -15,11 +15,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** The extensions and the messages of a file and of all that it imports, and how many fields the largest message has. */
-record Symbols(ExtensionRegistry registry, TypeRegistry types, int mostFields) {
+/**
+ * The extensions and the messages of a file and of all that it imports, and how many fields the largest message has.
+ *
+ * @param unknown for each message with a field or an extension of an {@link UnknownType}, the first of them
+ */
+record Symbols(
+        ExtensionRegistry registry, TypeRegistry types, int mostFields, Map<Descriptor, FieldDescriptor> unknown) {
     static final Symbols NONE =
-            new Symbols(ExtensionRegistry.getEmptyRegistry(), TypeRegistry.getEmptyTypeRegistry(), 0);
+            new Symbols(ExtensionRegistry.getEmptyRegistry(), TypeRegistry.getEmptyTypeRegistry(), 0, Map.of());
 
     static Symbols of(FileDescriptor file) {
         ExtensionRegistry registry = ExtensionRegistry.newInstance();
@@ -31,7 +37,21 @@ record Symbols(ExtensionRegistry registry, TypeRegistry types, int mostFields) {
                 .mapToInt(Descriptor::getFieldCount)
                 .max()
                 .orElse(0);
-        return new Symbols(registry, types.build(), mostFields);
+        Map<Descriptor, FieldDescriptor> unknown = new HashMap<>();
+        files.values().stream()
+                .flatMap(one -> Stream.concat(
+                        Elements.messages(one).stream().flatMap(message -> message.getFields().stream()),
+                        Elements.extensions(one).stream()))
+                .filter(UnknownType::isTypeOf)
+                .forEach(field -> unknown.putIfAbsent(field.getContainingType(), field));
+        return new Symbols(registry, types.build(), mostFields, unknown);
+    }
+
+    /** Refuses a message with a field of an unknown type, also if the data lacks the field: an enum would show its default. */
+    void requireKnownFields(Descriptor type) {
+        if (unknown.containsKey(type)) {
+            throw new FormatException.NoJson(UnknownType.describe(unknown.get(type)));
+        }
     }
 
     /**

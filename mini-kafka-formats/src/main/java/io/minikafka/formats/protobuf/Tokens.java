@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
 import io.minikafka.common.formats.FormatException;
 import java.math.BigInteger;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -14,12 +15,14 @@ final class Tokens {
     private static final Pattern INTEGER = Pattern.compile("0[xX]\\p{XDigit}{1,32}|0[0-7]{0,32}|[1-9]\\d{0,32}");
 
     private final String text;
+    private final Violations violations;
     private final Matcher wordOrNumber;
     private int start;
     private String token = "";
 
-    Tokens(String text) {
+    Tokens(String text, Violations violations) {
         this.text = text;
+        this.violations = violations;
         this.wordOrNumber = WORD_OR_NUMBER.matcher(text);
         moveTo(text.startsWith("\uFEFF") ? 1 : 0);
     }
@@ -71,11 +74,21 @@ final class Tokens {
         return INTEGER.matcher(token).matches();
     }
 
+    /** Other registries also store names with hyphens. */
     String word() {
         if (!isWord(token)) {
             throw expected("a name");
         }
-        return next();
+        int position = start;
+        int end = start + token.length();
+        while (text.startsWith("-", end)
+                && wordOrNumber.region(end + 1, text.length()).lookingAt()) {
+            violations.add(
+                    () -> error(position, "a name may only have letters, digits and _, but this one has a hyphen"));
+            end = wordOrNumber.end();
+        }
+        moveTo(end);
+        return text.substring(position, end);
     }
 
     /** Words with dots between them, and perhaps one before them. */
@@ -85,6 +98,20 @@ final class Tokens {
             name.append('.').append(word());
         }
         return name.toString();
+    }
+
+    /** A word and all up to the angle bracket that closes the one after it, without blanks. */
+    String bracketed() {
+        StringBuilder all = new StringBuilder(next());
+        int depth = 0;
+        do {
+            if (token.isEmpty()) {
+                throw expected("'>'");
+            }
+            depth += token.equals("<") ? 1 : token.equals(">") ? -1 : 0;
+            all.append(next());
+        } while (depth > 0);
+        return all.toString();
     }
 
     String number() {
@@ -103,11 +130,17 @@ final class Tokens {
         return hex ? new BigInteger(digits.substring(2), 16) : new BigInteger(digits, digits.startsWith("0") ? 8 : 10);
     }
 
+    /** A number outside of the range is a violation, as long as it fits into an int. */
     int integer(int min, int max) {
         int position = start;
         BigInteger value = accept("-") ? unsigned().negate() : unsigned();
-        if (value.bitLength() > 31 || value.intValue() < min || value.intValue() > max) {
-            throw error(position, "the number " + value + " must be from " + min + " to " + max);
+        Supplier<FormatException> outside =
+                () -> error(position, "the number " + value + " must be from " + min + " to " + max);
+        if (value.bitLength() > 31) {
+            throw outside.get();
+        }
+        if (value.intValue() < min || value.intValue() > max) {
+            violations.add(outside);
         }
         return value.intValue();
     }
@@ -141,7 +174,7 @@ final class Tokens {
         return new FormatException("line " + line + ", column " + column + ": " + reason);
     }
 
-    private void moveTo(int position) {
+    void moveTo(int position) {
         start = skipBlanksAndComments(position);
         int end = start;
         if (wordOrNumber.region(start, text.length()).lookingAt()) {

@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.common.formats.FormatException;
+import io.minikafka.common.formats.ParsedSchema;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 
 /** For {@code fuzz.sh}: texts, descriptors, payloads and JSON. Each is accepted, or refused with a {@link FormatException}. */
 public final class ProtobufFuzz {
@@ -49,10 +51,17 @@ public final class ProtobufFuzz {
     }
 
     private static void schema(String text) {
-        ProtobufSchema schema;
+        ParsedSchema schema;
         try {
-            schema = Protos.parse(text);
+            schema = Protos.imported(text, Map.of());
         } catch (FormatException refused) {
+            return;
+        }
+        if (Protos.violation(schema).isPresent()) {
+            assertThat(Protos.imported(text + "\n", Map.of()).fingerprint(true)).isEqualTo(schema.fingerprint(true));
+            assertThat(schema.serialized()).isNotEmpty();
+            schema.whyNotReads(SCHEMAS.get(0));
+            payload(schema, new byte[] {0, 8, 1});
             return;
         }
         ProtobufSchema stored = Protos.parse(schema.text());
@@ -61,7 +70,7 @@ public final class ProtobufFuzz {
         assertThat(Protos.parse(schema.serialized()).fingerprint(true)).as(text).isEqualTo(schema.fingerprint(true));
     }
 
-    private static void payload(ProtobufSchema schema, byte[] payload) {
+    private static void payload(ParsedSchema schema, byte[] payload) {
         try {
             schema.decode(ByteBuffer.wrap(payload));
         } catch (FormatException refused) {

@@ -2,12 +2,14 @@ package io.minikafka.formats.protobuf;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.minikafka.common.formats.FormatException;
 import io.minikafka.common.formats.HeapUse;
 import io.minikafka.common.formats.ParseMode;
 import io.minikafka.common.formats.ParsedSchema;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Sample files that use the whole language between them, and short ways to parse. */
 final class Protos {
@@ -77,7 +79,25 @@ final class Protos {
     }
 
     static ProtobufSchema parse(String text, Map<String, ParsedSchema> references) {
-        return (ProtobufSchema) new ProtobufFormat().parse(text, references, ParseMode.RECORDS, HeapUse.unlimited());
+        ParsedSchema schema = imported(text, references);
+        violation(schema).ifPresent(refusal -> {
+            throw refusal;
+        });
+        return (ProtobufSchema) schema;
+    }
+
+    static Optional<FormatException> violation(ParsedSchema schema) {
+        try {
+            schema.violations();
+            return Optional.empty();
+        } catch (FormatException e) {
+            return Optional.of(e);
+        }
+    }
+
+    /** It may have a violation. */
+    static ParsedSchema imported(String text, Map<String, ParsedSchema> references) {
+        return new ProtobufFormat().parse(text, references, ParseMode.RECORDS, HeapUse.unlimited());
     }
 
     /** As release 8d47a080 has parsed it. The descriptor is that of protoc. */
