@@ -58,14 +58,18 @@ public final class SchemaCopy implements AutoCloseable {
      */
     public CompletableFuture<List<String>> copy(MirrorImage mirror, boolean last) {
         long now = System.nanoTime();
-        runs.values().removeIf(run -> run.warnings.isDone() && now - run.stateSinceNanos > EVERYTHING_NANOS);
         Run before = runs.get(mirror.name());
-        boolean goesOn = !last && before != null && before.createdMs == mirror.createdMs();
+        runs.values().removeIf(run -> run.warnings.isDone() && now - run.stateSinceNanos > EVERYTHING_NANOS);
+        boolean goesOn = !last && runs.containsKey(mirror.name()) && before.createdMs == mirror.createdMs();
         if (goesOn && (!before.warnings.isDone() || now - before.startNanos < NEW_VERSIONS_NANOS)) {
             return before.warnings;
         }
         boolean keepsState = goesOn && !before.warnings.isCompletedExceptionally();
-        SchemaImport state = keepsState ? before.state : new SchemaImport(here.get());
+        SchemaImport state = keepsState
+                ? before.state
+                : before != null && before.createdMs == mirror.createdMs()
+                        ? before.state.next(here.get())
+                        : new SchemaImport(here.get(), new SchemaProblems(mirror.name()));
         CompletableFuture<List<String>> warnings = (before == null
                         ? CompletableFuture.completedFuture(null)
                         : before.warnings)

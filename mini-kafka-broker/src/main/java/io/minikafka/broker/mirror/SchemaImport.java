@@ -22,7 +22,6 @@ import io.minikafka.common.schema.SchemaReference;
 import io.minikafka.common.schema.SchemaVersion;
 import io.minikafka.common.schema.SubjectSettings;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -45,7 +44,6 @@ import java.util.function.Function;
  */
 final class SchemaImport {
     private static final int MAX_VERSIONS = 100_000;
-    private static final int MAX_WARNINGS = 20;
     private static final int MAX_TRIES = 10;
     private static final String UNKNOWN_SETTING = "the setting schema.registry.";
     private static final String CLASHES = " is not copied, because it has other versions here";
@@ -58,12 +56,18 @@ final class SchemaImport {
     private final Set<String> clashing = new HashSet<>();
     private final Deque<DeleteSchemas.Request> toDelete =
             new ArrayDeque<>(); // a version before those that it refers to
-    private final List<String> warnings = new ArrayList<>();
+    private final SchemaProblems problems;
     private int versionCount;
     private SourceRegistry source; // during a run
 
-    SchemaImport(SchemaLeader here) {
+    SchemaImport(SchemaLeader here, SchemaProblems problems) {
         this.here = here;
+        this.problems = problems;
+    }
+
+    /** The import that compares everything again, after this one has ended. */
+    SchemaImport next(SchemaLeader leader) {
+        return new SchemaImport(leader, problems.next());
     }
 
     /** Returns what could not be copied, in all runs. After an exception this object is of no more use. */
@@ -71,7 +75,7 @@ final class SchemaImport {
         source = from;
         try {
             copyAll();
-            return List.copyOf(warnings);
+            return problems.sentences();
         } finally {
             source = null; // it has the password
         }
@@ -91,15 +95,30 @@ final class SchemaImport {
             source.unknownSettings().forEach(name -> warn(UNKNOWN_SETTING + name + " has no effect"));
             copyConfig("");
         }
-        for (String subject : source.subjects()) {
+        List<String> subjects = source.subjects();
+        for (String subject : subjects) {
             copySubject(subject, Integer.MAX_VALUE, 0);
         }
+        noteSubjectsWithoutVersions(subjects);
         while (!toDelete.isEmpty()) {
             DeleteSchemas.Request request = toDelete.pop();
             attempt(
                     request.subject + ":" + request.version + " is not soft-deleted as at the source",
                     () -> ask(request, schemas -> schemas.delete(BROKER, request)));
         }
+    }
+
+    /** Such a subject may have been deleted meanwhile, or be so new that it had no version yet. If not, a proxy may be hiding it. */
+    private void noteSubjectsWithoutVersions(List<String> subjects) {
+        List<String> empty = subjects.stream()
+                .filter(subject -> !reached.containsKey(subject) && !clashing.contains(subject))
+                .filter(subject -> source.versions(subject, true).isEmpty())
+                .toList();
+        Set<String> stillListed = empty.isEmpty() ? Set.of() : new HashSet<>(source.subjects());
+        empty.stream()
+                .filter(stillListed::contains)
+                .forEach(subject -> warn(
+                        "subject " + subject + " is not copied: the source lists it, but returns no versions of it"));
     }
 
     private void copySubject(String subject, int upTo, int depth) {
@@ -130,14 +149,18 @@ final class SchemaImport {
                 reached.put(subject, number);
                 Optional<SchemaVersion> mine = Optional.ofNullable(ours.get(number));
                 Optional<JsonObject> theirs = source.version(subject, number);
-                boolean copied = attempt(
-                        mine.isPresent()
-                                ? "subject " + subject + CLASHES
-                                : "schema " + subject + ":" + number + " is not copied",
-                        () -> theirs.ifPresent(
-                                version -> copy(subject, number, version, live.contains(number), mine, depth)));
-                if (!copied && mine.isPresent()) {
+                Optional<String> refusal = refusalOf(() -> {
+                    if (theirs.isPresent()) {
+                        copy(subject, number, theirs.get(), live.contains(number), mine, depth);
+                    } else if (mine.isEmpty() && source.versions(subject, true).contains(number)) {
+                        throw refusal("the source lists it, but answers 404 for it");
+                    }
+                });
+                if (refusal.isPresent() && mine.isPresent()) {
                     clashing.add(subject);
+                    problems.add("subject " + subject + CLASHES, refusal.get());
+                } else {
+                    refusal.ifPresent(reason -> problems.addVersion(subject, number, reason));
                 }
             }
         }
@@ -243,17 +266,20 @@ final class SchemaImport {
         });
     }
 
-    /** Returns whether the step was taken. A refusal is a warning, and any other failure ends the run. */
-    private boolean attempt(String otherwise, Runnable step) {
+    private void attempt(String otherwise, Runnable step) {
+        refusalOf(step).ifPresent(reason -> problems.add(otherwise, reason));
+    }
+
+    /** Empty if the step was taken. Any other failure than a refusal ends the run. */
+    private static Optional<String> refusalOf(Runnable step) {
         try {
             step.run();
-            return true;
+            return Optional.empty();
         } catch (BrokerException e) {
             if (!isRefusal(e)) {
                 throw e;
             }
-            warn(otherwise + ": " + e.getMessage());
-            return false;
+            return Optional.of(e.getMessage());
         }
     }
 
@@ -263,9 +289,7 @@ final class SchemaImport {
     }
 
     private void warn(String text) {
-        if (warnings.size() <= MAX_WARNINGS) {
-            warnings.add(warnings.size() < MAX_WARNINGS ? text : "there are more problems with schemas than these");
-        }
+        problems.add(text, "");
     }
 
     /** Tries again for some seconds, while the registry here gets its leader. */

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -250,6 +251,44 @@ final class SchemaCopyTest implements SchemaLeader {
                 """);
         assertThat(copyAll(url, Map.of()))
                 .contains("the config normalize of the registry is not copied: it is false here and true there");
+    }
+
+    @Test
+    void eachVersionThatIsNotCopiedIsNamedAfterTheTotal() throws IOException {
+        List<Integer> numbers = IntStream.rangeClosed(1, 30).boxed().toList();
+        String url = serve(exchange -> {
+            String path = exchange.getRequestURI().getPath();
+            String body = path.equals("/subjects")
+                    ? "[\"s\"]"
+                    : path.endsWith("/versions")
+                            ? numbers.toString()
+                            : "{\"id\":1,\"schema\":\"\",\"metadata\":{\"a\":1}}";
+            answer(path.startsWith("/subjects") ? 200 : 404, body).handle(exchange);
+        });
+
+        List<String> problems = copyAll(url, Map.of());
+
+        assertThat(problems.get(0)).contains("30 versions that are not copied");
+        assertThat(numbers)
+                .allSatisfy(number -> assertThat(problems.toString()).containsPattern("s:" + number + "\\b"));
+    }
+
+    @Test
+    void whatTheSourceListsButDoesNotReturnIsNamedAndAnInvalidProtoFileIsCopied() throws IOException {
+        Map<String, String> bodies = Map.of(
+                "/subjects", "[\"a/b\",\"c\"]",
+                "/subjects/c/versions", "[1,2]",
+                "/subjects/c/versions/2", "{\"id\":7,\"schemaType\":\"PROTOBUF\",\"schema\":\"option (x) = 1;\"}");
+        String url = serve(exchange -> {
+            String body = bodies.get(exchange.getRequestURI().getPath());
+            answer(body == null ? 404 : 200, body == null ? "{}" : body).handle(exchange);
+        });
+
+        assertThat(copyAll(url, Map.of()))
+                .containsExactly(
+                        "schema c:1 is not copied: the source lists it, but answers 404 for it",
+                        "subject a/b is not copied: the source lists it, but returns no versions of it");
+        here.run("GET /schemas/ids/7 => {schema:'option (x) = 1;'}");
     }
 
     @Test
