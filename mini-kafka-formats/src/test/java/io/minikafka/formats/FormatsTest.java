@@ -18,11 +18,11 @@ import org.junit.jupiter.api.Test;
 /** The bounds that all types of schemas share. */
 final class FormatsTest {
     @Test
-    void aSchemaHasAtMost512KiB() {
-        assertThat(jsonSchema("{}" + " ".repeat((512 << 10) - 2)).text()).isEqualTo("{}");
-        assertThatThrownBy(() -> jsonSchema("{'title':'" + "ä".repeat(256 << 10) + "'}"))
+    void aSchemaHasAtMost1MiB() {
+        assertThat(jsonSchema("{}" + " ".repeat((1 << 20) - 2)).text()).isEqualTo("{}");
+        assertThatThrownBy(() -> jsonSchema("{'title':'" + "ä".repeat(512 << 10) + "'}"))
                 .isInstanceOf(FormatException.TooLarge.class)
-                .hasMessage("the schema has 524300 bytes; allowed: 524288");
+                .hasMessage("the schema has 1048588 bytes; allowed: 1048576");
     }
 
     @Test

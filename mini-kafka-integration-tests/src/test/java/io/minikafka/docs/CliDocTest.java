@@ -76,7 +76,7 @@ final class CliDocTest {
             | `produce --json` | skipped | refused | a record: 64 MiB, 1,000 levels, 2,000,000 names, values and brackets |
             | `produce --schema`, `produce --tombstone` | skipped | refused with a schema, else as `produce` | 64 MiB a line |
             | `produce --whole` | kept, like all bytes | stays as it is | 64 MiB |
-            | `schemas add` | kept in `.proto` | refused | 512 KiB |
+            | `schemas add` | kept in `.proto` | refused | 1 MiB |
             | `schemas import` | skipped | refused | 128 MiB |
             | settings, PEM | skipped | read as Windows-1252, which has the characters of ISO 8859-1 | 16 MiB |
             | passwords, tokens, `${file:…}`, `rpc METHOD -` | skipped around the text | refused | 16 MiB |

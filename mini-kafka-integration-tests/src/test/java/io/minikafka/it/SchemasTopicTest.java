@@ -60,6 +60,25 @@ final class SchemasTopicTest extends BrokerTestBase {
     }
 
     @Test
+    void aSchemaAbove512KiBRaisesTheFormatAndOutlivesARestart() throws Exception {
+        String register = "{subject:'s%d',schemaType:'JSON',schema:'{\\\"title\\\":\\\"%s\\\"}'}";
+        start();
+        RawClient client = connect();
+        client.call("registerSchema", register.formatted(1, "x".repeat((512 << 10) - 12)))
+                .result();
+        assertThat(folder.resolve("data/meta.json")).content().contains("\"formatVersion\" : 3,");
+
+        client.call("registerSchema", register.formatted(2, "x".repeat((1 << 20) - 12)))
+                .result();
+
+        assertThat(folder.resolve("data/meta.json")).content().contains("\"formatVersion\" : 4,");
+        stop();
+        start();
+        assertThat(connect().call("getSchema", "{id:2}").result().get("schema").asText())
+                .hasSize(1 << 20);
+    }
+
+    @Test
     void noClientChangesTheTopic() throws IOException {
         start();
         RawClient client = connect();

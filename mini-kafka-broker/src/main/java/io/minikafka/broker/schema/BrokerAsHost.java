@@ -66,4 +66,10 @@ public record BrokerAsHost(DataFolder folder, MetadataStore metadata, EventExecu
         metadata.useFormat(MetadataFormat.REGISTRY_FIELDS).join();
         folder.require(FolderFeature.NORMALIZE_CONFIG);
     }
+
+    @Override
+    public void useLargeSchemas() {
+        metadata.useFormat(MetadataFormat.LARGE_SCHEMAS).join();
+        folder.require(FolderFeature.LARGE_SCHEMAS);
+    }
 }

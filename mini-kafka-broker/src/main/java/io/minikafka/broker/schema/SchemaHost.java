@@ -24,4 +24,7 @@ public interface SchemaHost {
 
     /** The same for the setting {@code normalize}. */
     void useNormalize();
+
+    /** The same for a schema of more than 512 KiB. */
+    void useLargeSchemas();
 }

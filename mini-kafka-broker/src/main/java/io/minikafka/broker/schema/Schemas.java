@@ -264,6 +264,9 @@ public final class Schemas {
             if (decided.get().needsDeclaredIndexes()) {
                 host.useDeclaredIndexes();
             }
+            if (decided.get().records().stream().anyMatch(SchemaRecords::hasLargeSchema)) {
+                host.useLargeSchemas();
+            }
             return decided.get();
         })));
     }

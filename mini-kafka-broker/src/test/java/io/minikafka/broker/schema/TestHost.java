@@ -40,4 +40,7 @@ final class TestHost implements SchemaHost {
 
     @Override
     public void useNormalize() {}
+
+    @Override
+    public void useLargeSchemas() {}
 }

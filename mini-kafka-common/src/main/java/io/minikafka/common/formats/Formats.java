@@ -9,7 +9,7 @@ import java.util.Set;
 
 /** Parses schemas of all types, within the bounds of one schema. Any number of threads may use it at once. */
 public final class Formats {
-    public static final int MAX_SCHEMA_BYTES = 512 << 10;
+    public static final int MAX_SCHEMA_BYTES = 1 << 20;
     public static final int MAX_REFERENCES = 100;
     public static final int MAX_REFERENCE_DEPTH = 32;
     public static final int MAX_ALL_REFERENCES = 500;

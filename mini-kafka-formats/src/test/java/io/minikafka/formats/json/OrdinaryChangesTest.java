@@ -1,11 +1,13 @@
 package io.minikafka.formats.json;
 
+import static io.minikafka.formats.Samples.joined;
 import static io.minikafka.formats.Samples.jsonSchema;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.common.formats.FormatException;
 import io.minikafka.common.formats.ParsedSchema;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -41,6 +43,17 @@ final class OrdinaryChangesTest {
 
         assertThat(events(IntStream.range(0, 501)).whyNotReads(before)).isEmpty();
         assertThat(events(IntStream.range(-1, 500)).whyNotReads(before)).isEmpty();
+    }
+
+    @Test
+    void aSchemaOf630KilobytesGetsAnotherProperty() {
+        String closed = "{'type':'object','additionalProperties':false,'properties':{%s}}";
+        IntFunction<String> property = i -> "'p" + i + "':{'type':'string'}";
+        ParsedSchema before = jsonSchema(closed.formatted(joined(24_000, property)));
+
+        assertThat(before.textBytes()).isGreaterThan(630_000);
+        assertThat(jsonSchema(closed.formatted(joined(24_001, property))).whyNotReads(before))
+                .isEmpty();
     }
 
     @Test

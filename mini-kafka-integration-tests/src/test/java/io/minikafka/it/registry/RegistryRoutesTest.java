@@ -205,10 +205,10 @@ final class RegistryRoutesTest {
     @Test
     void largeSchemasPassUpToTheirBound() throws IOException {
         RegistryScript registry = start();
-        String schema = "{\"type\":\"int\",\"doc\":\"" + "x".repeat(500_000) + "\"}";
+        String schema = "{\"type\":\"int\",\"doc\":\"" + "x".repeat(1_000_000) + "\"}";
 
         registry.run("POST /subjects/a/versions {schema:'" + schema + "'} => {id:1}");
-        Response larger = registry.send("POST", "/subjects/a/versions", TYPE, protobuf("// " + "x".repeat(600_000)));
+        Response larger = registry.send("POST", "/subjects/a/versions", TYPE, protobuf("// " + "x".repeat(1_100_000)));
 
         assertError(larger, 42209, larger.body());
         assertThat(registry.send("GET", "/schemas/ids/1/schema", "", "").body()).isEqualTo(schema);
