@@ -78,7 +78,10 @@ public final class JaasLine {
         return options;
     }
 
-    /** Quotes and escapes are those of Java's tokenizer, as in Kafka. */
+    /**
+     * Quotes and escapes are those of Java's tokenizer, as in Kafka. A backslash between words continues the line: Kafka's images
+     * write a variable into a properties file, which removes it.
+     */
     private static List<String> words(String line) {
         StreamTokenizer tokens = new StreamTokenizer(new StringReader(line));
         tokens.resetSyntax();
@@ -91,7 +94,9 @@ public final class JaasLine {
         List<String> words = new ArrayList<>();
         try {
             while (tokens.nextToken() != StreamTokenizer.TT_EOF) {
-                words.add(tokens.sval == null ? Character.toString(tokens.ttype) : tokens.sval);
+                if (tokens.ttype != StreamTokenizer.TT_WORD || !tokens.sval.equals("\\")) {
+                    words.add(tokens.sval == null ? Character.toString(tokens.ttype) : tokens.sval);
+                }
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -23,6 +23,14 @@ final class JaasLineTest {
         assertThat(users.get("bob").value()).isEqualTo("1234");
     }
 
+    @Test
+    void aVariableMayContinueItsLinesWithBackslashes() {
+        Map<String, Secret> users = JaasLine.plainUsers("line", PLAIN + "\\\n  user_ann=\"a\" \\ user_bob=\"\\\\\";");
+
+        assertThat(users).containsOnlyKeys("ann", "bob");
+        assertThat(users.get("bob").value()).isEqualTo("\\");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
