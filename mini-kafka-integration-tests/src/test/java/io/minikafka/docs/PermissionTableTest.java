@@ -71,8 +71,8 @@ final class PermissionTableTest {
             Each element of a request is refused alone; the others succeed. Lists leave out what the client may not see. A topic that
             is refused has the same error whether it exists or not.
 
-            The subjects `X-key` and `X-value` count as the topic X, and any other subject as a topic of its own name. Every user may read
-            such another subject. Each route of the [schema registry](protocol.md#the-schema-registry) needs what its method needs.
+            The subjects `X-key`, `X-value` and `X-RECORD` have the permissions of the topic X. Every user may read the other, [shared
+            subjects](schemas.md#shared-subjects), and every producer may extend them. Each route of the [schema registry](protocol.md#the-schema-registry) needs what its method needs.
 
             This file is made from `PermissionRows`; a test compares it with a broker. Do not edit it. To write it anew:
 

@@ -8,6 +8,7 @@ import io.minikafka.common.formats.ParsedSchema;
 import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A schema that {@link SchemaLookup} has found. Searches and writes may keep many, so it has only the texts. The parsed form belongs to
@@ -19,7 +20,8 @@ public final class KnownSchema {
     private final SchemaParser parser;
     private final GetSchema.Result got;
     private final List<String> subjects; // those that have it
-    private final List<String> needed; // the subjects of its references
+    private final SchemaHint hint;
+    private final List<Map.Entry<String, SchemaHint>> needed; // the subjects of its references
     private volatile WeakReference<ParsedSchema> parsed = new WeakReference<>(null); // a race only asks the cache twice
 
     /** Parses the schema, and throws as {@link SchemaParser} does. */
@@ -33,8 +35,9 @@ public final class KnownSchema {
         this.parser = parser;
         this.got = got;
         this.subjects = got.subjects;
+        this.hint = SchemaHint.of(got.found.schema);
         this.needed = got.referenced.stream()
-                .map(version -> version.subject)
+                .map(version -> Map.entry(version.subject, SchemaHint.of(version.schema)))
                 .distinct()
                 .toList();
     }
@@ -72,7 +75,7 @@ public final class KnownSchema {
     }
 
     boolean isVisibleTo(Access access) {
-        return subjects.stream().anyMatch(subject -> Subjects.mayRead(access, subject))
-                && needed.stream().allMatch(subject -> Subjects.mayRead(access, subject));
+        return subjects.stream().anyMatch(subject -> Subjects.mayRead(access, subject, hint))
+                && needed.stream().allMatch(to -> Subjects.mayRead(access, to.getKey(), to.getValue()));
     }
 }

@@ -82,13 +82,14 @@ final class OfferedSchema {
         if (schema.references.stream().map(to -> to.name).distinct().count() < schema.references.size()) {
             throw SchemaRules.invalid("two references of the schema have the same name");
         }
-        reads.referenced(schema).forEach(version -> Subjects.requireRead(reads.access(), version.subject));
+        reads.referenced(schema)
+                .forEach(version -> Subjects.requireRead(reads.state(), reads.access(), version.subject));
         return schema;
     }
 
     private static SchemaReference resolved(SchemaReads reads, SchemaReference reference, boolean withDeleted) {
         String subject = Contexts.subject(reads.state(), reference.subject);
-        Subjects.requireRead(reads.access(), subject);
+        Subjects.requireRead(reads.state(), reads.access(), subject);
         try {
             return new SchemaReference(
                     reference.name,

@@ -112,18 +112,20 @@ public final class SchemaLookup {
     /** Asks the registry in any case, and fails as {@code getSchema} does. */
     CompletableFuture<KnownSchema> fresh(Access access, GetSchema.Request named) {
         if (!named.subject.isEmpty()) {
-            Subjects.requireRead(access, Contexts.withoutDefault(named.subject));
+            Subjects.requireRead(access, Contexts.withoutDefault(named.subject), SchemaHint.UNKNOWN);
         }
         return source.get(new GetSchema.Request(
                         named.subject, named.version, named.id, named.guid, SchemaOption.WITH_REFERENCES))
                 .thenCompose(got -> {
+                    SchemaHint hint = SchemaHint.of(got.found.schema);
                     if (!named.subject.isEmpty()) {
-                        Subjects.requireRead(access, got.found.subject); // it may have the context in its name
+                        Subjects.requireRead(access, got.found.subject, hint); // it may have the context in its name
                     }
-                    if (got.subjects.stream().noneMatch(subject -> Subjects.mayRead(access, subject))) {
+                    if (got.subjects.stream().noneMatch(subject -> Subjects.mayRead(access, subject, hint))) {
                         throw Subjects.refusalOfId(access, got.found.subject, "that id");
                     }
-                    got.referenced.forEach(version -> Subjects.requireRead(access, version.subject));
+                    got.referenced.forEach(
+                            version -> Subjects.requireRead(access, version.subject, SchemaHint.of(version.schema)));
                     return parse(access, got);
                 });
     }

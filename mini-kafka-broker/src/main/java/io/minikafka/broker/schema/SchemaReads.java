@@ -34,7 +34,7 @@ record SchemaReads(SchemaState state, Access access) {
             List<Version> versions = withId(subject, request.id, request.guid);
             found = versions.stream().filter(state::isLive).findFirst().orElse(versions.get(0));
         } else {
-            Subjects.requireRead(access, subject);
+            Subjects.requireRead(state, access, subject);
             found = version(subject, request.version, request.has(SchemaOption.DELETED));
         }
         SchemaVersion described = state.describe(found);
@@ -42,7 +42,7 @@ record SchemaReads(SchemaState state, Access access) {
             return new GetSchema.Result(described, List.of(), List.of());
         }
         List<SchemaVersion> referenced = referenced(described.schema);
-        referenced.forEach(version -> Subjects.requireRead(access, version.subject));
+        referenced.forEach(version -> Subjects.requireRead(state, access, version.subject));
         return new GetSchema.Result(
                 described,
                 referenced,
@@ -55,7 +55,7 @@ record SchemaReads(SchemaState state, Access access) {
     /** At least one version, and only those that the client may see. */
     private List<Version> withId(String subject, OptionalInt id, Optional<String> guid) {
         if (!subject.isEmpty()) {
-            Subjects.requireRead(access, subject);
+            Subjects.requireRead(state, access, subject);
         }
         String name = id.isPresent() ? "id " + id.getAsInt() : "guid " + shown(guid.orElseThrow());
         List<Version> all = (id.isPresent()
@@ -80,7 +80,7 @@ record SchemaReads(SchemaState state, Access access) {
     }
 
     private Stream<Version> visible(Stream<Version> versions) {
-        return versions.filter(version -> Subjects.mayRead(access, version.subject()));
+        return versions.filter(version -> Subjects.mayRead(state, access, version.subject()));
     }
 
     List<Version> live(String subject) {
@@ -163,7 +163,7 @@ record SchemaReads(SchemaState state, Access access) {
         if (subject.isEmpty()) {
             return state.versions();
         }
-        Subjects.requireRead(access, subject);
+        Subjects.requireRead(state, access, subject);
         return request.referenced == SchemaVersion.ALL
                 ? versions(subject, withDeleted).stream()
                 : state.referrers(version(subject, request.referenced, true));
@@ -173,11 +173,11 @@ record SchemaReads(SchemaState state, Access access) {
         Map<String, SubjectSettings> own = new TreeMap<>();
         if (request.subject.isEmpty()) {
             own.putAll(state.settings());
-            own.keySet().removeIf(subject -> !Subjects.mayRead(access, subject));
+            own.keySet().removeIf(subject -> !Subjects.mayRead(state, access, subject));
         } else {
             String subject = Contexts.subjectOrGlobal(state, request.subject);
             if (!subject.isEmpty()) {
-                Subjects.requireRead(access, subject);
+                Subjects.requireRead(state, access, subject);
                 own.computeIfAbsent(request.subject, asked -> state.settings().get(subject));
             }
         }

@@ -65,11 +65,11 @@ final class SchemaRules {
 
     Change<SchemaVersion> register(RegisterSchema.Request request) {
         String subject = Contexts.subject(state, request.subject);
-        Subjects.requireRead(access, subject);
+        Subjects.requireMayOffer(state, access, subject);
         Contexts.requireDefault(state, subject);
         int id = request.id.orElse(0); // some clients send 0 or -1 for none
         if (request.has(SchemaOption.IMPORT)) {
-            Subjects.require(access, AclOperation.ALTER_CONFIGS, subject); // as to set the mode
+            Subjects.require(state, access, AclOperation.ALTER_CONFIGS, subject); // as to set the mode
         }
         if ((mode(subject) == SchemaMode.IMPORT || request.has(SchemaOption.IMPORT)) && id > 0) {
             return imported(subject, request, id);
@@ -96,7 +96,7 @@ final class SchemaRules {
         return offered.isFormOf(reads.latest(reads.live(subject)))
                 && state.referrers(old).findAny().isEmpty()
                 && mode(subject) == SchemaMode.READWRITE
-                && Subjects.may(access, AclOperation.WRITE, subject)
+                && Subjects.may(state, access, AclOperation.WRITE, subject)
                 && !host.hasMirror()
                 && (host.isUpgraded() || !offered.needsDeclaredIndexes())
                 && reasons(offered, level(subject), reads.live(subject)).isEmpty();
@@ -104,7 +104,8 @@ final class SchemaRules {
 
     private Change<SchemaVersion> newVersion(String subject, RegisterSchema.Request request, OfferedSchema offered) {
         boolean hasId = request.id.orElse(0) > 0;
-        Subjects.require(access, AclOperation.WRITE, subject);
+        Subjects.requireAdd(
+                state, access, subject, SchemaHint.of(offered.stored().schema()), () -> harm(subject, offered));
         if (mode(subject) != SchemaMode.READWRITE || hasId) {
             throw notPermitted("subject " + subject + " has the mode " + mode(subject) + "; a new version "
                     + (hasId ? "with an id needs IMPORT" : "without an id needs READWRITE"));
@@ -131,6 +132,25 @@ final class SchemaRules {
                 subject, number, withOwnGuid(offered.stored()).withId(ids.last()), ids, offered.needsDeclaredIndexes());
     }
 
+    /** How a new version could break the users of a subject, also those who use its latest version, whatever its level is. */
+    private Optional<String> harm(String subject, OfferedSchema offered) {
+        List<Version> live = reads.live(subject);
+        if (live.isEmpty()) {
+            return Optional.empty();
+        }
+        SchemaVersion latest = state.describe(reads.latest(live));
+        Set<String> needed = reads.referenced(latest.schema).stream()
+                .map(version -> version.subject)
+                .collect(Collectors.toSet());
+        return reads.referenced(offered.stored().schema()).stream()
+                .filter(version -> !needed.contains(version.subject) && !Subjects.isShared(state, version.subject))
+                .map(version -> "it refers to " + version.subject + ", which not every user may read")
+                .findFirst()
+                .or(() -> reasons(offered, Compatibility.FULL_TRANSITIVE, live).stream()
+                        .findFirst())
+                .or(() -> offered.parsed().firstLackingMember(parse(latest)));
+    }
+
     private SchemaIds nextId() {
         long nowMs = host.nowMs();
         requireSuccessor(state.ids().last(), "id");
@@ -150,7 +170,7 @@ final class SchemaRules {
     }
 
     private Change<SchemaVersion> imported(String subject, RegisterSchema.Request request, int id) {
-        Subjects.require(access, AclOperation.WRITE, subject);
+        Subjects.require(state, access, AclOperation.WRITE, subject);
         access.requireCluster(AclOperation.ALTER);
         if (id > MAX_IMPORTED_ID) {
             throw invalid("the id is " + id + "; allowed: 1 to " + MAX_IMPORTED_ID);
@@ -236,7 +256,7 @@ final class SchemaRules {
 
     SchemaVersion find(FindSchema.Request request) {
         String subject = Contexts.subject(state, request.subject);
-        Subjects.requireRead(access, subject);
+        Subjects.requireRead(state, access, subject);
         boolean withDeleted = request.has(SchemaOption.DELETED);
         reads.versions(subject, withDeleted); // an unknown subject has its own error
         OfferedSchema offered = offered(subject, request, request.schema, true);
@@ -256,7 +276,7 @@ final class SchemaRules {
 
     CheckSchema.Result check(CheckSchema.Request request) {
         String subject = Contexts.subject(state, request.subject);
-        Subjects.requireRead(access, subject);
+        Subjects.requireRead(state, access, subject);
         Contexts.requireDefault(state, subject);
         List<Version> live = reads.live(subject);
         boolean isForOne = request.version > 0;

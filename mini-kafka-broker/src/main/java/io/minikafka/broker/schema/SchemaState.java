@@ -28,6 +28,7 @@ class SchemaState {
     static final int MAX_DELETED_IDS = 100_000;
 
     private final Map<Integer, StoredSchema> schemas = new HashMap<>();
+    private final Map<Integer, SchemaHint> hints = new HashMap<>(); // by id
     private final Map<Integer, Long> deletedIds = new HashMap<>(); // with the hash of the schema that each has had
     private final NavigableMap<String, NavigableMap<Integer, Version>> subjects = new TreeMap<>();
     private final NavigableMap<String, SubjectSettings> settings = new TreeMap<>(); // the global ones under ""
@@ -76,6 +77,7 @@ class SchemaState {
     }
 
     private void index(StoredSchema stored, boolean isThere) {
+        hints.compute(stored.id(), (id, old) -> isThere ? SchemaHint.of(stored.schema()) : null);
         idsByGuid.set(stored.guid(), stored.id(), isThere);
         idsByForm.set(stored.normalized(), stored.id(), isThere);
         stored.schema()
@@ -129,6 +131,10 @@ class SchemaState {
 
     Optional<StoredSchema> schema(int id) {
         return Optional.ofNullable(schemas.get(id));
+    }
+
+    SchemaHint hint(int id) {
+        return hints.get(id);
     }
 
     /** The version as clients see it. */

@@ -22,7 +22,7 @@ record SubjectRules(SchemaState state, Access access, long maxBytes) {
 
     Change<DeleteSchemas.Result> delete(DeleteSchemas.Request request) {
         String subject = Contexts.subject(state, request.subject);
-        Subjects.require(access, AclOperation.DELETE, subject);
+        Subjects.require(state, access, AclOperation.DELETE, subject);
         requireWritable(subject);
         boolean permanent = request.has(SchemaOption.PERMANENT);
         List<Version> versions = toDelete(subject, request, permanent);
@@ -78,7 +78,7 @@ record SubjectRules(SchemaState state, Access access, long maxBytes) {
                         request.version != SchemaVersion.ALL || !other.subject().equals(version.subject()))
                 .findFirst();
         if (referrer.isPresent()) {
-            String name = referrer.filter(other -> Subjects.mayRead(access, other.subject()))
+            String name = referrer.filter(other -> Subjects.mayRead(state, access, other.subject()))
                     .map(Version::text)
                     .orElse("another schema");
             throw BrokerException.ofElement(
@@ -94,7 +94,7 @@ record SubjectRules(SchemaState state, Access access, long maxBytes) {
         if (subject.isEmpty()) {
             access.requireCluster(AclOperation.ALTER_CONFIGS);
         } else {
-            Subjects.require(access, AclOperation.ALTER_CONFIGS, subject);
+            Subjects.require(state, access, AclOperation.ALTER_CONFIGS, subject);
         }
         if (!isLiteral) {
             Contexts.requireDefault(state, subject);

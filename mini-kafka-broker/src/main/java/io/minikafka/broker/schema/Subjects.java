@@ -1,14 +1,29 @@
 package io.minikafka.broker.schema;
 
+import static io.minikafka.common.acl.AclOperation.DESCRIBE;
+import static io.minikafka.common.acl.AclOperation.WRITE;
+import static io.minikafka.common.acl.ResourceType.TOPIC;
+
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.acl.AclOperation;
-import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** The names of subjects, and their permissions. {@code X-key} and {@code X-value} count as the topic X, any other as a topic of its name. */
+/**
+ * The names of subjects, and their permissions. The <i>owner</i> of {@code X-key}, {@code X-value} and {@code X-RECORD} is the topic X.
+ * Any other subject is shared, and is its own owner. A subject whose versions have different owners needs the permissions of all.
+ */
 final class Subjects {
-    private static final int MAX_NAME_BYTES = 512;
+    static final int MAX_NAME_BYTES = 512;
+
+    /** The longest name of a topic that a hyphen follows. Release 8d47a080 stored a context as a part of the name. */
+    private static final Pattern TOPIC_AND_RECORD = Pattern.compile("(?s)(?::\\.[^:]*:)?([a-zA-Z0-9._-]{1,249})-.*");
 
     private Subjects() {}
 
@@ -22,38 +37,130 @@ final class Subjects {
         }
     }
 
-    private static String topicOf(String subject) {
-        boolean hasEnding = subject.endsWith("-key") || subject.endsWith("-value");
-        return hasEnding ? subject.substring(0, subject.lastIndexOf('-')) : subject;
+    private static boolean isKeyOrValue(String subject) {
+        return subject.endsWith("-key") || subject.endsWith("-value");
     }
 
-    /** Every user may read a subject that belongs to no topic, since the schemas of all topics import those. */
-    static boolean mayRead(Access access, String subject) {
-        String topic = topicOf(subject);
-        return topic.equals(subject) || access.allows(AclOperation.DESCRIBE, ResourceType.TOPIC, topic);
+    private static String ownerOf(String subject, SchemaHint hint) {
+        if (isKeyOrValue(subject)) {
+            return subject.substring(0, subject.lastIndexOf('-'));
+        }
+        if (hint.canBeImport() && subject.endsWith(".proto")) {
+            return subject;
+        }
+        boolean endsWithTitle = !hint.title().isEmpty() && subject.endsWith("-" + hint.title());
+        Matcher parts = TOPIC_AND_RECORD.matcher(
+                endsWithTitle
+                        ? subject.substring(0, subject.length() - hint.title().length())
+                        : subject);
+        return parts.matches() ? parts.group(1) : subject;
     }
 
-    static void requireRead(Access access, String subject) {
+    private static List<String> owners(SchemaState state, String subject) {
+        List<Version> versions = isKeyOrValue(subject) || !subject.contains("-") ? List.of() : state.versions(subject);
+        Stream<SchemaHint> hints = versions.isEmpty()
+                ? Stream.of(SchemaHint.UNKNOWN)
+                : versions.stream().map(version -> state.hint(version.id())).distinct();
+        return hints.map(hint -> ownerOf(subject, hint)).distinct().toList();
+    }
+
+    static boolean isShared(SchemaState state, String subject) {
+        return owners(state, subject).equals(List.of(subject));
+    }
+
+    /** Every user may read a shared subject, since the schemas of all topics refer to those. */
+    private static boolean mayRead(Access access, String subject, String owner) {
+        return owner.equals(subject) || access.allows(DESCRIBE, TOPIC, owner);
+    }
+
+    /** For one version, outside the registry. */
+    static boolean mayRead(Access access, String subject, SchemaHint hint) {
+        return mayRead(access, subject, ownerOf(subject, hint));
+    }
+
+    static boolean mayRead(SchemaState state, Access access, String subject) {
+        return owners(state, subject).stream().allMatch(owner -> mayRead(access, subject, owner));
+    }
+
+    static void requireRead(Access access, String subject, SchemaHint hint) {
         checkName(subject);
-        if (!mayRead(access, subject)) {
-            throw access.refusal(AclOperation.DESCRIBE, ResourceType.TOPIC, topicOf(subject));
+        if (!mayRead(access, subject, hint)) {
+            throw access.refusal(DESCRIBE, TOPIC, ownerOf(subject, hint));
+        }
+    }
+
+    static void requireRead(SchemaState state, Access access, String subject) {
+        checkName(subject);
+        for (String owner : owners(state, subject)) {
+            if (!mayRead(access, subject, owner)) {
+                throw access.refusal(DESCRIBE, TOPIC, owner);
+            }
+        }
+    }
+
+    /** A registration tells whether the subject has a schema. */
+    static void requireMayOffer(SchemaState state, Access access, String subject) {
+        checkName(subject);
+        if (!hasOwnAcl(access, WRITE, subject) || !access.allows(WRITE, TOPIC, subject)) {
+            requireRead(state, access, subject);
         }
     }
 
     /** Refuses a request for an id. The audit log learns the topic; the client does not. */
     static BrokerException refusalOfId(Access access, String subject, String id) {
         return BrokerException.ofElement(
-                access.refusal(AclOperation.DESCRIBE, ResourceType.TOPIC, topicOf(subject))
+                access.refusal(DESCRIBE, TOPIC, ownerOf(subject, SchemaHint.UNKNOWN))
                         .code(),
                 access.principal() + " has no permission to describe a topic whose subject has the schema with " + id);
     }
 
-    static boolean may(Access access, AclOperation operation, String subject) {
-        return access.allows(operation, ResourceType.TOPIC, topicOf(subject));
+    /** An ACL that matches the whole name of {@code X-RECORD} decides about its changes, as it did in release 8d47a080. */
+    private static boolean hasOwnAcl(Access access, AclOperation operation, String subject) {
+        return !isKeyOrValue(subject) && access.hasAcl(operation, TOPIC, subject);
     }
 
-    static void require(Access access, AclOperation operation, String subject) {
+    private static Stream<String> refusing(
+            Access access, AclOperation operation, String subject, Stream<String> owners) {
+        return (hasOwnAcl(access, operation, subject) ? Stream.of(subject) : owners)
+                .filter(name -> !access.allows(operation, TOPIC, name));
+    }
+
+    static boolean may(SchemaState state, Access access, AclOperation operation, String subject) {
+        return refusing(access, operation, subject, owners(state, subject).stream())
+                .findAny()
+                .isEmpty();
+    }
+
+    static void require(SchemaState state, Access access, AclOperation operation, String subject) {
         checkName(subject);
-        access.require(operation, ResourceType.TOPIC, topicOf(subject));
+        Optional<String> refusing = refusing(access, operation, subject, owners(state, subject).stream())
+                .findFirst();
+        if (refusing.isPresent()) {
+            throw access.refusal(operation, TOPIC, refusing.get());
+        }
+    }
+
+    /**
+     * Refuses a new version that the client may not add. Whoever may write to any topic may add one to a shared subject if it harms
+     * nobody, since serializers register such subjects by themselves.
+     *
+     * @param harm says how the version could break the users of the subject
+     */
+    static void requireAdd(
+            SchemaState state, Access access, String subject, SchemaHint added, Supplier<Optional<String>> harm) {
+        Stream<String> owners = Stream.concat(owners(state, subject).stream(), Stream.of(ownerOf(subject, added)));
+        for (String name : refusing(access, WRITE, subject, owners.distinct()).toList()) {
+            if (!name.equals(subject) || hasOwnAcl(access, WRITE, subject) || !access.allowsAny(WRITE, TOPIC)) {
+                throw access.refusal(WRITE, TOPIC, name);
+            }
+            Optional<String> reason = harm.get();
+            if (reason.isPresent()) {
+                BrokerException refusal = access.refusal(WRITE, TOPIC, subject);
+                throw BrokerException.ofElement(
+                        refusal.code(),
+                        "subject " + subject + " is shared, and the schema could break its other users (" + reason.get()
+                                + "). That needs an ACL with the name of the subject: " + refusal.getMessage());
+            }
+        }
     }
 }

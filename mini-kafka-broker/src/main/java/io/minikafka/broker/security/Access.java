@@ -123,6 +123,11 @@ public final class Access {
         return authorizer.allowsAny(principal, host, operation, type);
     }
 
+    /** Whether an ACL allows or forbids this to the client. */
+    public boolean hasAcl(AclOperation operation, ResourceType type, String name) {
+        return authorizer.hasAcl(principal, host, operation, type, name);
+    }
+
     public boolean allowsCluster(AclOperation operation) {
         return allows(operation, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
     }

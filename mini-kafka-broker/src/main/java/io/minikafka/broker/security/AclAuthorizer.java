@@ -77,6 +77,11 @@ public final class AclAuthorizer implements Authorizer {
     }
 
     @Override
+    public boolean hasAcl(String principal, String host, AclOperation operation, ResourceType type, String name) {
+        return permissions.indexes.get(type).deciding(principal, host, operation, name) != null;
+    }
+
+    @Override
     public boolean isAdmin(String principal) {
         return isAdmin(principal, permissions);
     }

@@ -41,6 +41,11 @@ public interface Authorizer {
     /** Whether there can be a resource of this type for which {@link #allows} says yes. */
     boolean allowsAny(String principal, String host, AclOperation operation, ResourceType type);
 
+    /** Whether an ACL allows or forbids this. */
+    default boolean hasAcl(String principal, String host, AclOperation operation, ResourceType type, String name) {
+        return false;
+    }
+
     /** Whether no ACL can keep the user from anything. */
     default boolean isAdmin(String principal) {
         return false;

@@ -16,6 +16,11 @@ public record UsersOnly(Authorizer users) implements Authorizer {
     }
 
     @Override
+    public boolean hasAcl(String principal, String host, AclOperation operation, ResourceType type, String name) {
+        return users.hasAcl(principal, host, operation, type, name);
+    }
+
+    @Override
     public boolean isAdmin(String principal) {
         return users.isAdmin(principal);
     }

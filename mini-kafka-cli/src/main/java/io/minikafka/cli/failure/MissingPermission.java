@@ -59,7 +59,7 @@ final class MissingPermission {
             case "group" -> "--group " + quoted(name);
             case "transactional id" -> "--transactional-id " + quoted(name);
             case "cluster" -> CLUSTER;
-            default -> name;
+            default -> quoted(name); // it may be that of a subject
         };
     }
 

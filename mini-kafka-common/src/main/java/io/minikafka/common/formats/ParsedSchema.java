@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -105,6 +106,29 @@ public abstract class ParsedSchema {
      */
     public List<String> violations() {
         return List.of();
+    }
+
+    /**
+     * Names a field or enum value of {@code other} that this schema does not have with the same name and type. Compatible schemas may
+     * differ so, but a client that uses this one in place of the other would drop or change data.
+     */
+    public final Optional<String> firstLackingMember(ParsedSchema other) {
+        Map<String, Set<String>> own = members();
+        return other.members().entrySet().stream()
+                .flatMap(named -> named.getValue().stream()
+                        .filter(member ->
+                                !own.getOrDefault(named.getKey(), Set.of()).contains(member))
+                        .limit(1)
+                        .map(member -> FormatException.shorten("it lacks the " + member + " of " + named.getKey())))
+                .findFirst();
+    }
+
+    /**
+     * Describes the fields and enum values of each named type, by the full name of that type. A JSON Schema has none, because its
+     * readers keep the properties that it does not name.
+     */
+    protected Map<String, Set<String>> members() {
+        return Map.of();
     }
 
     /**

@@ -119,6 +119,11 @@ final class AvroSchema extends ParsedSchema {
     }
 
     @Override
+    protected Map<String, Set<String>> members() {
+        return AvroMembers.of(namedTypes);
+    }
+
+    @Override
     public String decode(ByteBuffer payload) {
         return AvroDecoder.decode(schema, payload);
     }

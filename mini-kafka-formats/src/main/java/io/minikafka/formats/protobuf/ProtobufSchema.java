@@ -80,6 +80,11 @@ final class ProtobufSchema extends ParsedSchema {
     }
 
     @Override
+    protected Map<String, Set<String>> members() {
+        return ProtobufMembers.of(file);
+    }
+
+    @Override
     public String decode(ByteBuffer payload) {
         return codec().toJson(codec().read(payload));
     }
