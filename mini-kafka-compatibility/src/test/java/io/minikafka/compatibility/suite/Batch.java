@@ -9,9 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
-import java.util.List;
-import org.junit.platform.commons.support.HierarchyTraversalMode;
-import org.junit.platform.commons.support.ReflectionSupport;
+import java.util.stream.Stream;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
@@ -22,7 +20,7 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.slf4j.LoggerFactory;
 
-/** One process of {@link KafkaSuite}. Its arguments are the file for the outcomes, a class, and the names of its methods to run. */
+/** One process of {@link KafkaSuite}. Its arguments are the file for the outcomes, and the methods to run. */
 public final class Batch implements TestExecutionListener {
     private static final int MAX_DETAIL = 600;
 
@@ -32,18 +30,14 @@ public final class Batch implements TestExecutionListener {
         this.outcomes = outcomes;
     }
 
-    public static void main(String[] args) throws ClassNotFoundException {
+    public static void main(String[] args) {
         ((Logger) LoggerFactory.getLogger("org.apache.kafka")).setLevel(Level.WARN);
-        Class<?> type = Class.forName(args[1]);
-        List<String> names = List.of(args).subList(2, args.length);
         LauncherFactory.create()
                 .execute(
                         LauncherDiscoveryRequestBuilder.request()
-                                .selectors(ReflectionSupport.streamMethods(
-                                                type,
-                                                method -> names.contains(method.getName()),
-                                                HierarchyTraversalMode.TOP_DOWN)
-                                        .map(method -> DiscoverySelectors.selectMethod(type, method))
+                                .selectors(Stream.of(args)
+                                        .skip(1)
+                                        .map(DiscoverySelectors::selectMethod)
                                         .toList())
                                 .configurationParameter("junit.jupiter.extensions.autodetection.enabled", "true")
                                 .configurationParameter(

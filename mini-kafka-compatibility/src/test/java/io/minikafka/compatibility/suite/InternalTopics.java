@@ -35,8 +35,11 @@ import org.apache.kafka.common.internals.Topic;
 final class InternalTopics {
     private InternalTopics() {}
 
-    /** Asks for a coordinator that needs the topic, and returns when the coordinator has answered. */
+    /** For an internal topic, asks for a coordinator that needs it, and returns when the coordinator has answered. */
     static void create(MiniCluster cluster, String topic) throws ExecutionException, InterruptedException {
+        if (!Topic.isInternal(topic)) {
+            return;
+        }
         try (Admin admin = cluster.admin()) {
             if (topic.equals(Topic.TRANSACTION_STATE_TOPIC_NAME)) {
                 admin.describeTransactions(List.of("unused")).all().get();

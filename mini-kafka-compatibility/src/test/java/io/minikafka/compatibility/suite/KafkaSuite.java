@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -15,8 +14,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.utils.Utils;
+import org.junit.platform.commons.util.ReflectionUtils;
 
 /**
  * Runs Apache Kafka's own tests against our broker, and fails unless they end as {@code expected.txt} says. The tests mostly wait, so
@@ -26,7 +26,6 @@ import org.apache.kafka.common.utils.Utils;
  * between them. The system property {@code processes} sets the number of processes.
  */
 public final class KafkaSuite {
-    private static final int METHODS_PER_PROCESS = 16;
     /** Kafka gives most tests a minute, but cannot end one that ignores the interrupt. */
     private static final int MINUTES_PER_METHOD = 3;
 
@@ -41,12 +40,18 @@ public final class KafkaSuite {
                 .addShutdownHook(
                         new Thread(() -> ProcessHandle.current().children().forEach(ProcessHandle::destroy)));
 
-        List<Callable<List<Outcome>>> jobs = new ArrayList<>();
-        batches(chosen)
-                .forEach((name, batch) -> jobs.add(
-                        () -> run(logs, name, batch.stream().map(all::get).toList())));
-        ExecutorService processes = Executors.newFixedThreadPool(
+        int count = Math.min(
+                chosen.size(),
                 Integer.getInteger("processes", Runtime.getRuntime().availableProcessors()));
+        List<Callable<List<Outcome>>> jobs = new ArrayList<>();
+        for (int number = 0; number < count; number++) {
+            String name = "process-" + (number + 1);
+            List<Method> batch = IntStream.iterate(number, i -> i < chosen.size(), i -> i + count)
+                    .mapToObj(i -> all.get(chosen.get(i)))
+                    .toList();
+            jobs.add(() -> run(logs, name, batch));
+        }
+        ExecutorService processes = Executors.newCachedThreadPool();
         List<Outcome> outcomes = new ArrayList<>();
         try {
             for (Future<List<Outcome>> job : processes.invokeAll(jobs)) {
@@ -78,21 +83,6 @@ public final class KafkaSuite {
                 .toList();
     }
 
-    /** The methods for each process, by the name of its log. */
-    private static Map<String, List<TestId>> batches(List<TestId> methods) {
-        Map<String, List<TestId>> batches = new LinkedHashMap<>();
-        methods.stream()
-                .collect(Collectors.groupingBy(TestId::type, LinkedHashMap::new, Collectors.toList()))
-                .forEach((type, ofType) -> {
-                    for (int first = 0; first < ofType.size(); first += METHODS_PER_PROCESS) {
-                        batches.put(
-                                type + "-" + (first / METHODS_PER_PROCESS + 1),
-                                ofType.subList(first, Math.min(first + METHODS_PER_PROCESS, ofType.size())));
-                    }
-                });
-        return batches;
-    }
-
     private static List<Outcome> run(Path logs, String name, List<Method> methods)
             throws IOException, InterruptedException {
         Path outcomes = Files.writeString(logs.resolve(name + ".txt"), "");
@@ -107,9 +97,9 @@ public final class KafkaSuite {
                 "-cp",
                 System.getProperty("java.class.path"),
                 Batch.class.getName(),
-                outcomes.toString(),
-                methods.get(0).getDeclaringClass().getName()));
-        methods.forEach(method -> command.add(method.getName()));
+                outcomes.toString()));
+        methods.forEach(
+                method -> command.add(ReflectionUtils.getFullyQualifiedMethodName(method.getDeclaringClass(), method)));
         Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(logs.resolve(name + ".log").toFile())

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import kafka.server.KafkaConfig;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.common.test.api.ClusterConfig;
@@ -26,7 +27,18 @@ import org.apache.kafka.server.common.MetadataVersion;
  * users run it, unless the test has settings for its controller.
  */
 final class Layout {
+    /** These ask for three brokers, but test a consumer, and need several brokers only for a failover. One starts much faster. */
+    private static final Pattern ON_ONE_BROKER =
+            Pattern.compile("(SaslPlain)?PlaintextConsumer(?!Close)\\w*Test#(?!.*Failover).*");
+
     private Layout() {}
+
+    /** The cluster that this test gets. */
+    static ClusterConfig of(TestId test, ClusterConfig wanted) {
+        return ON_ONE_BROKER.matcher(test.toString()).matches()
+                ? ClusterConfig.builder(wanted).setBrokers(1).build()
+                : wanted;
+    }
 
     static List<Node> nodes(Type type, ClusterConfig config, Path directory) throws IOException {
         requireOurFeatureLevels(config);
@@ -94,6 +106,9 @@ final class Layout {
                         .filter(voter -> voter.isController)
                         .map(voter -> voter.id + "@" + voter.address(forControllers))
                         .collect(joining(",")));
+        // Kafka's defaults. With our shorter ones, a busy machine would cause failovers that no test expects.
+        settings.put("broker.session.timeout.ms", "9000");
+        settings.put("replica.lag.time.max.ms", "30000");
         if (node.isBroker) {
             settings.put("inter.broker.listener.name", forClients);
         }

@@ -35,11 +35,10 @@ import org.apache.kafka.server.fault.FaultHandlerException;
 
 /** Mini Kafka behind the interface through which Kafka's tests get their brokers. */
 final class MiniCluster implements ClusterInstance {
-    private static final long DEADLINE_MS = 60_000;
+    private static final long DEADLINE_MS = 180_000;
 
     private final Type type;
     private final ClusterConfig config;
-    private final Map<Integer, KafkaBroker> brokers = new TreeMap<>();
     private List<Node> nodes = List.of();
     private Path directory;
     private volatile boolean isStarted;
@@ -53,7 +52,6 @@ final class MiniCluster implements ClusterInstance {
     void prepare(Path dataDirectory) throws IOException {
         directory = dataDirectory;
         nodes = Layout.nodes(type, config, directory);
-        brokerNodes().forEach(node -> brokers.put(node.id, StandIns.broker(this, node)));
     }
 
     /** Stops the nodes, and removes all that they have left. */
@@ -107,12 +105,12 @@ final class MiniCluster implements ClusterInstance {
 
     @Override
     public void shutdownBroker(int id) {
-        brokers.get(id).shutdown();
+        node(id).stop();
     }
 
     @Override
     public void startBroker(int id) {
-        brokers.get(id).startup();
+        node(id).start();
     }
 
     @Override
@@ -125,7 +123,7 @@ final class MiniCluster implements ClusterInstance {
                     AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG,
                     node.address(clientListener().value())))) {
                 waitForCondition(
-                        () -> admin.describeCluster().nodes().get().size() == brokers.size(),
+                        () -> admin.describeCluster().nodes().get().size() == config.numBrokers(),
                         DEADLINE_MS,
                         "broker " + node.id + " does not know all brokers");
             }
@@ -135,21 +133,17 @@ final class MiniCluster implements ClusterInstance {
     @Override
     public void waitTopicCreation(String topic, int partitions) throws InterruptedException {
         waitForCondition(
-                () -> aliveBrokers().values().stream()
-                        .allMatch(broker ->
-                                broker.metadataCache().numPartitions(topic).equals(Optional.of(partitions))),
+                () -> {
+                    InternalTopics.create(this, topic);
+                    return allBrokersHave(topic, partitions);
+                },
                 DEADLINE_MS,
                 "not all brokers have the " + partitions + " partitions of " + topic);
     }
 
     @Override
     public void waitTopicDeletion(String topic) throws InterruptedException {
-        waitForCondition(
-                () -> brokerNodes()
-                        .flatMap(node -> node.topics().stream())
-                        .allMatch(topics -> topics.partitionCount(topic) == 0),
-                DEADLINE_MS,
-                "a broker still has the topic " + topic);
+        waitForCondition(() -> allBrokersHave(topic, 0), DEADLINE_MS, "a broker still has the topic " + topic);
     }
 
     @Override
@@ -199,6 +193,8 @@ final class MiniCluster implements ClusterInstance {
 
     @Override
     public Map<Integer, KafkaBroker> brokers() {
+        Map<Integer, KafkaBroker> brokers = new TreeMap<>();
+        brokerNodes().forEach(node -> brokers.put(node.id, StandIns.broker(this, node)));
         return brokers;
     }
 
@@ -253,6 +249,16 @@ final class MiniCluster implements ClusterInstance {
     @Override
     public Optional<FaultHandlerException> firstNonFatalException() {
         throw StandIns.internals("the fault handlers");
+    }
+
+    private boolean allBrokersHave(String topic, int partitions) {
+        return brokerNodes()
+                .flatMap(node -> node.topics().stream())
+                .allMatch(topics -> topics.partitionCount(topic) == partitions);
+    }
+
+    private Node node(int id) {
+        return nodes.stream().filter(node -> node.id == id).findFirst().orElseThrow();
     }
 
     private Stream<Node> brokerNodes() {

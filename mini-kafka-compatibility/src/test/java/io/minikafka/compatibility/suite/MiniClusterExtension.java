@@ -53,7 +53,8 @@ public final class MiniClusterExtension implements TestTemplateInvocationContext
         List<TestTemplateInvocationContext> invocations = new ArrayList<>();
         for (ClusterInstance cluster : wanted) {
             invocations.add(new Invocation(
-                    method.withInvocation(invocations.size() + 1), new MiniCluster(cluster.type(), cluster.config())));
+                    method.withInvocation(invocations.size() + 1),
+                    new MiniCluster(cluster.type(), Layout.of(method, cluster.config()))));
         }
         return invocations.stream();
     }

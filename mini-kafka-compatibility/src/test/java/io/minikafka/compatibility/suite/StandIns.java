@@ -3,6 +3,9 @@ package io.minikafka.compatibility.suite;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.withSettings;
 
+import io.minikafka.broker.security.Access;
+import io.minikafka.broker.topic.Partition;
+import io.minikafka.common.acl.AclOperation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,18 +13,19 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import kafka.log.LogManager;
 import kafka.network.SocketServer;
 import kafka.raft.KafkaRaftManager;
 import kafka.server.BrokerServer;
 import kafka.server.ControllerServer;
 import kafka.server.KafkaBroker;
 import kafka.server.KafkaConfig;
+import kafka.server.ReplicaManager;
 import kafka.server.SharedServer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.controller.Controller;
 import org.apache.kafka.coordinator.group.GroupCoordinator;
@@ -29,8 +33,12 @@ import org.apache.kafka.metadata.KRaftMetadataCache;
 import org.apache.kafka.metadata.LeaderAndIsr;
 import org.apache.kafka.raft.LogOffsetMetadata;
 import org.apache.kafka.raft.RaftLog;
+import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.mockito.invocation.InvocationOnMock;
 import org.mockito.stubbing.Answer;
+import scala.Option;
+import scala.jdk.javaapi.CollectionConverters;
+import scala.jdk.javaapi.OptionConverters;
 
 /**
  * Objects of the classes of Kafka's broker, through which its tests start and stop nodes, find their ports and wait for topics. They
@@ -50,6 +58,8 @@ final class StandIns {
                         method("config", call -> config(node)),
                         method("boundPort", call -> port(node, call)),
                         method("socketServer", call -> socketServer(node)),
+                        method("logManager", call -> logs(node)),
+                        method("replicaManager", call -> replicas(node)),
                         method("metadataCache", call -> metadata(cluster, node)),
                         method(
                                 "groupCoordinator",
@@ -99,6 +109,38 @@ final class StandIns {
         return node.ports.get(call.<ListenerName>getArgument(0).value());
     }
 
+    private static LogManager logs(Node node) {
+        // Tests look into these directories for a file of Kafka's cleaner.
+        Object noDirectories = CollectionConverters.asScala(List.of());
+        return of(LogManager.class, Map.of("getLog", call -> log(node, call), "liveLogDirs", call -> noDirectories));
+    }
+
+    private static ReplicaManager replicas(Node node) {
+        return of(
+                ReplicaManager.class,
+                Map.of("localLog", call -> log(node, call), "onlinePartition", call -> partition(node, call)));
+    }
+
+    private static Option<UnifiedLog> log(Node node, InvocationOnMock call) {
+        return OptionConverters.toScala(replica(node, call)
+                .map(replica -> of(UnifiedLog.class, Map.of("highWatermark", unused -> replica.highWatermark()))));
+    }
+
+    private static Option<kafka.cluster.Partition> partition(Node node, InvocationOnMock call) {
+        TopicPartition id = call.getArgument(0);
+        Option<Integer> leader = OptionConverters.toScala(node.topics()
+                .flatMap(topics -> topics.find(Access.BROKER, AclOperation.DESCRIBE, id.topic(), id.partition()))
+                .map(led -> node.id));
+        return OptionConverters.toScala(replica(node, call)
+                .map(replica -> returning(kafka.cluster.Partition.class, "leaderIdIfLocal", leader)));
+    }
+
+    private static Optional<Partition> replica(Node node, InvocationOnMock call) {
+        TopicPartition id = call.getArgument(0);
+        return node.topics()
+                .flatMap(topics -> topics.replica(new io.minikafka.common.TopicPartition(id.topic(), id.partition())));
+    }
+
     private static KRaftMetadataCache metadata(MiniCluster cluster, Node node) {
         return of(
                 KRaftMetadataCache.class,
@@ -122,9 +164,7 @@ final class StandIns {
 
     private static Optional<Integer> partitions(MiniCluster cluster, Node node, String topic)
             throws ExecutionException, InterruptedException {
-        if (Topic.isInternal(topic)) {
-            InternalTopics.create(cluster, topic);
-        }
+        InternalTopics.create(cluster, topic);
         return node.topics().map(topics -> topics.partitionCount(topic)).filter(count -> count > 0);
     }
 
