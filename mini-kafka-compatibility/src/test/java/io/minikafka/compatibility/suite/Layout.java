@@ -24,7 +24,7 @@ import org.apache.kafka.server.common.MetadataVersion;
 
 /**
  * Turns the cluster that a test asks for into nodes with Kafka's settings. A cluster of one broker becomes a single broker, as most
- * users run it, unless the test has settings for its controller.
+ * users run it, unless the test has settings for single nodes.
  */
 final class Layout {
     /** These ask for three brokers, but test a consumer, and need several brokers only for a failover. One starts much faster. */
@@ -35,6 +35,9 @@ final class Layout {
 
     /** The cluster that this test gets. */
     static ClusterConfig of(TestId test, ClusterConfig wanted) {
+        if (test.method().equals("testSendRequestToWrongNodeType")) { // it needs a separate controller
+            return ClusterConfig.builder(wanted).setBrokers(2).build();
+        }
         return ON_ONE_BROKER.matcher(test.toString()).matches()
                 ? ClusterConfig.builder(wanted).setBrokers(1).build()
                 : wanted;
@@ -44,7 +47,7 @@ final class Layout {
         requireOurFeatureLevels(config);
         boolean isSingle = config.numBrokers() == 1
                 && config.numControllers() == 1
-                && !config.perServerOverrideProperties().containsKey(TestKitDefaults.CONTROLLER_ID_OFFSET);
+                && config.perServerOverrideProperties().isEmpty();
         boolean isCombined = isSingle || type == Type.CO_KRAFT;
         List<Node> nodes = new ArrayList<>();
         for (int i = 0; i < config.numBrokers(); i++) {
@@ -106,8 +109,7 @@ final class Layout {
                         .filter(voter -> voter.isController)
                         .map(voter -> voter.id + "@" + voter.address(forControllers))
                         .collect(joining(",")));
-        // Kafka's defaults. With our shorter ones, a busy machine would cause failovers that no test expects.
-        settings.put("broker.session.timeout.ms", "9000");
+        // Kafka's default. With our shorter one, replicas on a busy machine would fall out of sync.
         settings.put("replica.lag.time.max.ms", "30000");
         if (node.isBroker) {
             settings.put("inter.broker.listener.name", forClients);

@@ -147,6 +147,13 @@ final class MiniCluster implements ClusterInstance {
     }
 
     @Override
+    public void ensureConsistentMetadata() {
+        if (nodes.size() > 1) { // a single broker has applied a change when it responds
+            throw StandIns.internals("the offset of the metadata log");
+        }
+    }
+
+    @Override
     public void waitAcls(AclBindingFilter filter, Collection<AccessControlEntry> entries) throws InterruptedException {
         try (Admin admin = admin()) {
             waitForCondition(

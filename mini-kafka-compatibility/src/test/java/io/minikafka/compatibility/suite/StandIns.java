@@ -1,5 +1,7 @@
 package io.minikafka.compatibility.suite;
 
+import static org.apache.kafka.metadata.BrokerState.RUNNING;
+import static org.apache.kafka.metadata.BrokerState.SHUTTING_DOWN;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.withSettings;
 
@@ -55,6 +57,7 @@ final class StandIns {
                         method("shutdown", call -> run(node::stop)),
                         method("awaitShutdown", call -> null), // the shutdown has waited
                         method("isShutdown", call -> node.running().isEmpty()),
+                        method("brokerState", call -> node.running().isEmpty() ? SHUTTING_DOWN : RUNNING),
                         method("config", call -> config(node)),
                         method("boundPort", call -> port(node, call)),
                         method("socketServer", call -> socketServer(node)),
