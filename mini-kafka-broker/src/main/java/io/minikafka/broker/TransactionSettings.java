@@ -62,7 +62,7 @@ record TransactionSettings(
             "604800000",
             Parser.int64(1, Long.MAX_VALUE),
             "How long the broker remembers a transactional id that nobody uses, in ms. It looks for such ids"
-                    + " at this interval, and at least once an hour");
+                    + " ten times in this period, and at least once an hour");
 
     static final List<Key<?>> KEYS = List.of(
             STATE_PARTITIONS, STATE_SEGMENT_BYTES, STATE_REPLICAS, STATE_MIN_INSYNC, MAX_TIMEOUT_MS, ID_EXPIRATION_MS);

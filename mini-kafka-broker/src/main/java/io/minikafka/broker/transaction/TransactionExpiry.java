@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 final class TransactionExpiry {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionExpiry.class);
 
-    /** The time between two checks is the expiration time, within these bounds. Each check reads all ids. */
+    /** The time between two checks is a tenth of the expiration time, within these bounds. Each check reads all ids. */
     private static final long MIN_INTERVAL_MS = 100;
 
     private static final long MAX_INTERVAL_MS = TimeUnit.HOURS.toMillis(1);
@@ -58,7 +58,7 @@ final class TransactionExpiry {
         this.timer = new DeadlineTimer(clock);
     }
 
-    /** The first check comes after a whole interval: that is how long producers have to return after a restart. */
+    /** The first check waits for the whole expiration time, up to an hour, so that producers can return after a restart. */
     void start() {
         ids.entrySet().stream()
                 .sorted(Comparator.comparingLong(id -> updatedMs(id.getValue())))
@@ -67,7 +67,7 @@ final class TransactionExpiry {
                     changed(id.getKey(), id.getValue().metadata());
                 });
         hasEvicted = size > 0 && size + MAX_SIZE_OF_ONE > config.maxIds();
-        checkAfter(intervalNanos());
+        checkAfter(boundedNanos(config.expiration().toMillis()));
     }
 
     void stop() {
@@ -75,8 +75,11 @@ final class TransactionExpiry {
     }
 
     private long intervalNanos() {
-        long intervalMs = Math.min(config.expiration().toMillis(), MAX_INTERVAL_MS);
-        return TimeUnit.MILLISECONDS.toNanos(Math.max(intervalMs, MIN_INTERVAL_MS));
+        return boundedNanos(config.expiration().toMillis() / 10);
+    }
+
+    private static long boundedNanos(long delayMs) {
+        return TimeUnit.MILLISECONDS.toNanos(Math.max(Math.min(delayMs, MAX_INTERVAL_MS), MIN_INTERVAL_MS));
     }
 
     private void checkAfter(long delayNanos) {

@@ -241,7 +241,7 @@ final class TransactionCoordinatorTest {
     }
 
     @Test
-    void idsAreCheckedAtLeastAsOftenAsTheyExpire() {
+    void anIdOutlivesItsExpirationTimeByAtMostATenth() {
         expiration = Duration.ofSeconds(5);
         start();
         clock.advanceMs(1);
@@ -249,7 +249,22 @@ final class TransactionCoordinatorTest {
 
         clock.advanceMs(4_999);
         assertThat(ids()).containsExactly("old");
-        clock.advanceMs(5_000);
+        clock.advanceMs(500);
+
+        assertThat(ids()).isEmpty();
+    }
+
+    @Test
+    void producersHaveTheWholeExpirationTimeToReturnAfterARestart() {
+        expiration = Duration.ofSeconds(5);
+        start();
+        init("old").join();
+        clock.advanceMs(4_000);
+        start();
+
+        clock.advanceMs(4_999);
+        assertThat(ids()).containsExactly("old");
+        clock.advanceMs(1);
 
         assertThat(ids()).isEmpty();
     }
