@@ -27,7 +27,8 @@ final class Catalog {
     static Map<TestId, Method> methods() throws IOException {
         List<String> files = Stream.concat(
                         filesBeside("org/apache/kafka/clients/ClientsTestUtils.class")
-                                .filter(file -> file.endsWith("Test.class")),
+                                // A nested class only repeats the tests of its outer class with another setting.
+                                .filter(file -> file.endsWith("Test.class") && !file.contains("$")),
                         filesBeside("kafka/server/GroupCoordinatorBaseRequestTest.class")
                                 .filter(GROUP_REQUESTS.asMatchPredicate()))
                 .sorted()

@@ -19,7 +19,6 @@ import org.apache.kafka.clients.consumer.MockConsumer;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.errors.TransactionalIdNotFoundException;
 import org.apache.kafka.common.internals.Topic;
 
 /**
@@ -42,13 +41,9 @@ final class InternalTopics {
         }
         try (Admin admin = cluster.admin()) {
             if (topic.equals(Topic.TRANSACTION_STATE_TOPIC_NAME)) {
-                admin.describeTransactions(List.of("unused")).all().get();
+                admin.fenceProducers(List.of("unused")).all().get();
             } else {
                 admin.listConsumerGroupOffsets("unused").all().get();
-            }
-        } catch (ExecutionException e) {
-            if (!(e.getCause() instanceof TransactionalIdNotFoundException)) {
-                throw e;
             }
         }
     }

@@ -100,7 +100,6 @@ final class StandIns {
         settings.putIfAbsent("offsets.topic.num.partitions", "16");
         settings.putIfAbsent("transaction.state.log.num.partitions", "16");
         settings.putIfAbsent("group.consumer.assignment.interval.ms", "0");
-        settings.putIfAbsent("group.share.assignment.interval.ms", "0");
         return new KafkaConfig(settings, false);
     }
 
