@@ -79,6 +79,20 @@ final class SchemasTopicTest extends BrokerTestBase {
     }
 
     @Test
+    void aSchemaOfDraft3RaisesTheFormat() throws Exception {
+        String register =
+                "{subject:'s%1$d',schemaType:'JSON',schema:'{\\\"$schema\\\":\\\"http://json-schema.org/draft-0%1$d/schema#\\\"}'}";
+        start();
+        RawClient client = connect();
+        client.call("registerSchema", register.formatted(4)).result();
+        assertThat(folder.resolve("data/meta.json")).content().contains("\"formatVersion\" : 3,");
+
+        client.call("registerSchema", register.formatted(3)).result();
+
+        assertThat(folder.resolve("data/meta.json")).content().contains("\"formatVersion\" : 4,");
+    }
+
+    @Test
     void noClientChangesTheTopic() throws IOException {
         start();
         RawClient client = connect();

@@ -53,8 +53,8 @@ public final class MetadataFormat {
     /** The schema registry has the setting {@code normalize} and the option {@code resolved}, and knows the default context. */
     public static final int REGISTRY_FIELDS = 9;
 
-    /** A schema may have more than 512 KiB. */
-    public static final int LARGE_SCHEMAS = 9;
+    /** A schema may have a size or a form that release 8d47a080 cannot parse. */
+    public static final int NEW_SCHEMA_FORMS = 9;
 
     /** The leaders of queues know the methods {@code reserveWorker} and {@code writeDeadLetter}. */
     public static final int QUEUE_PEERS = 9;

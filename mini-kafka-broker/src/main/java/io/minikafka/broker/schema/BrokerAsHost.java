@@ -68,8 +68,8 @@ public record BrokerAsHost(DataFolder folder, MetadataStore metadata, EventExecu
     }
 
     @Override
-    public void useLargeSchemas() {
-        metadata.useFormat(MetadataFormat.LARGE_SCHEMAS).join();
-        folder.require(FolderFeature.LARGE_SCHEMAS);
+    public void useNewParser() {
+        metadata.useFormat(MetadataFormat.NEW_SCHEMA_FORMS).join();
+        folder.require(FolderFeature.NEW_SCHEMA_FORMS);
     }
 }

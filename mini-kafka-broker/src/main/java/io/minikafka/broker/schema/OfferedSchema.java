@@ -17,6 +17,8 @@ import java.util.stream.Stream;
  * So a stored schema is only the same if it has each message at the place that the client is going to write.
  */
 final class OfferedSchema {
+    private static final int MAX_BYTES_OF_OLD_SCHEMAS = 512 << 10;
+
     private final SchemaReads reads;
     private final SchemaParser parser;
     private final Schema sent; // with the numbers of its references
@@ -117,6 +119,11 @@ final class OfferedSchema {
     /** Whether release 8d47a080 would misread its records. */
     boolean needsDeclaredIndexes() {
         return stored.declaredIndexes() && parsed.hasMessageAfterMap();
+    }
+
+    /** Whether release 8d47a080 cannot parse it. If it cannot parse a reference, storing that one has raised the format already. */
+    boolean needsNewParser() {
+        return parsed.needsNewParser() || StoredSchema.utf8Bytes(stored.schema().text) > MAX_BYTES_OF_OLD_SCHEMAS;
     }
 
     /** Whether some subject has it, with any references. */

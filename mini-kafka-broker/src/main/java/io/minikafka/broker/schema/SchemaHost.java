@@ -25,6 +25,6 @@ public interface SchemaHost {
     /** The same for the setting {@code normalize}. */
     void useNormalize();
 
-    /** The same for a schema of more than 512 KiB. */
-    void useLargeSchemas();
+    /** The same for a schema that release 8d47a080 cannot parse. */
+    void useNewParser();
 }

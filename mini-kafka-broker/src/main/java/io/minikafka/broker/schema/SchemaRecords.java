@@ -15,8 +15,6 @@ import java.util.Optional;
 
 /** The records of {@code __schemas}, which {@code docs/storage.md} describes. */
 final class SchemaRecords {
-    private static final int MAX_BYTES_OF_OLD_SCHEMAS = 512 << 10;
-
     private static final String SCHEMA = "schema";
     private static final String VERSION = "version";
     private static final String SETTINGS = "settings";
@@ -106,15 +104,6 @@ final class SchemaRecords {
                 value.ifPresent(in -> state.putDeleted(key.int32("id"), in.int64("hash", 0, Long.MAX_VALUE, 0)));
             default -> throw key.wrong("type", "schema, version, settings, lastId or deletedId");
         }
-    }
-
-    /** Whether the record stores a schema that release 8d47a080 refuses to parse because of its size. */
-    static boolean hasLargeSchema(StateRecord record) {
-        return record.value()
-                .filter(value -> value.length > MAX_BYTES_OF_OLD_SCHEMAS) // no other record is so long
-                .filter(value ->
-                        StoredSchema.utf8Bytes(Schema.read(read("value", value)).text) > MAX_BYTES_OF_OLD_SCHEMAS)
-                .isPresent();
     }
 
     private static SchemaIds ids(JsonObject in) {

@@ -125,11 +125,10 @@ final class SchemaRules {
         }
         Optional<StoredSchema> same = offered.same();
         if (same.isPresent()) {
-            return add(subject, number, same.get(), state.ids(), false);
+            return add(subject, number, same.get(), state.ids(), offered);
         }
         SchemaIds ids = nextId();
-        return add(
-                subject, number, withOwnGuid(offered.stored()).withId(ids.last()), ids, offered.needsDeclaredIndexes());
+        return add(subject, number, withOwnGuid(offered.stored()).withId(ids.last()), ids, offered);
     }
 
     /** How a new version could break the users of a subject, also those who use its latest version, whatever its level is. */
@@ -203,7 +202,7 @@ final class SchemaRules {
                     request.version.orElseGet(() -> nextVersion(subject)),
                     stored.orElse(offered.stored().withId(id)),
                     state.ids().afterImport(id, host.nowMs()),
-                    stored.isEmpty() && offered.needsDeclaredIndexes());
+                    offered);
         }
         if (known.get().id() != id) {
             throw notPermitted(known.get().text() + " has the id " + known.get().id() + ", not " + id);
@@ -217,10 +216,11 @@ final class SchemaRules {
 
     /** @param ids what is stored with the schema, if that is new */
     private Change<SchemaVersion> add(
-            String subject, int number, StoredSchema stored, SchemaIds ids, boolean needsDeclaredIndexes) {
+            String subject, int number, StoredSchema stored, SchemaIds ids, OfferedSchema offered) {
         List<StateRecord> records = new ArrayList<>();
         long bytes = SchemaState.ENTRY_BYTES;
-        if (state.schema(stored.id()).isEmpty()) {
+        boolean isNew = state.schema(stored.id()).isEmpty();
+        if (isNew) {
             bytes += StoredSchema.bytesOf(stored.schema());
             records.add(SchemaRecords.of(ids));
             records.add(SchemaRecords.of(stored));
@@ -228,7 +228,11 @@ final class SchemaRules {
         requireRoom(state, bytes, maxBytes);
         Version version = new Version(subject, number, stored.id(), false);
         records.add(SchemaRecords.of(version));
-        return new Change<>(stored.describe(version).withoutText(), records, needsDeclaredIndexes);
+        return new Change<>(
+                stored.describe(version).withoutText(),
+                records,
+                isNew && offered.needsDeclaredIndexes(),
+                isNew && offered.needsNewParser());
     }
 
     static void requireRoom(SchemaState state, long addedBytes, long maxBytes) {
@@ -298,7 +302,10 @@ final class SchemaRules {
                 isRegistered ? List.of() : reasons(offered, request.compatibility.orElse(level(subject)), compared));
     }
 
-    /** A schema that is stored stays valid, in all subjects. A new version may keep the violations of the latest one. */
+    /**
+     * A schema that is stored stays valid, in all subjects. A new version may keep the violations of the latest one, unless it is a .proto
+     * file: only its first violation is known, which could hide any new one.
+     */
     private void requireValid(String subject, OfferedSchema offered) {
         if (offered.isStored()) {
             return;
@@ -306,7 +313,7 @@ final class SchemaRules {
         try {
             Set<String> violations = new LinkedHashSet<>(offered.parsed().violations());
             List<Version> live = reads.live(subject);
-            if (!violations.isEmpty() && !live.isEmpty()) {
+            if (!violations.isEmpty() && !live.isEmpty() && offered.parsed().type() != SchemaType.PROTOBUF) {
                 parse(state.describe(reads.latest(live))).violations().forEach(violations::remove);
             }
             if (!violations.isEmpty()) {

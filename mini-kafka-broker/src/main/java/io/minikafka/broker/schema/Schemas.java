@@ -264,8 +264,8 @@ public final class Schemas {
             if (decided.get().needsDeclaredIndexes()) {
                 host.useDeclaredIndexes();
             }
-            if (decided.get().records().stream().anyMatch(SchemaRecords::hasLargeSchema)) {
-                host.useLargeSchemas();
+            if (decided.get().needsNewParser()) {
+                host.useNewParser();
             }
             return decided.get();
         })));

@@ -26,7 +26,7 @@ public enum FolderFeature {
     MIRROR_HISTORY(4, "the history of a mirror"),
     DECLARED_INDEXES(4, "a Protobuf schema with a nested message after a map field"),
     NORMALIZE_CONFIG(4, "the setting normalize of the schema registry"),
-    LARGE_SCHEMAS(4, "a schema of more than 512 KiB"),
+    NEW_SCHEMA_FORMS(4, "a schema that earlier releases cannot parse"),
     DEAD_LETTER_USER(4, "a dead-letter topic that was named by a user who is no administrator"),
     METADATA_FORMAT_9(4, "metadata of format 9");
 

@@ -42,5 +42,5 @@ final class TestHost implements SchemaHost {
     public void useNormalize() {}
 
     @Override
-    public void useLargeSchemas() {}
+    public void useNewParser() {}
 }

@@ -100,12 +100,17 @@ public abstract class ParsedSchema {
 
     /**
      * Returns the rules of its format that the schema breaks although it can be used. A new schema must break none; a stored or imported
-     * one may.
+     * one may. Of a .proto file it returns only the first.
      *
      * @throws FormatException if finding them takes too many steps
      */
     public List<String> violations() {
         return List.of();
+    }
+
+    /** Whether it has a form that release 8d47a080 cannot parse. Its size does not matter here, nor does a reference that has such a form. */
+    public boolean needsNewParser() {
+        return false;
     }
 
     /**

@@ -73,13 +73,22 @@ public final class ProtobufFormat implements Format {
                         invalid.orElseThrow(),
                         violations.fatal().get())
                 : new ProtobufSchema(
-                        text, references, descriptor, linked.orElseThrow(), parser.messagesAfterMap(), mode, invalid);
+                        text,
+                        references,
+                        descriptor,
+                        linked.orElseThrow(),
+                        parser.messagesAfterMap(),
+                        mode,
+                        invalid,
+                        text.contains("confluent") && ConfluentOptions.areNewIn(descriptor, linked.orElseThrow()));
     }
 
     /** Also refuses a text with a violation. */
     static ProtobufSchema parseValid(String text, Map<String, ParsedSchema> references, ParseMode mode, HeapUse heap) {
         ParsedSchema schema = parseText(text, references, mode, heap);
-        schema.violations(); // throws the first
+        if (!schema.violations().isEmpty()) {
+            throw new FormatException(schema.violations().get(0));
+        }
         return (ProtobufSchema) schema;
     }
 

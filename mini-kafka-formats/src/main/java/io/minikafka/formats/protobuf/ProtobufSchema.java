@@ -26,12 +26,14 @@ final class ProtobufSchema extends ParsedSchema {
     private final Set<String> afterMap;
     private final ParseMode mode;
     private final Optional<InvalidFile> invalid;
+    private final boolean hasNewOptions;
     private volatile ProtobufCodec codec; // made by the first thread that needs it; a race only makes an equal one
 
     /**
      * @param descriptor what protoc would make of the text, but with each message at the place that its index names
      * @param file what the {@link Linker} made of it
      * @param afterMap as {@link ProtoParser#messagesAfterMap} returns them
+     * @param hasNewOptions see {@link ConfluentOptions#areNewIn}
      */
     ProtobufSchema(
             String text,
@@ -40,7 +42,8 @@ final class ProtobufSchema extends ParsedSchema {
             FileDescriptor file,
             Set<String> afterMap,
             ParseMode mode,
-            Optional<InvalidFile> invalid) {
+            Optional<InvalidFile> invalid,
+            boolean hasNewOptions) {
         super(SchemaType.PROTOBUF, references);
         this.text = text;
         this.descriptor = descriptor;
@@ -48,6 +51,7 @@ final class ProtobufSchema extends ParsedSchema {
         this.afterMap = afterMap;
         this.mode = mode;
         this.invalid = invalid;
+        this.hasNewOptions = hasNewOptions;
     }
 
     FileDescriptor file() {
@@ -70,13 +74,14 @@ final class ProtobufSchema extends ParsedSchema {
                         descriptor.toBuilder().setName("default").buildPartial().toByteArray());
     }
 
-    /** See {@link InvalidFile#refusal}. */
     @Override
     public List<String> violations() {
-        if (invalid.isPresent()) {
-            throw invalid.get().refusal();
-        }
-        return List.of();
+        return invalid.stream().map(InvalidFile::violation).toList();
+    }
+
+    @Override
+    public boolean needsNewParser() {
+        return invalid.isPresent() || hasNewOptions;
     }
 
     @Override

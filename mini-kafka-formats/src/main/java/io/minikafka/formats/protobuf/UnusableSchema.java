@@ -49,7 +49,12 @@ final class UnusableSchema extends ParsedSchema {
 
     @Override
     public List<String> violations() {
-        throw invalid.refusal();
+        return List.of(invalid.violation());
+    }
+
+    @Override
+    public boolean needsNewParser() {
+        return true;
     }
 
     @Override

@@ -87,12 +87,7 @@ final class Protos {
     }
 
     static Optional<FormatException> violation(ParsedSchema schema) {
-        try {
-            schema.violations();
-            return Optional.empty();
-        } catch (FormatException e) {
-            return Optional.of(e);
-        }
+        return schema.violations().stream().findFirst().map(FormatException::new);
     }
 
     /** It may have a violation. */

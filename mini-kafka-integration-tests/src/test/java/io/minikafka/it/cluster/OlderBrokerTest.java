@@ -61,13 +61,7 @@ final class OlderBrokerTest {
     void whatAnOlderLeaderOfTheRegistryWouldIgnoreIsRefused() throws IOException {
         try (TestCluster cluster = TestCluster.start(folder, 1);
                 RawClient client = new RawClient(cluster.broker(1).address())) {
-            Broker controller = cluster.broker(1);
-            client.call(
-                            "registerBroker",
-                            "{clusterId:'" + controller.clusterId()
-                                    + "',brokerId:2,folderId:'old',host:'127.0.0.1',port:"
-                                    + controller.address().getPort() + ",format:8}")
-                    .result();
+            registerOlderBroker(client, cluster.broker(1));
 
             await().untilAsserted(() -> assertThat(client.call("getSchema", "{id:1,resolved:true}")
                             .envelope()
@@ -78,6 +72,38 @@ final class OlderBrokerTest {
                             .toString())
                     .contains("all brokers have to be upgraded");
         }
+    }
+
+    @Test
+    void aSchemaThatAnOlderBrokerCannotParseIsRefused() throws IOException {
+        String register =
+                "{subject:'s%1$d',schemaType:'JSON',schema:'{\\\"$schema\\\":\\\"http://json-schema.org/draft-0%1$d/schema#\\\"}'}";
+        try (TestCluster cluster = TestCluster.start(folder, 1);
+                RawClient client = new RawClient(cluster.broker(1).address())) {
+            await().until(() -> client.call("registerSchema", register.formatted(6))
+                    .envelope()
+                    .has("result"));
+            registerOlderBroker(client, cluster.broker(1));
+
+            assertThat(client.call("registerSchema", register.formatted(3))
+                            .envelope()
+                            .toString())
+                    .contains("the brokers [2] have to be upgraded");
+            assertThat(client.call("registerSchema", register.formatted(4))
+                            .result()
+                            .get("id")
+                            .asInt())
+                    .isEqualTo(2);
+        }
+    }
+
+    private static void registerOlderBroker(RawClient client, Broker controller) throws IOException {
+        client.call(
+                        "registerBroker",
+                        "{clusterId:'" + controller.clusterId()
+                                + "',brokerId:2,folderId:'old',host:'127.0.0.1',port:"
+                                + controller.address().getPort() + ",format:8}")
+                .result();
     }
 
     /** The request that creates the group waits for the controller, and does not fail. */
