@@ -6,7 +6,6 @@ import io.minikafka.common.serialization.SchemaSettings;
 import io.minikafka.common.serialization.SerializationException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
-import org.apache.avro.NameValidator;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.io.BinaryDecoder;
@@ -32,12 +31,6 @@ public final class AvroDeserializer<T> extends SchemaDeserializer<T> {
         super(SchemaType.AVRO, Optional.of(generated));
     }
 
-    static Schema parse(Registry registry, SchemaVersion version) {
-        Schema.Parser parser = new Schema.Parser(NameValidator.NO_VALIDATION).setValidateDefaults(false);
-        registry.referenced(version).forEach(used -> parser.parse(used.schema.text));
-        return parser.parse(version.schema.text);
-    }
-
     static byte[] rest(ByteBuffer buffer) {
         byte[] bytes = new byte[buffer.remaining()];
         buffer.get(bytes);
@@ -46,7 +39,7 @@ public final class AvroDeserializer<T> extends SchemaDeserializer<T> {
 
     @Override
     Reader reader(Registry registry, SchemaVersion written, Optional<Class<?>> type) {
-        Schema schema = parse(registry, written);
+        Schema schema = RegisteredAvro.parse(registry, written).schema;
         if (schema.getType() == Schema.Type.BYTES) {
             return AvroDeserializer::rest;
         }

@@ -93,11 +93,13 @@ public final class AvroSerializer<T> extends SchemaSerializer<T> {
             return data -> WireFormat.write(id, payload.write(data));
         }
         SchemaVersion version = registry.latest(subject, SchemaType.AVRO);
-        Schema latest = AvroDeserializer.parse(registry, version);
+        RegisteredAvro registered = RegisteredAvro.parse(registry, version);
+        Schema latest = registered.schema;
         if (latest.equals(own)) {
             return data -> WireFormat.write(version.id, payload.write(data));
         }
         LogicalMeanings.requireSame(own, latest);
+        registered.requireNoLossBySharedTypes(own);
         DatumReader<Object> resolver = new GenericDatumReader<>(own, latest, new GenericData());
         DatumWriter<Object> latestWriter = new GenericDatumWriter<>(latest, new GenericData());
         return data -> {

@@ -13,10 +13,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.avro.NameValidator;
 import org.apache.avro.Schema;
+import org.apache.avro.SchemaParseException;
 
 /** An Avro schema. Invalid names and defaults are only {@linkplain #violations reported}, so that the schemas of old libraries load. */
 final class AvroSchema extends ParsedSchema {
@@ -30,13 +33,19 @@ final class AvroSchema extends ParsedSchema {
     private final String text;
     private final Schema schema;
     private final Collection<Schema> namedTypes;
+    private final boolean hasSeveralVersions; // of a type, in its references
 
     private AvroSchema(
-            String text, Map<String, ParsedSchema> references, Schema schema, Collection<Schema> namedTypes) {
+            String text,
+            Map<String, ParsedSchema> references,
+            Schema schema,
+            Collection<Schema> namedTypes,
+            boolean hasSeveralVersions) {
         super(SchemaType.AVRO, references);
         this.text = text;
         this.schema = schema;
         this.namedTypes = namedTypes;
+        this.hasSeveralVersions = hasSeveralVersions;
     }
 
     static ParsedSchema parse(String text, Map<String, ParsedSchema> references, ParseMode mode, HeapUse heap) {
@@ -44,14 +53,14 @@ final class AvroSchema extends ParsedSchema {
                 .textValue();
         String compact = JsonText.compact(text);
         try {
-            Schema.Parser parser = new Schema.Parser(NameValidator.NO_VALIDATION).setValidateDefaults(false);
-            references.values().forEach(reference -> parser.addTypes(((AvroSchema) reference).namedTypes));
+            Optional<Schema.Parser> withAll = parserWithAll(references);
+            Schema.Parser parser = withAll.orElseGet(() -> parserWithFirsts(references, heap));
             // The library only names an unknown type that is inside another.
             Schema schema = name == null
                     ? parser.parse(compact)
                     : parser.parse("[" + compact + "]").getTypes().get(0);
             AvroSchema parsed = new AvroSchema(
-                    compact, references, schema, List.copyOf(parser.getTypes().values()));
+                    compact, references, schema, List.copyOf(parser.getTypes().values()), withAll.isEmpty());
             for (Schema type : parsed.namedTypes) {
                 if (type.getType() == Schema.Type.ENUM && type.hasEnumSymbol(null)) {
                     throw new FormatException("a symbol of " + type.getFullName() + " is no text");
@@ -63,11 +72,41 @@ final class AvroSchema extends ParsedSchema {
             return parsed;
         } catch (StackOverflowError e) {
             throw new FormatException("the types of the schema are nested too deep");
+        } catch (FormatException.TooLarge e) {
+            throw e;
         } catch (RuntimeException e) { // also a NullPointerException, for a name that is a number
             String reason = String.valueOf(e.getMessage());
             throw new FormatException("the text is no Avro schema: " + reason
+                    + (reason.startsWith("Can't redefine") && !references.isEmpty()
+                            ? "; define this type in one subject, and refer to it under one name"
+                            : "")
                     + (reason.startsWith("Undefined") ? "; define this type, or add a reference to it" : ""));
         }
+    }
+
+    /** Empty if two references define one type differently. */
+    private static Optional<Schema.Parser> parserWithAll(Map<String, ParsedSchema> references) {
+        Schema.Parser parser = newParser();
+        try {
+            references.values().forEach(reference -> parser.addTypes(((AvroSchema) reference).namedTypes));
+            return Optional.of(parser);
+        } catch (SchemaParseException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Schema.Parser parserWithFirsts(Map<String, ParsedSchema> references, HeapUse heap) {
+        Schema.Parser parser = newParser();
+        for (ParsedSchema reference : SharedTypes.firstOfEachName(references)) {
+            weighed(JsonText.readSchema(reference.text(), JsonText.MAX_SCHEMA_DEPTH), Map.of(), heap);
+            heap.add(reference.text().length());
+            parser.parse(reference.text().startsWith("\"") ? "[" + reference.text() + "]" : reference.text());
+        }
+        return parser;
+    }
+
+    private static Schema.Parser newParser() {
+        return new Schema.Parser(NameValidator.NO_VALIDATION).setValidateDefaults(false);
     }
 
     private static JsonNode weighed(JsonNode tree, Map<String, ParsedSchema> references, HeapUse heap) {
@@ -112,10 +151,21 @@ final class AvroSchema extends ParsedSchema {
                 .map(Schema::getFullName)
                 .collect(Collectors.toSet());
         Steps steps = new Steps();
-        return namedTypes.stream()
+        Stream<String> own = namedTypes.stream()
                 .filter(type -> !referenced.contains(type.getFullName()))
-                .flatMap(type -> AvroRules.violations(type, steps).stream())
-                .toList();
+                .flatMap(type -> AvroRules.violations(type, steps).stream());
+        List<String> shared = hasSeveralVersions ? SharedTypes.violations(this, steps) : List.of();
+        return Stream.concat(own, shared.stream()).toList();
+    }
+
+    @Override
+    public boolean needsNewParser() {
+        return hasSeveralVersions;
+    }
+
+    /** Also those of its references. */
+    Collection<Schema> namedTypes() {
+        return namedTypes;
     }
 
     @Override
