@@ -23,7 +23,8 @@ final class InvalidFilesTest {
     private static ParsedSchema invalid(String declarations, Map<String, ParsedSchema> references) {
         String text = "syntax = 'proto3';\n" + declarations;
         ParsedSchema schema = Protos.imported(text, references);
-        assertThatThrownBy(schema::violations).isInstanceOf(FormatException.class);
+        assertThat(schema.violations()).hasSize(1);
+        assertThat(schema.needsNewParser()).isTrue();
         assertThat(schema.text()).isEqualTo(text);
         return schema;
     }
@@ -147,7 +148,7 @@ final class InvalidFilesTest {
                 "import 'broken.proto'; message M { int32 a = 1; } message N { B b = 1; }",
                 Map.of("broken.proto", invalid("message B { int32 a = 1; int32 b = 1; }")));
 
-        assertThatThrownBy(schema::violations).hasMessageContaining("the import broken.proto cannot be used");
+        assertThat(schema.violations()).singleElement().asString().contains("the import broken.proto cannot be used");
         assertThat(schema.decode(hex("000805"))).isEqualTo("{\"a\":5}");
         assertThatThrownBy(() -> schema.decode(hex("0202"))).hasMessageContaining("the type B");
     }
