@@ -76,9 +76,12 @@ final class SharedAvroTypesTest {
                     .hasMessageContaining("the " + lost + " of T would be lost");
 
             register(admin, "events-value", "['A','B']", b, a);
+            writer.configure(settings, false); // it has kept the earlier version for A
 
             assertThat(reader.deserialize("events", writer.serialize("events", ofB)))
                     .hasToString(json("{'t': " + newValue + "}"));
+            assertThat(reader.deserialize("events", writer.serialize("events", ofA)))
+                    .hasToString(json("{'t': " + newValue.replace('2', '0').replace('Y', 'X') + "}"));
         }
     }
 }
