@@ -112,7 +112,7 @@ public final class SchemaLookup {
     /** Asks the registry in any case, and fails as {@code getSchema} does. */
     CompletableFuture<KnownSchema> fresh(Access access, GetSchema.Request named) {
         if (!named.subject.isEmpty()) {
-            Subjects.requireRead(access, Contexts.withoutDefault(named.subject), SchemaHint.UNKNOWN);
+            Subjects.requireReadByName(access, Contexts.withoutDefault(named.subject));
         }
         return source.get(new GetSchema.Request(
                         named.subject, named.version, named.id, named.guid, SchemaOption.WITH_REFERENCES))

@@ -16,8 +16,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The names of subjects, and their permissions. The <i>owner</i> of {@code X-key}, {@code X-value} and {@code X-RECORD} is the topic X.
- * Any other subject is shared, and is its own owner. A subject whose versions have different owners needs the permissions of all.
+ * The names of subjects, and their permissions. The <i>owner</i> of {@code X-key}, {@code X-value} and {@code X-RECORD} is the topic X,
+ * where RECORD is a record name of the schema. Any other subject is shared, and is its own owner.
+ * A subject whose versions have different owners needs the permissions of all.
  */
 final class Subjects {
     static final int MAX_NAME_BYTES = 512;
@@ -41,36 +42,58 @@ final class Subjects {
         return subject.endsWith("-key") || subject.endsWith("-value");
     }
 
-    private static String ownerOf(String subject, SchemaHint hint) {
+    /** The owner that the name alone suggests. */
+    private static String likelyOwner(String subject) {
         if (isKeyOrValue(subject)) {
             return subject.substring(0, subject.lastIndexOf('-'));
         }
-        if (hint.canBeImport() && subject.endsWith(".proto")) {
-            return subject;
+        return subject.endsWith(".proto") ? subject : topicIn(subject).orElse(subject);
+    }
+
+    private static Optional<String> topicIn(String subject) {
+        return Optional.of(TOPIC_AND_RECORD.matcher(subject))
+                .filter(Matcher::matches)
+                .map(parts -> parts.group(1));
+    }
+
+    private static String ownerOf(String subject, SchemaHint hint) {
+        return isKeyOrValue(subject)
+                ? likelyOwner(subject)
+                : hint.beforeRecordName(subject)
+                        .flatMap(start -> topicIn(start + "-"))
+                        .orElse(subject);
+    }
+
+    /** Empty if the owner depends on the schemas of the subject, and it has none. */
+    private static List<String> knownOwners(SchemaState state, String subject) {
+        if (isKeyOrValue(subject) || !subject.contains("-")) {
+            return List.of(likelyOwner(subject));
         }
-        boolean endsWithTitle = !hint.title().isEmpty() && subject.endsWith("-" + hint.title());
-        Matcher parts = TOPIC_AND_RECORD.matcher(
-                endsWithTitle
-                        ? subject.substring(0, subject.length() - hint.title().length())
-                        : subject);
-        return parts.matches() ? parts.group(1) : subject;
+        return state.versions(subject).stream()
+                .map(version -> ownerOf(subject, state.hint(version.id())))
+                .distinct()
+                .toList();
     }
 
     private static List<String> owners(SchemaState state, String subject) {
-        List<Version> versions = isKeyOrValue(subject) || !subject.contains("-") ? List.of() : state.versions(subject);
-        Stream<SchemaHint> hints = versions.isEmpty()
-                ? Stream.of(SchemaHint.UNKNOWN)
-                : versions.stream().map(version -> state.hint(version.id())).distinct();
-        return hints.map(hint -> ownerOf(subject, hint)).distinct().toList();
+        List<String> known = knownOwners(state, subject);
+        return known.isEmpty() ? List.of(likelyOwner(subject)) : known;
     }
 
     static boolean isShared(SchemaState state, String subject) {
         return owners(state, subject).equals(List.of(subject));
     }
 
-    /** Every user may read a shared subject, since the schemas of all topics refer to those. */
+    /**
+     * Every user may read a shared subject, since the schemas of all topics refer to those. An ACL that matches the whole name of {@code
+     * X-RECORD} allows it too, unless one for the topic forbids it.
+     */
     private static boolean mayRead(Access access, String subject, String owner) {
-        return owner.equals(subject) || access.allows(DESCRIBE, TOPIC, owner);
+        return owner.equals(subject)
+                || access.allows(DESCRIBE, TOPIC, owner)
+                || (hasOwnAcl(access, DESCRIBE, subject)
+                        && access.allows(DESCRIBE, TOPIC, subject)
+                        && !access.hasAcl(DESCRIBE, TOPIC, owner));
     }
 
     /** For one version, outside the registry. */
@@ -79,7 +102,15 @@ final class Subjects {
     }
 
     static boolean mayRead(SchemaState state, Access access, String subject) {
-        return owners(state, subject).stream().allMatch(owner -> mayRead(access, subject, owner));
+        return knownOwners(state, subject).stream().allMatch(owner -> mayRead(access, subject, owner));
+    }
+
+    /** Refuses what is certain before the schema is known. */
+    static void requireReadByName(Access access, String subject) {
+        checkName(subject);
+        if (isKeyOrValue(subject) && !mayRead(access, subject, likelyOwner(subject))) {
+            throw access.refusal(DESCRIBE, TOPIC, likelyOwner(subject));
+        }
     }
 
     static void requireRead(Access access, String subject, SchemaHint hint) {
@@ -91,7 +122,7 @@ final class Subjects {
 
     static void requireRead(SchemaState state, Access access, String subject) {
         checkName(subject);
-        for (String owner : owners(state, subject)) {
+        for (String owner : knownOwners(state, subject)) {
             if (!mayRead(access, subject, owner)) {
                 throw access.refusal(DESCRIBE, TOPIC, owner);
             }
@@ -109,8 +140,7 @@ final class Subjects {
     /** Refuses a request for an id. The audit log learns the topic; the client does not. */
     static BrokerException refusalOfId(Access access, String subject, String id) {
         return BrokerException.ofElement(
-                access.refusal(DESCRIBE, TOPIC, ownerOf(subject, SchemaHint.UNKNOWN))
-                        .code(),
+                access.refusal(DESCRIBE, TOPIC, likelyOwner(subject)).code(),
                 access.principal() + " has no permission to describe a topic whose subject has the schema with " + id);
     }
 
@@ -142,15 +172,18 @@ final class Subjects {
 
     /**
      * Refuses a new version that the client may not add. Whoever may write to any topic may add one to a shared subject if it harms
-     * nobody, since serializers register such subjects by themselves.
+     * nobody, since serializers register such subjects by themselves. That does not apply to a name that a topic may need.
      *
      * @param harm says how the version could break the users of the subject
      */
     static void requireAdd(
             SchemaState state, Access access, String subject, SchemaHint added, Supplier<Optional<String>> harm) {
-        Stream<String> owners = Stream.concat(owners(state, subject).stream(), Stream.of(ownerOf(subject, added)));
+        String owner = ownerOf(subject, added);
+        List<String> before = owner.equals(subject) ? knownOwners(state, subject) : owners(state, subject);
+        Stream<String> owners = Stream.concat(before.stream(), Stream.of(owner));
         for (String name : refusing(access, WRITE, subject, owners.distinct()).toList()) {
-            if (!name.equals(subject) || hasOwnAcl(access, WRITE, subject) || !access.allowsAny(WRITE, TOPIC)) {
+            boolean isOpen = name.equals(subject) && likelyOwner(subject).equals(subject);
+            if (!isOpen || hasOwnAcl(access, WRITE, subject) || !access.allowsAny(WRITE, TOPIC)) {
                 throw access.refusal(WRITE, TOPIC, name);
             }
             Optional<String> reason = harm.get();

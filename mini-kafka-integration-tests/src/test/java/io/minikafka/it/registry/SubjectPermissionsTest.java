@@ -38,7 +38,7 @@ final class SubjectPermissionsTest {
     @BeforeAll
     static void start() throws IOException {
         String users = Stream.concat(
-                        Stream.of(ROOT, "ci", "owner", "barred"),
+                        Stream.of(ROOT, "ci", "owner", "barred", "wide"),
                         TOPICS.stream().flatMap(topic -> Stream.of("w-" + topic, "r-" + topic)))
                 .map(user -> " user_" + user + "=\"secret\"")
                 .collect(Collectors.joining());
@@ -196,14 +196,61 @@ final class SubjectPermissionsTest {
     }
 
     @Test
-    void anAclWithTheNameOfTheSubjectStillDecidesAboutChangesButAllowsNoRead() throws IOException {
+    void anAclWithTheNameOfTheSubjectStillDecidesAboutChangesAndAllowsReads() throws IOException {
         acl("allow", "ci", "write", "pay-Old");
         acl("deny", "w-pay", "write", "pay-Old");
 
         int id = idOf(avro("ci", "pay-Old", "Old", ""));
 
-        assertRefused(get("ci", "/schemas/ids/" + id));
+        assertThat(get("ci", "/schemas/ids/" + id).status()).isEqualTo(200);
+        acl("allow", "wide", "describe", "*");
+        acl("deny", "wide", "describe", "pay");
+        assertRefused(get("wide", "/schemas/ids/" + id));
         assertRefused(avro("w-pay", "pay-Old", "Old", "{'name':'a','type':'int','default':0}"), "write topic pay-Old");
+    }
+
+    @Test
+    void aSubjectThatDoesNotEndWithItsRecordNameIsReadByAllAndChangedWithItsOwnName() throws IOException {
+        acl("allow", "owner", "write", "common-address");
+        assertThat(get("r-shop", "/subjects/common-address/versions").status()).isEqualTo(404);
+        assertRefused(avro("w-shop", "common-address", "acme.Address", ""), "write topic common-address");
+        assertRefused(avro("w-shop", "pay-acme.Taken", "Other", ""), "write topic pay-acme.Taken");
+
+        idOf(avro("owner", "common-address", "acme.Address", ""));
+        idOf(proto(ROOT, "common-Phone", "package acme; message Phone {}"));
+        idOf(proto(ROOT, "common-fax", "message Fax {} // message fax {"));
+        idOf(register(ROOT, "common-mail", "JSON", "{'title':'Mail'}"));
+
+        for (String subject : List.of("common-address", "common-Phone", "common-fax", "common-mail")) {
+            idOf(get("r-shop", "/subjects/" + subject + "/versions/1"));
+        }
+        idOf(avro("w-my", "my-value", "User", "{'name':'at','type':'acme.Address'}", "common-address"));
+        assertThat(rpc("w-my", "encodeRecords", "{subject:'common-address',values:['{}']}")
+                        .toString())
+                .doesNotContain("\"error\"");
+        assertRefused(
+                avro("w-shop", "common-address", "acme.Address", "{'name':'a','type':'int','default':0}"),
+                "write topic common-address");
+    }
+
+    @Test
+    void eachSpellingOfARecordNameIsRecognized() throws IOException {
+        String avro = "{'fields':[],'name':'Bonus','type':'record','namespace':'com.acme'}";
+        String proto =
+                "/* package old; */ option go_package = 'a//b'; package com.acme; message A { message /**/ B {} }";
+
+        assertOnlyReader("r-pay", "pay-com.acme.Bonus", idOf(register("w-pay", "pay-com.acme.Bonus", "AVRO", avro)));
+        assertOnlyReader("r-pay", "pay-com.acme.A.B", idOf(proto("w-pay", "pay-com.acme.A.B", proto)), (byte) 0);
+    }
+
+    @Test
+    void anImportedDescriptorBelongsToTheTopicInItsSubject() throws IOException {
+        String descriptor = "IgMKAUQ="; // message D {}
+        String params =
+                "{subject:'pay-D',schemaType:'PROTOBUF',schema:'" + descriptor + "',id:700,version:1,import:true}";
+        assertThat(rpc(ROOT, "registerSchema", params).toString()).contains("\"id\":700");
+
+        assertOnlyReader("r-pay", "pay-D", 700, (byte) 0);
     }
 
     @Test
@@ -281,8 +328,8 @@ final class SubjectPermissionsTest {
                     "{acls:[{type:'topic',pattern:'literal',name:'pay',principal:'User:ann',host:'*',operation:'all',permission:'allow'}]}");
             String schema = "{\"schema\":\"\\\"int\\\"\"}";
 
-            idOf(http.post("/subjects/shop-Order/versions", "application/json", schema));
-            assertRefused(http.post("/subjects/pay-Salary/versions", "application/json", schema), "topic pay");
+            idOf(http.post("/subjects/shop-int/versions", "application/json", schema));
+            assertRefused(http.post("/subjects/pay-int/versions", "application/json", schema), "topic pay");
         }
     }
 }
