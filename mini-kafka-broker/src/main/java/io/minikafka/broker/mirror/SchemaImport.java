@@ -11,6 +11,7 @@ import io.minikafka.common.api.DescribeSubjects;
 import io.minikafka.common.api.ListSchemas;
 import io.minikafka.common.api.RegisterSchema;
 import io.minikafka.common.api.RegistryConfig;
+import io.minikafka.common.api.RegistryReferences;
 import io.minikafka.common.api.SchemaRequest;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -59,6 +60,7 @@ final class SchemaImport {
     private final SchemaProblems problems;
     private int versionCount;
     private SourceRegistry source; // during a run
+    private List<String> subjects = List.of(); // those that the source has listed for the last run
 
     SchemaImport(SchemaLeader here, SchemaProblems problems) {
         this.here = here;
@@ -95,11 +97,11 @@ final class SchemaImport {
             source.unknownSettings().forEach(name -> warn(UNKNOWN_SETTING + name + " has no effect"));
             copyConfig("");
         }
-        List<String> subjects = source.subjects();
+        subjects = source.subjects();
         for (String subject : subjects) {
             copySubject(subject, Integer.MAX_VALUE, 0);
         }
-        noteSubjectsWithoutVersions(subjects);
+        noteSubjectsWithoutVersions();
         while (!toDelete.isEmpty()) {
             DeleteSchemas.Request request = toDelete.pop();
             attempt(
@@ -109,7 +111,7 @@ final class SchemaImport {
     }
 
     /** Such a subject may have been deleted meanwhile, or be so new that it had no version yet. If not, a proxy may be hiding it. */
-    private void noteSubjectsWithoutVersions(List<String> subjects) {
+    private void noteSubjectsWithoutVersions() {
         List<String> empty = subjects.stream()
                 .filter(subject -> !reached.containsKey(subject) && !clashing.contains(subject))
                 .filter(subject -> source.versions(subject, true).isEmpty())
@@ -171,7 +173,7 @@ final class SchemaImport {
 
     private void copy(
             String subject, int number, JsonObject version, boolean isLive, Optional<SchemaVersion> mine, int depth) {
-        Schema schema = Schema.read(version);
+        Schema schema = RegistryReferences.withoutDefaultContext(Schema.read(version), subjects);
         int id = version.int32("id", 1, Integer.MAX_VALUE);
         if (!version.isBlank("metadata") || !version.isBlank("ruleSet")) {
             throw refusal("it has a data contract, and to drop one could turn off encryption");

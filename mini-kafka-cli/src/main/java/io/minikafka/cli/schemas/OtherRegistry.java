@@ -5,12 +5,14 @@ import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.common.api.RegistryConfig;
+import io.minikafka.common.api.RegistryReferences;
 import io.minikafka.common.config.References;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.formats.OtherRegistries;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.schema.SchemaMode;
+import io.minikafka.common.schema.SchemaVersion;
 import io.minikafka.common.schema.SubjectSettings;
 import io.minikafka.common.text.UserText;
 import io.minikafka.common.tls.TrustStore;
@@ -105,7 +107,7 @@ final class OtherRegistry {
                     err.println(SafeText.of(
                             "skipping " + subject + ": it is in a context of that registry, which has ids of its own"));
                 } else {
-                    addVersions(subject, export);
+                    addVersions(subject, subjects, export);
                     addSettings(subject, export);
                 }
             }
@@ -155,13 +157,20 @@ final class OtherRegistry {
         }
     }
 
-    private void addVersions(String subject, Export export) {
+    private void addVersions(String subject, List<String> subjects, Export export) {
         String path = "/subjects/" + encoded(subject) + "/versions";
         List<Integer> live = get(path).map(answer -> answer.int32s("body")).orElse(List.of());
         for (int number : require(path + "?deleted=true").int32s("body")) {
             JsonObject version = require(path + "/" + number + "?deleted=true").object("body");
+            SchemaVersion read = Export.version(version);
             export.versions()
-                    .add(Export.version(version.with("deleted", !live.contains(number)))
+                    .add(new SchemaVersion(
+                                    read.subject,
+                                    read.version,
+                                    read.id,
+                                    read.guid,
+                                    !live.contains(number),
+                                    RegistryReferences.withoutDefaultContext(read.schema, subjects))
                             .withDeclaredIndexes(OtherRegistries.hasDeclaredIndexes(version, policy)));
         }
     }

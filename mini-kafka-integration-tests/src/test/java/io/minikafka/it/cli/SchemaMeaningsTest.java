@@ -167,6 +167,35 @@ final class SchemaMeaningsTest extends CliTestBase {
     }
 
     @Test
+    void anImportFollowsAReferenceThatNamesTheDefaultContext() throws IOException {
+        HttpServer other = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        other.createContext("/", exchange -> {
+            try (exchange) {
+                String body = switch (exchange.getRequestURI().getPath()) {
+                    case "/subjects" -> "['outer','part']";
+                    case "/subjects/outer/versions", "/subjects/part/versions" -> "[1]";
+                    case "/subjects/outer/versions/1" ->
+                        "{'subject':'outer','version':1,'id':802,'schema':'\\'Part\\'','references':[{'name':'Part','subject':':.:part','version':1}]}";
+                    case "/subjects/part/versions/1" ->
+                        "{'subject':'part','version':1,'id':801,'schema':'{\\'type\\':\\'fixed\\',\\'name\\':\\'Part\\',\\'size\\':1}'}";
+                    default -> "{}";
+                };
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody().write(body.replace('\'', '"').getBytes(UTF_8));
+            }
+        });
+        other.start();
+        try {
+            String url = "http://127.0.0.1:" + other.getAddress().getPort();
+
+            assertThat(ok(run("schemas", "import", "--from", url)).out()).contains("2 versions imported");
+            assertThat(ok(run("schemas", "import", "--from", url)).out()).contains("2 already there");
+        } finally {
+            other.stop(0);
+        }
+    }
+
+    @Test
     void anImportLeavesOutAContextOnlyOnRequest() throws IOException {
         HttpServer other = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         other.createContext("/", exchange -> {

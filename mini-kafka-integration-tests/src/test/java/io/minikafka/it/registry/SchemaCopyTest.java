@@ -231,6 +231,35 @@ final class SchemaCopyTest implements SchemaLeader {
     }
 
     @Test
+    void aReferenceMayNameTheDefaultContextUnlessTheSourceHasThatNameItself() throws IOException {
+        String referring = "{'id':%d,'schema':'\\'int\\'','references':[{'name':'n','subject':'%s','version':1}]}";
+        Map<String, String> versions = Map.of(
+                "a",
+                referring.formatted(7, ":.:x"),
+                "b",
+                referring.formatted(8, ":.:y"),
+                "x",
+                "{'id':5,'schema':'\\'long\\''}",
+                "y",
+                "{'id':6,'schema':'\\'float\\''}");
+        String url = serve(exchange -> {
+            String[] path = exchange.getRequestURI().getPath().split("/", -1);
+            String body = !path[1].equals("subjects")
+                    ? "{}"
+                    : path.length == 2 ? "['a','b','x','y',':.:y']" : path.length == 4 ? "[1]" : versions.get(path[2]);
+            answer(200, body.replace('\'', '"')).handle(exchange);
+        });
+
+        for (int run = 0; run < 2; run++) {
+            assertThat(copyAll(url, Map.of()))
+                    .satisfiesExactlyInAnyOrder(
+                            one -> assertThat(one).contains("subject :.:y is not copied", "context"),
+                            one -> assertThat(one).contains("b:1", "refers to subject :.:y"));
+        }
+        here.run("GET /subjects/x/versions/1/referencedby => [7]");
+    }
+
+    @Test
     void normalizeIsCopiedAndOtherConfigsAreNamed() throws IOException {
         Map<String, String> bodies = Map.of(
                 "/config", "{\"compatibilityLevel\":\"FULL\",\"normalize\":true,\"validateFields\":false}",
