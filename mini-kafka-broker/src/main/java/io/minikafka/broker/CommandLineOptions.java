@@ -2,6 +2,7 @@ package io.minikafka.broker;
 
 import io.minikafka.broker.EnvironmentSettings.Arguments;
 import io.minikafka.broker.GivenSettings.Value;
+import io.minikafka.broker.config.Image;
 import io.minikafka.broker.config.KafkaTable;
 import io.minikafka.broker.security.SecurityConfig;
 import io.minikafka.broker.topic.ConfigSource;
@@ -106,6 +107,11 @@ record CommandLineOptions(
         notes.addAll(given.overrides());
         return new CommandLineOptions(
                 given.properties(), given.sources(), notes, settings.warnings(), origins, Optional.empty());
+    }
+
+    /** Whether the start script of the container image has started this process. */
+    static boolean isInImage() {
+        return System.getenv(Image.VARIABLE) != null;
     }
 
     private static CommandLineOptions answer(String text) {

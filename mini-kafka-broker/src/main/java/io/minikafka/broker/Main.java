@@ -1,7 +1,6 @@
 package io.minikafka.broker;
 
 import io.minikafka.broker.cluster.QuorumJar;
-import io.minikafka.broker.config.Image;
 import io.minikafka.broker.dump.DumpLog;
 import io.minikafka.broker.log.LogRepair;
 import io.minikafka.common.config.ConfigException;
@@ -124,7 +123,7 @@ public final class Main {
                 + ", data in " + config.dataDir() + ", " + ProcessAge.millis(STARTED_NANOS) + " ms"
                 + SecurityStart.hint(config));
         System.out.flush();
-        if (System.getenv(Image.VARIABLE) != null) {
+        if (CommandLineOptions.isInImage()) {
             LoggerFactory.getLogger(Main.class)
                     .info(
                             "The broker is ready. Testcontainers waits for one of Kafka's messages: Transitioning from"
