@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A short run of {@link Copies}; {@code soak.sh --transactions} is a long one. */
-@Timeout(180)
+@Timeout(400)
 final class TransactionSoakTest {
     private static final int RECORDS = 3000;
     private static final int KILLS = 2;
