@@ -29,7 +29,7 @@ record SchemaHint(String name, String messages) {
     private static final Pattern BASE64 = Pattern.compile("[\\w+/=\\s-]++");
     private static final Pattern COMMENT_OR_STRING =
             Pattern.compile("(?s)//[^\\n]*+|/\\*.*?\\*/|\"(?:[^\"\\\\]++|\\\\.)*+\"|'(?:[^'\\\\]++|\\\\.)*+'");
-    private static final Pattern PACKAGE = Pattern.compile("\\bpackage\\s++([\\w.]++)\\s*+;");
+    private static final Pattern PACKAGE = Pattern.compile("\\bpackage\\s++([\\w.\\s-]++);");
     private static final Pattern MESSAGE = Pattern.compile("\\bmessage\\s++(\\w++)\\s*+\\{");
     private static final Set<String> NAMING_FIELDS = Set.of("title", "name", "namespace", "type");
     private static final JsonFactory JSON = JsonFactory.builder()
@@ -45,7 +45,7 @@ record SchemaHint(String name, String messages) {
             String code = COMMENT_OR_STRING.matcher(schema.text).replaceAll(" ");
             Matcher inPackage = PACKAGE.matcher(code);
             return new SchemaHint(
-                    inPackage.find() ? inPackage.group(1) + "." : "",
+                    inPackage.find() ? inPackage.group(1).replaceAll("\\s", "") + "." : "",
                     MESSAGE.matcher(code)
                             .results()
                             .map(found -> found.group(1))
@@ -62,9 +62,8 @@ record SchemaHint(String name, String messages) {
                     ? Optional.of(subject.substring(0, subject.length() - name.length() - 1))
                     : Optional.empty();
         }
-        int hyphen = subject.lastIndexOf('-');
+        int hyphen = subject.lastIndexOf("-" + name); // an imported file may have hyphens in its package
         boolean namesMessage = hyphen >= 0
-                && subject.startsWith(name, hyphen + 1)
                 && Arrays.stream(subject.substring(hyphen + 1 + name.length()).split("\\.", -1))
                         .allMatch(message ->
                                 equals(DESCRIPTOR) ? !message.equals("proto") : messages.contains(" " + message + " "));

@@ -244,6 +244,18 @@ final class SubjectPermissionsTest {
     }
 
     @Test
+    void aPackageMayHaveBlanksOrAnImportedHyphen() throws IOException {
+        String spaced = "package com . acme\n.hr; message Spaced {}";
+        String params = "{subject:'pay-my-shop.H',schemaType:'PROTOBUF',schema:'package my-shop; message H {}',"
+                + "id:690,version:1,import:true}";
+        assertThat(rpc(ROOT, "registerSchema", params).toString()).contains("\"id\":690");
+
+        assertOnlyReader("r-pay", "pay-my-shop.H", 690, (byte) 0);
+        assertOnlyReader(
+                "r-pay", "pay-com.acme.hr.Spaced", idOf(proto("w-pay", "pay-com.acme.hr.Spaced", spaced)), (byte) 0);
+    }
+
+    @Test
     void anImportedDescriptorBelongsToTheTopicInItsSubject() throws IOException {
         String descriptor = "IgMKAUQ="; // message D {}
         String params =
