@@ -126,9 +126,12 @@ final class OfferedSchema {
         return parsed.needsNewParser() || StoredSchema.utf8Bytes(stored.schema().text) > MAX_BYTES_OF_OLD_SCHEMAS;
     }
 
-    /** Whether some subject has it, with any references. */
+    /** Whether some subject has it. Its references may differ, unless its fingerprint does not show all of them. */
     boolean isStored() {
-        return similar().anyMatch(other -> other.hasFormOf(stored, normalize));
+        return similar()
+                .anyMatch(other -> parsed.usesSeveralVersions()
+                        ? other.isSameAs(stored, normalize)
+                        : other.hasFormOf(stored, normalize));
     }
 
     /** Whether the version differs from it at most in how it declares maps, and in its references. */

@@ -108,6 +108,11 @@ public abstract class ParsedSchema {
         return List.of();
     }
 
+    /** Whether its references define one type in several ways. Its fingerprint shows only the first, but its violations depend on all. */
+    public boolean usesSeveralVersions() {
+        return false;
+    }
+
     /** Whether it has a form that release 8d47a080 cannot parse. Its size does not matter here, nor does a reference that has such a form. */
     public boolean needsNewParser() {
         return false;

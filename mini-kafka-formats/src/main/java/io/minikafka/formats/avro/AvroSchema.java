@@ -159,6 +159,11 @@ final class AvroSchema extends ParsedSchema {
     }
 
     @Override
+    public boolean usesSeveralVersions() {
+        return hasSeveralVersions;
+    }
+
+    @Override
     public boolean needsNewParser() {
         return hasSeveralVersions;
     }

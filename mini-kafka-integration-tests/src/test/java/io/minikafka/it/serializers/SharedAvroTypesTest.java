@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.io.DecoderFactory;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,6 +45,22 @@ final class SharedAvroTypesTest {
         var parsed = new org.apache.avro.Schema.Parser().parse(schema);
         return new GenericDatumReader<>(parsed)
                 .read(null, DecoderFactory.get().jsonDecoder(parsed, json("{'t':" + value + "}")));
+    }
+
+    @Test
+    void aHarmfulVersionIsRefusedAlthoughTheFirstReferenceHidesIt(@TempDir Path directory) throws IOException {
+        String type = "{'name':'T','type':'record','fields':[%s{'name':'x','type':'int'}]}";
+        try (Broker broker = TestBroker.start(directory);
+                MiniKafkaAdmin admin = new MiniKafkaAdmin(Map.of("bootstrap.servers", TestBroker.addressOf(broker)))) {
+            SchemaReference first = register(admin, "T", type.formatted(""));
+            SchemaReference a = register(admin, "A", event("A", "'T'"), first);
+            register(admin, "events-value", "['A','B']", a, register(admin, "B", event("B", "'T'"), first));
+            SchemaReference second = register(admin, "T", type.formatted("{'name':'y','type':'int','default':0},"));
+            SchemaReference b = register(admin, "B", event("B", "'T'"), second);
+
+            assertThatThrownBy(() -> register(admin, "events-value", "['A','B']", a, b))
+                    .hasMessageContaining("would write its field y (int) as the field x (int)");
+        }
     }
 
     @ParameterizedTest
