@@ -140,6 +140,9 @@ final class TestQueueTest {
 
     @Test
     void aJumpLeavesLocksAloneAndExpireLocksEndsThem() {
+        // The client of the hanging worker may fetch in the background. The backoff keeps the record from it until it
+        // is closed.
+        queue.configure("share.redelivery.backoff.ms", "3600000");
         kafka.send("jobs", null, "a");
         KafkaShareConsumer<String, String> hanging = worker();
         next(hanging);
@@ -148,6 +151,9 @@ final class TestQueueTest {
         assertThat(count(QueueCount.HELD)).isOne();
         queue.expireLocks();
 
+        assertThat(count(QueueCount.WAITING_BACKOFF)).isOne();
+        hanging.close();
+        kafka.clock().advance(HOUR);
         assertThat(answer(worker(), ACCEPT)).isEqualTo("a 2");
         queue.awaitEmpty();
     }
