@@ -23,6 +23,7 @@ import io.minikafka.common.api.GetSchema;
 import io.minikafka.common.api.ListSchemas;
 import io.minikafka.common.api.RegisterSchema;
 import io.minikafka.common.api.RegistryConfig;
+import io.minikafka.common.formats.OtherRegistries;
 import io.minikafka.common.formats.SchemaType;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
@@ -99,6 +100,7 @@ final class RegistryRoutes {
             new Row(GET, "/mode/{subject}", "defaultToGlobal", RegistryRoutes::mode),
             new Row(PUT, "/mode/{subject}", "force", RegistryRoutes::setMode),
             new Row(DELETE, "/mode/{subject}", "", RegistryRoutes::resetMode),
+            new Row(GET, OtherRegistries.CONFIGURED_SUBJECTS, "", in -> configuredSubjects()),
             new Row(GET, "/v1/metadata/id", "", in -> clusterId()));
 
     /** What needs no method, by path. */
@@ -261,6 +263,12 @@ final class RegistryRoutes {
             return OBJECT.with("scope", OBJECT.with("path", List.of()).with("clusters", clusters))
                     .with("id", "");
         });
+    }
+
+    private static Translation<?> configuredSubjects() {
+        return new Translation<>(
+                new DescribeSubjects.Request(""),
+                result -> OBJECT.with("subjects", List.copyOf(result.subjects.keySet())));
     }
 
     /** Clients expect a level in each config, so a subject that has only {@code normalize} shows the global level. */

@@ -24,6 +24,8 @@ final class Round {
     /** As the leaders have reported them, before the groups were read. */
     Map<TopicPartition, CopyStatus> logs = Map.of();
 
+    List<String> sourceTopics = List.of();
+
     private final MirrorParts parts;
     private final OwnCluster cluster;
     private final MirrorImage mirror;
@@ -45,6 +47,7 @@ final class Round {
                 .thenCompose(configured -> source.metadata().thenCompose(theirs -> {
                     SourceCheck.requireSameCluster(mirror, theirs);
                     onContact.run();
+                    sourceTopics = List.copyOf(theirs.topics().keySet());
                     return parts.topics()
                             .copy(mirror, source, configured, theirs, findings)
                             .thenCompose(copied -> {

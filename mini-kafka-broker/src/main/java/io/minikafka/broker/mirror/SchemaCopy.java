@@ -4,6 +4,7 @@ import io.minikafka.broker.metadata.MirrorImage;
 import io.minikafka.broker.schema.SchemaLeader;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,9 +55,10 @@ public final class SchemaCopy implements AutoCloseable {
     /**
      * Copies what is due, or returns the latest run. The result names what cannot be copied. It fails if a registry cannot be reached.
      *
+     * @param topics those of the source
      * @param last whether to compare everything, in a run that begins after this call
      */
-    public CompletableFuture<List<String>> copy(MirrorImage mirror, boolean last) {
+    public CompletableFuture<List<String>> copy(MirrorImage mirror, Collection<String> topics, boolean last) {
         long now = System.nanoTime();
         Run before = runs.get(mirror.name());
         runs.values().removeIf(run -> run.warnings.isDone() && now - run.stateSinceNanos > EVERYTHING_NANOS);
@@ -74,7 +76,8 @@ public final class SchemaCopy implements AutoCloseable {
                         ? CompletableFuture.completedFuture(null)
                         : before.warnings)
                 .handleAsync(
-                        (ended, failure) -> state.run(new SourceRegistry(mirror.schemasFrom(), mirror.sourceConfig())),
+                        (ended, failure) ->
+                                state.run(new SourceRegistry(mirror.schemasFrom(), mirror.sourceConfig()), topics),
                         threads);
         runs.put(
                 mirror.name(),

@@ -16,6 +16,7 @@ import io.minikafka.common.api.SchemaRequest;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.formats.Formats;
+import io.minikafka.common.formats.OtherRegistries;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.schema.Schema;
 import io.minikafka.common.schema.SchemaOption;
@@ -23,6 +24,7 @@ import io.minikafka.common.schema.SchemaReference;
 import io.minikafka.common.schema.SchemaVersion;
 import io.minikafka.common.schema.SubjectSettings;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,6 +38,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Brings the versions of the source's registry here, each after those to which it refers. The first run compares everything, and later
@@ -47,6 +50,9 @@ final class SchemaImport {
     private static final int MAX_VERSIONS = 100_000;
     private static final int MAX_TRIES = 10;
     private static final String UNKNOWN_SETTING = "the setting schema.registry.";
+    private static final String CANNOT_LIST =
+            "the source's schema registry cannot list the subjects that have a config but no version; such a config is"
+                    + " copied only for TOPIC-key and TOPIC-value, or when the subject gets its first version";
     private static final String CLASHES = " is not copied, because it has other versions here";
     private static final String CLASH_REMEDY =
             "if no record here needs it, delete it permanently here to have it copied;"
@@ -55,6 +61,7 @@ final class SchemaImport {
     private final SchemaLeader here;
     private final Map<String, Integer> reached = new HashMap<>(); // by subject, the last version that was looked at
     private final Set<String> clashing = new HashSet<>();
+    private final Set<String> askedForConfig = new HashSet<>(); // subjects without a version
     private final Deque<DeleteSchemas.Request> toDelete =
             new ArrayDeque<>(); // a version before those that it refers to
     private final SchemaProblems problems;
@@ -72,12 +79,18 @@ final class SchemaImport {
         return new SchemaImport(leader, problems.next());
     }
 
-    /** Returns what could not be copied, in all runs. After an exception this object is of no more use. */
-    List<String> run(SourceRegistry from) {
+    /**
+     * Returns what could not be copied, in all runs. After an exception this object is of no more use.
+     *
+     * @param topics those of the source
+     */
+    List<String> run(SourceRegistry from, Collection<String> topics) {
         source = from;
         try {
             copyAll();
-            return problems.sentences();
+            boolean hasList = copyConfigsWithoutVersions(topics);
+            return Stream.concat(problems.sentences().stream(), hasList ? Stream.of() : Stream.of(CANNOT_LIST))
+                    .toList();
         } finally {
             source = null; // it has the password
         }
@@ -85,7 +98,7 @@ final class SchemaImport {
 
     /** Adds a sentence of {@link #run} to the findings. Nearly all are about something that a promotion would leave behind. */
     static void note(String sentence, Findings findings) {
-        if (sentence.startsWith(UNKNOWN_SETTING)) {
+        if (sentence.startsWith(UNKNOWN_SETTING) || sentence.equals(CANNOT_LIST)) {
             findings.warnings.add(sentence);
         } else {
             findings.obstacle(sentence, sentence.contains(CLASHES) ? CLASH_REMEDY : "");
@@ -95,7 +108,7 @@ final class SchemaImport {
     private void copyAll() {
         if (reached.putIfAbsent("", 0) == null) {
             source.unknownSettings().forEach(name -> warn(UNKNOWN_SETTING + name + " has no effect"));
-            copyConfig("");
+            source.settings("").ifPresent(config -> copyConfig("", config));
         }
         subjects = source.subjects();
         for (String subject : subjects) {
@@ -123,11 +136,27 @@ final class SchemaImport {
                         "subject " + subject + " is not copied: the source lists it, but returns no versions of it"));
     }
 
-    private void copySubject(String subject, int upTo, int depth) {
+    /** Returns whether the source has listed such subjects. Otherwise only those of its topics are asked for. */
+    private boolean copyConfigsWithoutVersions(Collection<String> topics) {
+        Optional<List<String>> listed = source.configuredSubjects();
+        for (String subject : listed.orElseGet(() -> OtherRegistries.subjectsOf(topics))) {
+            if (!reached.containsKey(subject) && !isLeftOut(subject) && askedForConfig.add(subject)) {
+                (listed.isPresent() ? source.settings(subject) : source.guessedSettings(subject))
+                        .ifPresent(config -> copyConfig(subject, config));
+            }
+        }
+        return listed.isPresent();
+    }
+
+    private boolean isLeftOut(String subject) {
         if (subject.startsWith(":.") && clashing.add(subject)) {
             warn("subject " + subject + " is not copied: it is in a context, which has ids of its own");
         }
-        if (clashing.contains(subject) || reached.getOrDefault(subject, 0) >= upTo || depth > Formats.MAX_REFERENCES) {
+        return clashing.contains(subject);
+    }
+
+    private void copySubject(String subject, int upTo, int depth) {
+        if (isLeftOut(subject) || reached.getOrDefault(subject, 0) >= upTo || depth > Formats.MAX_REFERENCES) {
             return;
         }
         boolean isNew = !reached.containsKey(subject);
@@ -146,6 +175,9 @@ final class SchemaImport {
         }
         List<Integer> live = source.versions(subject, false); // read second, or a new version would seem deleted
         Map<Integer, SchemaVersion> ours = ours(subject);
+        if (isNew && ours.isEmpty()) { // first, so that no client finds the subject without its level
+            source.settings(subject).ifPresent(config -> copyConfig(subject, config));
+        }
         for (int number : numbers) {
             if (!clashing.contains(subject) && number > reached.getOrDefault(subject, 0)) {
                 reached.put(subject, number);
@@ -166,8 +198,8 @@ final class SchemaImport {
                 }
             }
         }
-        if (isNew && !clashing.contains(subject)) {
-            copyConfig(subject);
+        if (isNew && !ours.isEmpty() && !clashing.contains(subject)) {
+            source.settings(subject).ifPresent(config -> copyConfig(subject, config));
         }
     }
 
@@ -222,25 +254,21 @@ final class SchemaImport {
     }
 
     /** The global config has the empty name. */
-    private void copyConfig(String subject) {
+    private void copyConfig(String subject, JsonObject config) {
         String owner = subject.isEmpty() ? "the registry" : "subject " + subject;
-        source.settings(subject)
-                .ifPresent(config -> attempt("the config of " + owner + " is not copied", () -> {
-                    SubjectSettings theirs = RegistryConfig.settings(config);
-                    theirs.compatibility.ifPresent(level -> copySetting(
-                            "the compatibility of " + owner,
-                            subject,
-                            SubjectSettings.of(level),
-                            all -> all.compatibility));
-                    theirs.normalize.ifPresent(normalize -> copySetting(
-                            "the config normalize of " + owner,
-                            subject,
-                            new SubjectSettings(Optional.empty(), Optional.empty(), Optional.of(normalize)),
-                            all -> all.normalize));
-                    RegistryConfig.unsupported(config)
-                            .forEach(name -> warn("the config " + shown(name) + " of " + owner
-                                    + " is not copied: this registry does not support it"));
-                }));
+        attempt("the config of " + owner + " is not copied", () -> {
+            SubjectSettings theirs = RegistryConfig.settings(config);
+            theirs.compatibility.ifPresent(level -> copySetting(
+                    "the compatibility of " + owner, subject, SubjectSettings.of(level), all -> all.compatibility));
+            theirs.normalize.ifPresent(normalize -> copySetting(
+                    "the config normalize of " + owner,
+                    subject,
+                    new SubjectSettings(Optional.empty(), Optional.empty(), Optional.of(normalize)),
+                    all -> all.normalize));
+            RegistryConfig.unsupported(config)
+                    .forEach(name -> warn("the config " + shown(name) + " of " + owner
+                            + " is not copied: this registry does not support it"));
+        });
     }
 
     /** A message repeats only what looks like the name of a field, since the source may be any server. */
@@ -262,6 +290,9 @@ final class SchemaImport {
             if (subject.isEmpty() && !ours.equals(setting.apply(SubjectSettings.DEFAULTS))) {
                 throw refusal("it is " + ours.orElseThrow() + " here and "
                         + setting.apply(theirs).orElseThrow() + " there");
+            }
+            if (!reached.containsKey(subject) && !ours(subject).isEmpty()) {
+                throw refusal("the subject has versions here and none there");
             }
             AlterSubjects.Request alter = new AlterSubjects.Request(subject, theirs);
             ask(alter, schemas -> schemas.alter(BROKER, alter).thenApply(AlterSubjects::result));

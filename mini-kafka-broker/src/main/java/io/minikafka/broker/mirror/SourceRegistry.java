@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
@@ -105,15 +106,38 @@ final class SourceRegistry {
                 .map(version -> version.with("declaredIndexes", OtherRegistries.hasDeclaredIndexes(version, policy)));
     }
 
-    /** The settings of a subject, or the global ones for the empty name. */
-    Optional<JsonObject> settings(String subject) {
+    /** The subjects that have settings, also those without a version. Empty if the registry cannot list them. */
+    Optional<List<String>> configuredSubjects() {
         return get(
-                subject.isEmpty() ? "/config" : "/config/" + encoded(subject) + "?defaultToGlobal=false",
-                answer -> answer.object("body"));
+                        OtherRegistries.CONFIGURED_SUBJECTS,
+                        OtherRegistries::declines,
+                        answer -> Optional.of(answer.object("body"))
+                                .filter(body -> body.has("subjects"))
+                                .map(body -> body.strings("subjects")))
+                .flatMap(names -> names);
     }
 
-    /** Empty for a 404. The response, which may be an array, is the field {@code body} of what is read. */
+    /** The settings of a subject, or the global ones for the empty name. */
+    Optional<JsonObject> settings(String subject) {
+        return get(configPath(subject), answer -> answer.object("body"));
+    }
+
+    /** The settings of a subject that the registry has not listed, so that the login may have no permission for it. */
+    Optional<JsonObject> guessedSettings(String subject) {
+        return get(configPath(subject), OtherRegistries::declines, answer -> answer.object("body"));
+    }
+
+    private static String configPath(String subject) {
+        return subject.isEmpty() ? "/config" : "/config/" + encoded(subject) + "?defaultToGlobal=false";
+    }
+
+    /** Empty for a 404. */
     private <T> Optional<T> get(String path, Function<JsonObject, T> reader) {
+        return get(path, status -> status == HttpURLConnection.HTTP_NOT_FOUND, reader);
+    }
+
+    /** The response, which may be an array, is the field {@code body} of what is read. */
+    private <T> Optional<T> get(String path, IntPredicate isAbsent, Function<JsonObject, T> reader) {
         byte[] json;
         try {
             HttpURLConnection http = open(path);
@@ -121,7 +145,7 @@ final class SourceRegistry {
             policy = http.getHeaderField(OtherRegistries.POLICY_HEADER);
             if (status != HttpURLConnection.HTTP_OK) {
                 http.disconnect();
-                if (status == HttpURLConnection.HTTP_NOT_FOUND) {
+                if (isAbsent.test(status)) {
                     return Optional.empty();
                 }
                 throw failure(path, "it answers " + status + remedy(status));

@@ -161,7 +161,7 @@ final class Steering {
                             hasLooked = failure == null;
                         }
                     })
-                    .thenCompose(done -> run == this && isPromoting ? promote(round) : copyNewSchemas());
+                    .thenCompose(done -> run == this && isPromoting ? promote(round) : copyNewSchemas(round));
         }
 
         private CompletableFuture<?> copyAcls(Findings findings) {
@@ -171,13 +171,14 @@ final class Steering {
         }
 
         /** Does not wait for them: a large registry takes minutes. */
-        private CompletableFuture<Void> copyNewSchemas() {
+        private CompletableFuture<Void> copyNewSchemas(Round round) {
             if (run == this && !mirror.schemasFrom().isEmpty() && !copiesSchemas) {
                 copiesSchemas = true;
-                cluster.onLoop(parts.schemas().copy(mirror, false)).whenComplete((problems, failure) -> {
-                    copiesSchemas = false;
-                    ofSchemas = schemaFindings(problems, failure);
-                });
+                cluster.onLoop(parts.schemas().copy(mirror, round.sourceTopics, false))
+                        .whenComplete((problems, failure) -> {
+                            copiesSchemas = false;
+                            ofSchemas = schemaFindings(problems, failure);
+                        });
             }
             return CompletableFuture.completedFuture(null);
         }
@@ -200,27 +201,28 @@ final class Steering {
                         round.logs, findings.holdUps(), findings.groupWaits, ends, askedMs, nowMs(), epochMs));
                 if (!promotion.waitingFor().isEmpty()) {
                     waitingFor = promotion.waitingFor();
-                    return copyNewSchemas();
+                    return copyNewSchemas(round);
                 }
                 return mirror.schemasFrom().isEmpty() || schemasComparedMs >= promotion.sinceMs()
                         ? seal(findings)
-                        : compareSchemas();
+                        : compareSchemas(round);
             });
         }
 
         /** Begins after the last record was written. It can take minutes, so another round has to follow before the seal. */
-        private CompletableFuture<Void> compareSchemas() {
+        private CompletableFuture<Void> compareSchemas(Round round) {
             long beginMs = nowMs();
             waitingFor = "the last comparison of the schemas";
-            return cluster.onLoop(parts.schemas().copy(mirror, true)).handle((problems, failure) -> {
-                ofSchemas = schemaFindings(problems, failure);
-                if (ofSchemas.holdUps().isEmpty()) {
-                    schemasComparedMs = beginMs;
-                } else if (run == this) {
-                    waitingFor = ofSchemas.holdUps().get(0);
-                }
-                return null;
-            });
+            return cluster.onLoop(parts.schemas().copy(mirror, round.sourceTopics, true))
+                    .handle((problems, failure) -> {
+                        ofSchemas = schemaFindings(problems, failure);
+                        if (ofSchemas.holdUps().isEmpty()) {
+                            schemasComparedMs = beginMs;
+                        } else if (run == this) {
+                            waitingFor = ofSchemas.holdUps().get(0);
+                        }
+                        return null;
+                    });
         }
 
         private CompletableFuture<Void> seal(Findings findings) {

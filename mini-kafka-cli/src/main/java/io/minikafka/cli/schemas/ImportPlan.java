@@ -2,11 +2,13 @@ package io.minikafka.cli.schemas;
 
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.common.schema.SchemaMode;
 import io.minikafka.common.schema.SchemaReference;
 import io.minikafka.common.schema.SchemaVersion;
 import io.minikafka.common.schema.SubjectSettings;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,8 +25,9 @@ import java.util.stream.Stream;
  *
  * @param steps a version is added after those to which it refers, and deleted before them
  * @param settings those that change, by subject
+ * @param present what the registry holds now
  */
-record ImportPlan(List<Step> steps, Map<String, SubjectSettings> settings) {
+record ImportPlan(List<Step> steps, Map<String, SubjectSettings> settings, Export present) {
     /** Adds a version, or soft-deletes it. */
     record Step(SchemaVersion version, boolean isDelete) {}
 
@@ -60,7 +63,39 @@ record ImportPlan(List<Step> steps, Map<String, SubjectSettings> settings) {
             SubjectSettings now = present.settings().getOrDefault(own.getKey(), SubjectSettings.NONE);
             return own.getValue().or(now).equals(now);
         });
-        return new ImportPlan(steps, settings);
+        return new ImportPlan(steps, settings, present);
+    }
+
+    /** The configs, which come before the versions so that no client finds a subject without its level. READONLY here would refuse them. */
+    Map<String, SubjectSettings> settingsBefore() {
+        Map<String, SubjectSettings> configs = new TreeMap<>();
+        settings.forEach((subject, own) -> {
+            SubjectSettings config = new SubjectSettings(own.compatibility, Optional.empty(), own.normalize);
+            if (!config.equals(SubjectSettings.NONE) && !isReadOnly(subject)) {
+                configs.put(subject, config);
+            }
+        });
+        return configs;
+    }
+
+    /** The other settings. The global ones come last, because their mode READONLY would refuse those of the subjects. */
+    Map<String, SubjectSettings> settingsAfter() {
+        Map<String, SubjectSettings> rest =
+                new TreeMap<>(Comparator.comparing(String::isEmpty).thenComparing(name -> name));
+        settings.forEach((subject, own) -> {
+            if (own.mode.isPresent() || isReadOnly(subject)) {
+                rest.put(subject, own);
+            }
+        });
+        return rest;
+    }
+
+    private boolean isReadOnly(String subject) {
+        return present.settings()
+                .getOrDefault(subject, SubjectSettings.NONE)
+                .or(present.settings().getOrDefault("", SubjectSettings.NONE))
+                .mode
+                .equals(Optional.of(SchemaMode.READONLY));
     }
 
     private static void requireAgreement(List<SchemaVersion> all) {

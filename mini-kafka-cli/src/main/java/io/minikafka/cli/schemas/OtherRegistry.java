@@ -29,11 +29,16 @@ import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import picocli.CommandLine.Option;
@@ -65,6 +70,7 @@ final class OtherRegistry {
 
     private final Map<String, String> config = new HashMap<>();
     private final List<String> leftOut = new ArrayList<>(); // the configs that this registry does not have
+    private String unseen = ""; // says which settings that registry could not list
     private SSLContext tls; // null for the certificates that Java trusts
     private int timeoutMs;
     private String policy; // of the last response, or null
@@ -79,7 +85,9 @@ final class OtherRegistry {
         return url != null;
     }
 
-    Export read(CommonOptions common, PrintStream err) throws IOException, GeneralSecurityException {
+    /** @param topics their subjects are asked for if that registry cannot list the subjects that have only settings */
+    Export read(CommonOptions common, PrintStream err, Supplier<List<String>> topics)
+            throws IOException, GeneralSecurityException {
         if (!url.matches(
                 "(?i)https?://[\\w.:\\[\\]-]+(/[\\w.~%/-]*)?")) { // the text is not shown, since it may have a password
             throw CliException.usage(
@@ -92,24 +100,24 @@ final class OtherRegistry {
         }
         Export export = new Export(new ArrayList<>(), new TreeMap<>());
         try {
-            List<String> subjects = get("/subjects?deleted=true")
+            List<String> subjects = get("/subjects?deleted=true", OtherRegistry::isNotFound)
                     .orElseThrow(() -> failure("/subjects", "it answers 404, so it is no schema registry"))
                     .strings("body");
-            addSettings("", export);
-            for (String subject : subjects) {
-                if (subject.startsWith(":.") && !skipsContexts) {
-                    throw new CliException(
-                            ExitCode.FAILED,
-                            "subject " + subject
-                                    + " is in a context, whose ids mean other schemas here, so its records could be misread; nothing was changed",
-                            "--skip-contexts goes on without such subjects");
-                } else if (subject.startsWith(":.")) {
-                    err.println(SafeText.of(
-                            "skipping " + subject + ": it is in a context of that registry, which has ids of its own"));
-                } else {
-                    addVersions(subject, subjects, export);
-                    addSettings(subject, export);
+            addSettings("", OtherRegistry::isNotFound, export);
+            Optional<List<String>> configured = configuredSubjects();
+            Set<String> withVersions = new HashSet<>(subjects);
+            Set<String> listed = new LinkedHashSet<>(subjects);
+            configured.ifPresent(listed::addAll);
+            for (String subject : listed) {
+                if (!isSkipped(subject, err)) {
+                    if (withVersions.contains(subject)) {
+                        addVersions(subject, subjects, export);
+                    }
+                    addSettings(subject, OtherRegistry::isNotFound, export);
                 }
+            }
+            if (configured.isEmpty()) {
+                addGuessedSettings(topics.get(), listed, export);
             }
         } catch (BrokerException e) {
             throw new CliException(ExitCode.FAILED, url + ": " + e.getMessage(), "", e);
@@ -117,8 +125,45 @@ final class OtherRegistry {
         return export;
     }
 
-    /** Names the configs that {@link #read} has met and that cannot be copied. */
+    private boolean isSkipped(String subject, PrintStream err) {
+        if (!subject.startsWith(":.")) {
+            return false;
+        }
+        if (!skipsContexts) {
+            throw new CliException(
+                    ExitCode.FAILED,
+                    "subject " + subject
+                            + " is in a context, whose ids mean other schemas here, so its records could be misread; nothing was changed",
+                    "--skip-contexts goes on without such subjects");
+        }
+        err.println(
+                SafeText.of("skipping " + subject + ": it is in a context of that registry, which has ids of its own"));
+        return true;
+    }
+
+    /** Empty if that registry cannot list them. */
+    private Optional<List<String>> configuredSubjects() {
+        return get(OtherRegistries.CONFIGURED_SUBJECTS, OtherRegistries::declines)
+                .map(answer -> answer.object("body"))
+                .filter(body -> body.has("subjects"))
+                .map(body -> body.strings("subjects"));
+    }
+
+    private void addGuessedSettings(List<String> topics, Set<String> listed, Export export) {
+        OtherRegistries.subjectsOf(topics).stream()
+                .filter(subject -> !listed.contains(subject))
+                .forEach(subject -> addSettings(subject, OtherRegistries::declines, export));
+        unseen = "that registry cannot list the subjects that have a config or a mode but no version, so their settings"
+                + " are not copied"
+                + (topics.isEmpty() ? "" : ", except for TOPIC-key and TOPIC-value of the topics here")
+                + "; if it has any, set them with mini-kafka schemas set";
+    }
+
+    /** Names the settings that {@link #read} could not see, and those that cannot be copied. */
     void printLeftOut(PrintStream err) {
+        if (!unseen.isEmpty()) {
+            err.println(unseen);
+        }
         leftOut.forEach(line -> err.println(SafeText.of(line)));
     }
 
@@ -159,7 +204,9 @@ final class OtherRegistry {
 
     private void addVersions(String subject, List<String> subjects, Export export) {
         String path = "/subjects/" + encoded(subject) + "/versions";
-        List<Integer> live = get(path).map(answer -> answer.int32s("body")).orElse(List.of());
+        List<Integer> live = get(path, OtherRegistry::isNotFound)
+                .map(answer -> answer.int32s("body"))
+                .orElse(List.of());
         for (int number : require(path + "?deleted=true").int32s("body")) {
             JsonObject version = require(path + "/" + number + "?deleted=true").object("body");
             SchemaVersion read = Export.version(version);
@@ -175,17 +222,18 @@ final class OtherRegistry {
         }
     }
 
-    private void addSettings(String subject, Export export) {
+    private void addSettings(String subject, IntPredicate isAbsent, Export export) {
         String of = subject.isEmpty() ? "" : "/" + encoded(subject) + "?defaultToGlobal=false";
-        JsonObject theirs =
-                get("/config" + of).map(answer -> answer.object("body")).orElse(JsonObject.EMPTY);
+        JsonObject theirs = get("/config" + of, isAbsent)
+                .map(answer -> answer.object("body"))
+                .orElse(JsonObject.EMPTY);
         RegistryConfig.unsupported(theirs)
                 .forEach(name -> leftOut.add("the config " + name + " of "
                         + (subject.isEmpty() ? "the registry" : "subject " + subject) + " is not copied"));
         SubjectSettings own = RegistryConfig.settings(theirs)
                 .or(new SubjectSettings(
                         Optional.empty(),
-                        get("/mode" + of)
+                        get("/mode" + of, isAbsent)
                                 .map(answer -> answer.object("body"))
                                 .filter(body -> body.has("mode"))
                                 .map(body -> body.string("mode").equals("READONLY_OVERRIDE")
@@ -196,23 +244,28 @@ final class OtherRegistry {
         }
     }
 
+    private static boolean isNotFound(int status) {
+        return status == HttpURLConnection.HTTP_NOT_FOUND;
+    }
+
     private static String encoded(String subject) {
         return URLEncoder.encode(subject, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
     private JsonObject require(String path) {
-        return get(path).orElseThrow(() -> failure(path, "it answers 404, although it has listed this"));
+        return get(path, OtherRegistry::isNotFound)
+                .orElseThrow(() -> failure(path, "it answers 404, although it has listed this"));
     }
 
-    /** Returns the answer, which may be an array, as the field {@code body}; empty for a 404. */
-    private Optional<JsonObject> get(String path) {
+    /** Returns the answer, which may be an array, as the field {@code body}; empty for a status that {@code isAbsent} accepts. */
+    private Optional<JsonObject> get(String path, IntPredicate isAbsent) {
         try {
             HttpURLConnection http = open(path);
             int status = http.getResponseCode();
             policy = http.getHeaderField(OtherRegistries.POLICY_HEADER);
             try (InputStream in =
                     status < HttpURLConnection.HTTP_BAD_REQUEST ? http.getInputStream() : http.getErrorStream()) {
-                if (status == HttpURLConnection.HTTP_NOT_FOUND) {
+                if (isAbsent.test(status)) {
                     return Optional.empty();
                 }
                 if (status != HttpURLConnection.HTTP_OK) {

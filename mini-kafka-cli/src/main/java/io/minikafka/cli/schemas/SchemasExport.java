@@ -4,6 +4,7 @@ import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Streams;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,7 +31,7 @@ public final class SchemasExport implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         if (other.isNamed()) {
-            other.read(common, streams.err()).printTo(streams.out());
+            other.read(common, streams.err(), List::of).printTo(streams.out());
             other.printLeftOut(streams.err());
             other.requireWholeConfigs();
             return ExitCode.OK;

@@ -70,17 +70,15 @@ public final class SchemasImport implements Callable<Integer> {
             throw CliException.usage("name either a file or --from", "- is standard input");
         }
         Export export = file == null
-                ? other.read(common, streams.err())
+                ? other.read(common, streams.err(), this::topics)
                 : Export.parse(InputFile.name(file), InputFile.read(streams, file, Export.MAX_BYTES));
         try (Session session = new Session(common)) {
-            SchemaAdmin registry = session.admin().schemas();
             ImportPlan plan = ImportPlan.of(export, Export.of(session));
             Map<String, String> failed = new LinkedHashMap<>();
             if (!dryRun) {
+                plan.settingsBefore().forEach((subject, own) -> alter(session, subject, own));
                 addVersions(session, plan, failed);
-                plan.settings()
-                        .forEach((subject, own) -> session.get(
-                                registry.alterSubject(subject, own, SchemaOption.FORCE, SchemaOption.IMPORT)));
+                plan.settingsAfter().forEach((subject, own) -> alter(session, subject, own));
             }
             other.printLeftOut(streams.err());
             if (!failed.isEmpty()) {
@@ -90,6 +88,18 @@ public final class SchemasImport implements Callable<Integer> {
         }
         other.requireWholeConfigs();
         return ExitCode.OK;
+    }
+
+    private List<String> topics() {
+        try (Session session = new Session(common)) {
+            return session.get(session.admin().listTopics()).stream()
+                    .map(topic -> topic.name())
+                    .toList();
+        }
+    }
+
+    private static void alter(Session session, String subject, SubjectSettings own) {
+        session.get(session.admin().schemas().alterSubject(subject, own, SchemaOption.FORCE, SchemaOption.IMPORT));
     }
 
     /**

@@ -173,6 +173,7 @@ final class SchemaMeaningsTest extends CliTestBase {
             try (exchange) {
                 String body = switch (exchange.getRequestURI().getPath()) {
                     case "/subjects" -> "['outer','part']";
+                    case "/schemas/configured-subjects" -> "{'subjects':[]}";
                     case "/subjects/outer/versions", "/subjects/part/versions" -> "[1]";
                     case "/subjects/outer/versions/1" ->
                         "{'subject':'outer','version':1,'id':802,'schema':'\\'Part\\'','references':[{'name':'Part','subject':':.:part','version':1}]}";

@@ -324,7 +324,9 @@ final class SchemasCommandsTest extends CliTestBase {
                     file("other.properties", "basic.auth.user.info=ann:secret"));
 
             assertThat(refused.err()).contains("it answers 401; --from-config");
-            assertThat(ok(read).out()).isEqualTo("""
+            assertThat(read.status()).isZero();
+            assertThat(read.err()).contains("cannot list the subjects").hasLineCount(1);
+            assertThat(read.out()).isEqualTo("""
 {"subject":"a","version":3,"id":8,"guid":"","schemaType":"AVRO","schema":"\\"int\\""}
 {"compatibility":"FULL"}
 """);

@@ -51,6 +51,7 @@ final class SchemaCopyTest implements SchemaLeader {
     private MiniKafkaAdmin admin;
     private RegistryScript here;
     private HttpServer server;
+    private volatile int listStatus = 200; // of the route that only Mini Kafka has
 
     @BeforeEach
     void start() throws IOException {
@@ -96,6 +97,7 @@ final class SchemaCopyTest implements SchemaLeader {
                                 1,
                                 1,
                                 MirrorHistory.EMPTY),
+                        List.of("orders"),
                         true)
                 .join();
     }
@@ -142,6 +144,50 @@ final class SchemaCopyTest implements SchemaLeader {
                     .as("far from the ids that the source gives out next")
                     .isGreaterThanOrEqualTo(10_000_000);
         }
+    }
+
+    @Test
+    void theLevelOfASubjectWithoutVersionsIsCopiedUnlessThatSubjectHasVersionsHere() throws IOException {
+        try (Broker source = TestBroker.start(folder.resolve("source"))) {
+            new RegistryScript(source.address()).run("""
+                    PUT /config/planned {compatibility:'FULL'} => {}
+                    PUT /config/own {compatibility:'NONE'} => {}
+                    """);
+            here.run("POST /subjects/own/versions {$INT} => {version:1}");
+
+            assertThat(copyAll("http://" + TestBroker.addressOf(source), Map.of()))
+                    .containsExactly(
+                            "the compatibility of subject own is not copied: the subject has versions here and none there");
+            here.run("""
+                    GET /config/planned => {compatibilityLevel:'FULL'}
+                    GET /config/own => !40408
+                    """);
+        }
+    }
+
+    @Test
+    void aSourceWithoutSuchAListIsAskedForTheSubjectsOfItsTopicsAndALevelComesBeforeTheFirstVersion()
+            throws IOException {
+        String level = "{\"compatibilityLevel\":\"FULL\"}";
+        Map<String, String> bodies = Map.of(
+                "/subjects", "[\"b\"]",
+                "/subjects/b/versions", "[1]",
+                "/subjects/b/versions/1", "{\"id\":7,\"schema\":\"\\\"int\\\"\"}",
+                "/config/b", level,
+                "/config/orders-key", level);
+        String url = serve(exchange -> {
+            String body = bodies.get(exchange.getRequestURI().getPath());
+            answer(body == null ? 404 : 200, body == null ? "{}" : body).handle(exchange);
+        });
+        listStatus = 404;
+
+        List<String> problems = copyAll(url, Map.of());
+
+        here.run("GET /config/orders-key => {compatibilityLevel:'FULL'}");
+        assertThat(asked).containsSubsequence("/config/b", "/subjects/b/versions/1");
+        assertThat(problems).singleElement().asString().contains("cannot list the subjects that have a config");
+        listStatus = 503;
+        assertThatThrownBy(() -> copyAll(url, Map.of())).hasMessageContaining("it answers 503");
     }
 
     private int ownId() {
@@ -384,7 +430,8 @@ final class SchemaCopyTest implements SchemaLeader {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             asked.add(exchange.getRequestURI().getPath());
-            handler.handle(exchange);
+            boolean isList = exchange.getRequestURI().getPath().endsWith("/schemas/configured-subjects");
+            (isList ? answer(listStatus, "{\"subjects\":[]}") : handler).handle(exchange);
         });
         server.start();
         return "http://127.0.0.1:" + server.getAddress().getPort();
