@@ -19,7 +19,6 @@ import io.minikafka.common.schema.SchemaMode;
 import io.minikafka.common.schema.SchemaOption;
 import io.minikafka.common.schema.SchemaVersion;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -311,14 +310,16 @@ final class SchemaRules {
             return;
         }
         try {
-            Set<String> violations = new LinkedHashSet<>(offered.parsed().violations());
+            List<String> violations = offered.parsed().violations();
             List<Version> live = reads.live(subject);
             if (!violations.isEmpty() && !live.isEmpty() && offered.parsed().type() != SchemaType.PROTOBUF) {
-                parse(state.describe(reads.latest(live))).violations().forEach(violations::remove);
+                violations = offered.parsed().newViolations(parse(state.describe(reads.latest(live))));
             }
             if (!violations.isEmpty()) {
-                throw new FormatException(
-                        violations.stream().limit(ParsedSchema.MAX_REASONS).collect(Collectors.joining("; ")));
+                throw new FormatException(violations.stream()
+                        .distinct()
+                        .limit(ParsedSchema.MAX_REASONS)
+                        .collect(Collectors.joining("; ")));
             }
         } catch (FormatException e) {
             throw invalid("invalid " + offered.parsed().type() + " schema: " + e.getMessage());

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -108,7 +109,13 @@ public abstract class ParsedSchema {
         return List.of();
     }
 
-    /** Whether its references define one type in several ways. Its fingerprint shows only the first, but its violations depend on all. */
+    /** Those of its {@link #violations} that it may not keep from {@code previous}, the version that it follows. */
+    public List<String> newViolations(ParsedSchema previous) {
+        Set<String> kept = new HashSet<>(previous.violations());
+        return violations().stream().filter(one -> !kept.contains(one)).collect(Collectors.toList());
+    }
+
+    /** Whether its references, or theirs, define one type in several ways. Its fingerprint shows only the first, but its violations depend on all. */
     public boolean usesSeveralVersions() {
         return false;
     }

@@ -34,6 +34,7 @@ final class AvroSchema extends ParsedSchema {
     private final Schema schema;
     private final Collection<Schema> namedTypes;
     private final boolean hasSeveralVersions; // of a type, in its references
+    private final boolean usesSeveralVersions; // it has them, or a reference uses them
 
     private AvroSchema(
             String text,
@@ -46,6 +47,8 @@ final class AvroSchema extends ParsedSchema {
         this.schema = schema;
         this.namedTypes = namedTypes;
         this.hasSeveralVersions = hasSeveralVersions;
+        this.usesSeveralVersions =
+                hasSeveralVersions || references.values().stream().anyMatch(ParsedSchema::usesSeveralVersions);
     }
 
     static ParsedSchema parse(String text, Map<String, ParsedSchema> references, ParseMode mode, HeapUse heap) {
@@ -154,13 +157,24 @@ final class AvroSchema extends ParsedSchema {
         Stream<String> own = namedTypes.stream()
                 .filter(type -> !referenced.contains(type.getFullName()))
                 .flatMap(type -> AvroRules.violations(type, steps).stream());
-        List<String> shared = hasSeveralVersions ? SharedTypes.violations(this, steps) : List.of();
-        return Stream.concat(own, shared.stream()).toList();
+        return Stream.concat(own, sharedViolations(steps)).toList();
+    }
+
+    /** A violation by several versions of a type loses or changes data, so no new version may keep it. */
+    @Override
+    public List<String> newViolations(ParsedSchema previous) {
+        return Stream.concat(super.newViolations(previous).stream(), sharedViolations(new Steps()))
+                .distinct()
+                .toList();
+    }
+
+    private Stream<String> sharedViolations(Steps steps) {
+        return usesSeveralVersions ? SharedTypes.violations(this, steps).stream() : Stream.empty();
     }
 
     @Override
     public boolean usesSeveralVersions() {
-        return hasSeveralVersions;
+        return usesSeveralVersions;
     }
 
     @Override

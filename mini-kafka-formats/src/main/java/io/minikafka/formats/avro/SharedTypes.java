@@ -39,7 +39,7 @@ final class SharedTypes {
         });
     }
 
-    /** Returns why an application with another version of a type than the one that applies would fail to read, or get wrong values. */
+    /** Returns why an application with another version of a type than the one that applies would fail to read, get wrong values, or lose data. */
     static List<String> violations(AvroSchema schema, Steps steps) {
         Map<String, Schema> applied = new HashMap<>();
         schema.namedTypes().forEach(type -> applied.put(type.getFullName(), type));
@@ -67,7 +67,25 @@ final class SharedTypes {
         return AvroComparison.whyNotReads(other, first, steps).stream()
                 .findFirst()
                 .map(why -> "a consumer with another one could not read it (" + why + ")")
-                .or(() -> first.getType() == Schema.Type.RECORD ? misplaced(first, other) : Optional.empty());
+                .or(() -> first.getType() == Schema.Type.RECORD ? misplaced(first, other) : Optional.empty())
+                .or(() -> lost(first, other).map(member -> "a producer with another one would lose its " + member));
+    }
+
+    /** Serializers drop a field that the schema lacks, and Avro's resolution replaces an unknown symbol with the default of its enum. */
+    private static Optional<String> lost(Schema first, Schema other) {
+        return switch (first.getType()) {
+            case RECORD ->
+                other.getFields().stream()
+                        .skip(first.getFields().size()) // those before are at their places
+                        .map(field -> "field " + field.name())
+                        .findFirst();
+            case ENUM ->
+                other.getEnumSymbols().stream()
+                        .filter(symbol -> first.getEnumDefault() != null && !first.hasEnumSymbol(symbol))
+                        .map(symbol -> "symbol " + symbol)
+                        .findFirst();
+            default -> Optional.empty();
+        };
     }
 
     /** Confluent's serializer for Java takes each field by its position, and converts a number or a text without a check. */

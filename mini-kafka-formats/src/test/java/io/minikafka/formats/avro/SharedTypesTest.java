@@ -39,7 +39,6 @@ final class SharedTypesTest {
     }
 
     private static void assertCodes(ParsedSchema schema, String value, String hex) {
-        assertThat(schema.violations()).isEmpty();
         assertThat(schema.encode(json(value), "")).asHexString().isEqualToIgnoringCase(hex);
         assertThat(schema.decode(ByteBuffer.wrap(HexFormat.of().parseHex(hex)))).isEqualTo(json(value));
     }
@@ -57,6 +56,7 @@ final class SharedTypesTest {
         assertCodes(newerFirst, withZip, "020258025a0e");
         assertThatThrownBy(() -> olderFirst.encode(json(withZip), "")).hasMessageContaining("zip");
         assertThat(olderFirst.fingerprint(false)).isNotEqualTo(newerFirst.fingerprint(false));
+        assertThat(newerFirst.violations()).isEmpty();
         assertThat(olderFirst.needsNewParser()).isTrue();
         assertThat(union("A", a, "B", user("B", CITY)).needsNewParser()).isFalse();
     }
@@ -66,6 +66,8 @@ final class SharedTypesTest {
             {'name':'x','type':'int'} | {'name':'x','type':'int'},{'name':'y','type':'int'}             | could not read it (at /y
             {'name':'x','type':'int'} | {'name':'y','type':'int','default':0},{'name':'x','type':'int'} | its field y (int) as the field x (int)
             {'name':'x','type':'int'} | {'name':'x','type':'long'}                                      | its field x (long) as the field x (int)
+            {'name':'x','type':'int'} | {'name':'x','type':'int'},{'name':'y','type':'int','default':0} | would lose its field y
+            {'name':'x','type':'int'} | {'name':'x','type':'int','doc':'only a comment'}                |
             {'name':'x','type':['null','int']} | {'name':'x','type':'int'}                              | could not read it
             {'name':'x','type':'int'} | {'name':'y','type':['null','int'],'aliases':['x']}              |
             """)

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.admin.MiniKafkaAdmin;
 import io.minikafka.broker.Broker;
+import io.minikafka.common.api.RegisterSchema;
 import io.minikafka.common.formats.SchemaType;
+import io.minikafka.common.rpc.Json;
 import io.minikafka.common.schema.Schema;
+import io.minikafka.common.schema.SchemaOption;
 import io.minikafka.common.schema.SchemaReference;
 import io.minikafka.it.TestBroker;
 import io.minikafka.serializers.AvroDeserializer;
@@ -15,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.io.DecoderFactory;
 import org.junit.jupiter.api.Test;
@@ -41,6 +45,14 @@ final class SharedAvroTypesTest {
                 admin.schemas().registerSchema(subject, schema).join().version);
     }
 
+    private static SchemaReference importUnion(MiniKafkaAdmin admin, String subject, SchemaReference... references) {
+        Schema union = new Schema(SchemaType.AVRO, json("['A','B']"), List.of(references));
+        RegisterSchema.Request request =
+                new RegisterSchema.Request(subject, union, OptionalInt.of(100), OptionalInt.of(1), SchemaOption.IMPORT);
+        admin.rpc("registerSchema", Json.text(request)).join();
+        return new SchemaReference(subject, subject, 1);
+    }
+
     private static Object record(String schema, String value) throws IOException {
         var parsed = new org.apache.avro.Schema.Parser().parse(schema);
         return new GenericDatumReader<>(parsed)
@@ -63,6 +75,26 @@ final class SharedAvroTypesTest {
         }
     }
 
+    @Test
+    void anImportedSchemaThatDropsAFieldExcusesNoNewOne(@TempDir Path directory) throws IOException {
+        String type = "{'name':'T','type':'record','fields':[{'name':'x','type':'int'}%s]}";
+        try (Broker broker = TestBroker.start(directory);
+                MiniKafkaAdmin admin = new MiniKafkaAdmin(Map.of("bootstrap.servers", TestBroker.addressOf(broker)))) {
+            SchemaReference a = register(admin, "A", event("A", "'T'"), register(admin, "T", type.formatted("")));
+            SchemaReference second = register(admin, "T", type.formatted(",{'name':'y','type':'int','default':0}"));
+            SchemaReference b = register(admin, "B", event("B", "'T'"), second);
+            SchemaReference imported = importUnion(admin, "old-value", a, b);
+
+            assertThatThrownBy(() -> register(admin, "old-value", "['A','B','null']", a, b))
+                    .as("the latest version has the same violation")
+                    .hasMessageContaining("would lose its field y");
+            assertThatThrownBy(() -> register(admin, "outer-value", event("Outer", "'B'"), imported))
+                    .as("the versions meet in a reference")
+                    .hasMessageContaining("would lose its field y");
+            assertThat(register(admin, "old-value", "['A','B']", a, b).version).isEqualTo(1);
+        }
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             'type':'record','fields':[{'name':'x','type':'int'}%s] | ,{'name':'y','type':'int','default':0} | {'x': 1} | {'x': 1, 'y': 2} | field y
@@ -81,7 +113,9 @@ final class SharedAvroTypesTest {
                 AvroDeserializer<Object> reader = new AvroDeserializer<>()) {
             SchemaReference a = register(admin, "A", event("A", "'T'"), register(admin, "T", first));
             SchemaReference b = register(admin, "B", event("B", "'T'"), register(admin, "T", second));
-            register(admin, "events-value", "['A','B']", a, b);
+            assertThatThrownBy(() -> register(admin, "events-value", "['A','B']", a, b))
+                    .hasMessageContainingAll("several versions of T", "would lose its " + lost);
+            importUnion(admin, "events-value", a, b);
             Map<String, String> settings =
                     Map.of("bootstrap.servers", TestBroker.addressOf(broker), "use.latest.version", "true");
             writer.configure(settings, false);
