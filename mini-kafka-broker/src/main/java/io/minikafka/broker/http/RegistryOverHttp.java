@@ -1,21 +1,13 @@
 package io.minikafka.broker.http;
 
-import io.minikafka.broker.request.Forwarding;
 import io.minikafka.broker.rpc.JsonRpc;
 import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.ApiRequest;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
-import io.minikafka.common.rpc.MalformedRequestException;
 import io.minikafka.common.rpc.RpcError;
-import io.minikafka.common.rpc.RpcId;
-import io.minikafka.common.rpc.RpcRequest;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufInputStream;
-import java.util.List;
-import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -24,10 +16,9 @@ import java.util.function.Supplier;
  *
  * <p>Threads: the connection's event loop, which hands a large request or response to a worker.
  */
-final class RegistryOverHttp extends RpcOverHttp {
+final class RegistryOverHttp extends TranslatedOverHttp {
     private final Supplier<Translation<?>> translating;
     private Translation<?> translation; // null until the request is read
-    private HttpRefusal refusal; // null unless the request has failed
 
     /** The method that serves a request, and what its result looks like in the REST API. */
     record Translation<R extends ApiMessage>(ApiRequest<R> request, Function<R, Json.Writer> shown) {
@@ -37,7 +28,7 @@ final class RegistryOverHttp extends RpcOverHttp {
     }
 
     private RegistryOverHttp(HttpCall call, JsonRpc rpc, Supplier<Translation<?>> translating) {
-        super(call, rpc.dispatcher().offload().largeResponses());
+        super(rpc, call);
         this.translating = translating;
     }
 
@@ -47,53 +38,19 @@ final class RegistryOverHttp extends RpcOverHttp {
     }
 
     @Override
-    public RpcRequest envelope() {
-        try {
-            translation = translating.get();
-            return RpcRequest.of(translation.request());
-        } catch (HttpRefusal e) {
-            refusal = e;
-            throw new MalformedRequestException(RpcId.NULL, ErrorCode.INVALID_PARAMS, e.getMessage());
-        }
+    ApiRequest<?> translateRequest() {
+        translation = translating.get();
+        return translation.request();
     }
 
     @Override
-    public Forwarding.Origin origin() {
-        return new Forwarding.Origin(true, OptionalInt.empty());
+    ByteBuf translateResult(JsonObject result, int maxBytes) {
+        return HttpAnswer.bytes(translation.response(result), Integer.MAX_VALUE);
     }
 
     @Override
-    public Json.Writer ofResult(RpcId id, Json.Writer result, Optional<ErrorCode> error) {
-        return result;
-    }
-
-    @Override
-    public Json.Writer ofError(RpcId id, RpcError error) {
-        if (refusal == null) {
-            refusal = refusalOf(error);
-        }
-        return error;
-    }
-
-    @Override
-    public void replyToMalformed(Json.Writer envelope, ErrorCode code) {
-        reply(envelope, List.of());
-    }
-
-    /** The result is read from its JSON, since another broker may have made it. */
-    @Override
-    ByteBuf body(Json.Writer result, int maxBytes) {
-        if (refusal != null) {
-            throw refusal;
-        }
-        ByteBuf json = super.body(result, maxBytes);
-        try {
-            return super.body(
-                    translation.response(Json.readTrustedObject("result", new ByteBufInputStream(json))),
-                    Integer.MAX_VALUE);
-        } finally {
-            json.release();
-        }
+    HttpRefusal translateError(RpcError error) {
+        return refusalOf(error);
     }
 
     @Override

@@ -19,12 +19,13 @@ import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 
-/** One JSON-RPC request that came over HTTP. {@link QueueOverHttp} and {@link RegistryOverHttp} extend it. On the connection's event loop. */
+/** One JSON-RPC request that came over HTTP. {@link QueueOverHttp} and {@link TranslatedOverHttp} extend it. On the connection's event loop. */
 sealed class RpcOverHttp implements JsonRpc.Incoming, JsonRpc.Outgoing, Ongoing
-        permits QueueOverHttp, RegistryOverHttp {
+        permits QueueOverHttp, TranslatedOverHttp {
     final HttpCall call;
-    private final Client client;
+    final Client client;
     private final LargeResponses answers;
     private boolean isFetch;
 
@@ -38,6 +39,11 @@ sealed class RpcOverHttp implements JsonRpc.Incoming, JsonRpc.Outgoing, Ongoing
         call.attach(this);
         int bytes = call.body().readableBytes();
         client.requested(bytes);
+        serve(rpc, bytes);
+    }
+
+    /** @param bytes how much {@link #envelope} reads */
+    final void serve(JsonRpc rpc, int bytes) {
         if (JsonRpc.isLarge(bytes)) {
             rpc.serveLarge(client, bytes, this, this, () -> {});
         } else {
@@ -110,14 +116,16 @@ sealed class RpcOverHttp implements JsonRpc.Incoming, JsonRpc.Outgoing, Ongoing
             call.answer(HttpLogins.ended(call).answer());
             return;
         }
-        answers.write(
-                client,
-                maxBytes -> body(envelope, maxBytes),
-                body -> call.answerWith(() -> {
-                    HttpAnswer answer = HttpAnswer.of(status(), contentType(), body.get());
-                    client.written(answer.body().readableBytes());
-                    return answer;
-                }));
+        answers.write(client, maxBytes -> body(envelope, maxBytes), this::send);
+    }
+
+    /** @param body returns or throws what {@link #body} did */
+    void send(Supplier<ByteBuf> body) {
+        call.answerWith(() -> {
+            HttpAnswer answer = HttpAnswer.of(status(), contentType(), body.get());
+            client.written(answer.body().readableBytes());
+            return answer;
+        });
     }
 
     /** As {@link HttpAnswer#bytes}, on any thread. It may throw an {@link HttpRefusal}. */
