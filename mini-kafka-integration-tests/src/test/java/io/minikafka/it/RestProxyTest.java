@@ -150,10 +150,20 @@ final class RestProxyTest extends HttpTestBase {
         Response response = post(
                 "/topics/small", JSON, "{'records':[{'value':1},{'value':'" + "x".repeat(30_000) + "'},{'value':3}]}");
 
-        assertError(response, 50002, "max.message.bytes");
+        assertError(response, 40002, "max.message.bytes");
         JsonNode offsets = response.json().get("offsets");
         assertThat(offsets.findValuesAsText("offset")).containsExactly("0", "null", "1");
         assertThat(offsets.findValuesAsText("error_code")).containsExactly("null", "50002", "null");
+    }
+
+    @Test
+    void aRecordThatTheTopicDoesNotAcceptIsAnErrorOfTheClient() throws IOException {
+        startWithOrders();
+        createTopic(client, "checked", 1, "{'confluent.value.schema.validation':'true'}");
+        createTopic(client, "compacted", 1, "{'cleanup.policy':'compact'}");
+
+        assertError(post("/topics/checked", JSON, ONE), 40002, "without the id of a schema");
+        assertError(post("/topics/compacted", JSON, ONE), 40002, "key");
     }
 
     @Test
@@ -200,6 +210,7 @@ final class RestProxyTest extends HttpTestBase {
         startWithOrders();
 
         assertError(post("/consumers/mailers", RESPONSE, "{}"), 404, "/stream", "/receive");
+        assertError(http().get("/brokers"), 404, "metadata", "/rpc");
         assertError(http().get("/v3/clusters"), 404, "POST /topics/{topic}", "/rpc");
         assertError(post("/topics/orders", "application/vnd.kafka.avro.v2+json", ONE), 415, "serialize", BINARY);
         assertError(post("/topics/orders?async=true", JSON, ONE), 400, "async");

@@ -41,7 +41,7 @@ public final class HttpCall {
 
     /** The paths of Confluent's REST Proxy. They do not include {@code /topics/{topic}/stream}. */
     private static final Pattern REST_PROXY_PATHS =
-            Pattern.compile("/topics(/[^/]+(/partitions(/.*)?)?)?/?|/(consumers|v3)(/.*)?");
+            Pattern.compile("/topics(/[^/]+(/partitions(/.*)?)?)?/?|/(brokers|consumers|v3)(/.*)?");
 
     private final HttpConnection connection;
     private final HttpRequest head;

@@ -5,40 +5,46 @@ import io.minikafka.common.api.Produce;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.RpcError;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpStatusClass;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * The offset or the error of each record, in the order of the request. Confluent's proxy sends status 200 even if records have
- * failed. This response has the status of the first error, because Fluent Bit reads only the status and would drop the records.
+ * failed. This response has the status of an error, because Fluent Bit reads only the status and would drop the records.
  */
 final class ProduceResponse implements Json.Writer {
     private final List<Produce.Written> batches;
     private final int[] batchOfRecord;
-    private final Optional<RpcError> firstError;
+    private final Optional<RpcError> decidingError;
 
     ProduceResponse(List<Produce.Written> batches, int[] batchOfRecord) {
         this.batches = batches;
         this.batchOfRecord = batchOfRecord;
-        this.firstError =
-                batches.stream().flatMap(batch -> batch.error.stream()).findFirst();
+        List<RpcError> errors =
+                batches.stream().flatMap(batch -> batch.error.stream()).toList();
+        // After an error of the client, a sender drops the request, also the records that another attempt would write.
+        this.decidingError = errors.stream()
+                .filter(error -> statusOf(error).codeClass() == HttpStatusClass.SERVER_ERROR)
+                .findFirst()
+                .or(() -> errors.stream().findFirst());
+    }
+
+    private static HttpResponseStatus statusOf(RpcError error) {
+        return ProxyException.statusOf(ProxyException.codeOfResponse(error));
     }
 
     Step step() {
-        return new Step.Respond(
-                firstError
-                        .map(error -> ProxyException.statusOf(ProxyException.codeOfRecord(error)))
-                        .orElse(HttpResponseStatus.OK),
-                this);
+        return new Step.Respond(decidingError.map(ProduceResponse::statusOf).orElse(HttpResponseStatus.OK), this);
     }
 
     @Override
     public void writeTo(JsonGenerator out) throws IOException {
         out.writeStartObject();
-        if (firstError.isPresent()) {
-            out.writeNumberField("error_code", ProxyException.codeOfRecord(firstError.get()));
-            out.writeStringField("message", firstError.get().message);
+        if (decidingError.isPresent()) {
+            out.writeNumberField("error_code", ProxyException.codeOfResponse(decidingError.get()));
+            out.writeStringField("message", decidingError.get().message);
         }
         out.writeArrayFieldStart("offsets");
         int[] listed = new int[batches.size()];

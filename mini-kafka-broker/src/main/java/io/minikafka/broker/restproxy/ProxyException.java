@@ -1,5 +1,6 @@
 package io.minikafka.broker.restproxy;
 
+import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.RpcError;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.Optional;
@@ -31,15 +32,26 @@ public final class ProxyException extends RuntimeException {
 
     /** Refuses the whole request because of the error of a method. */
     public static ProxyException of(RpcError error) {
-        int code = switch (error.code) {
-            case UNKNOWN_TOPIC_OR_PARTITION -> TOPIC_NOT_FOUND;
-            case INVALID_TOPIC_EXCEPTION -> KAFKA_BAD_REQUEST;
-            default -> codeOfRecord(error);
-        };
+        int code = error.code == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION ? TOPIC_NOT_FOUND : codeOfResponse(error);
         return new ProxyException(code, error.message);
     }
 
-    /** The code of a record that was not written. */
+    /** The code that decides the status. What the broker refuses because of the request's content is an error of the client. */
+    static int codeOfResponse(RpcError error) {
+        return switch (error.code) {
+            case INVALID_RECORD,
+                    INVALID_TIMESTAMP,
+                    MESSAGE_TOO_LARGE,
+                    RECORD_LIST_TOO_LARGE,
+                    INVALID_TOPIC_EXCEPTION,
+                    POLICY_VIOLATION,
+                    KAFKA_INVALID_REQUEST,
+                    INVALID_PARAMS -> KAFKA_BAD_REQUEST;
+            default -> codeOfRecord(error);
+        };
+    }
+
+    /** The code of a record that was not written. Clients of Confluent's proxy know no others there. */
     static int codeOfRecord(RpcError error) {
         return switch (error.code) {
             case TOPIC_AUTHORIZATION_FAILED, CLUSTER_AUTHORIZATION_FAILED -> NOT_AUTHORIZED;

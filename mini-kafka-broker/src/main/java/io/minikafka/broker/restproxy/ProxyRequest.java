@@ -89,6 +89,8 @@ public record ProxyRequest(
         if (path.startsWith("/consumers")) {
             advice = "this broker has no consumer instances; read with GET /topics/{topic}/stream, with"
                     + " POST /queues/{group}/receive, or with a Kafka client";
+        } else if (path.startsWith("/brokers")) {
+            advice = "the method metadata of POST /rpc lists the brokers";
         } else if (path.startsWith("/v3")) {
             advice = "this broker has only version 2 of the REST Proxy API; write with POST /topics/{topic}, and"
                     + " administer with POST /rpc";
