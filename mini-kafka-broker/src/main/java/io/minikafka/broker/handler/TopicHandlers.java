@@ -39,7 +39,9 @@ public final class TopicHandlers implements HandlerSet {
         Offload offload = dispatcher.offload();
         dispatcher
                 .with(ApiMethod.CREATE_TOPICS, offload.ifMany(request -> request.topics.size(), this::create))
-                .with(ApiMethod.DELETE_TOPICS, offload.ifMany(request -> request.topics.size(), this::delete))
+                .with(
+                        ApiMethod.DELETE_TOPICS,
+                        offload.ifMany(request -> request.topics.size() + request.validate.size(), this::delete))
                 .with(
                         ApiMethod.CREATE_PARTITIONS,
                         offload.ifMany(request -> request.topics.size(), this::createPartitions));
@@ -72,10 +74,12 @@ public final class TopicHandlers implements HandlerSet {
 
     private void delete(DeleteTopics.Request request, Exchange<TopicOutcomes> exchange) {
         Access access = exchange.client().access();
+        boolean validates = !request.validate.isEmpty();
         Function<String, CompletableFuture<NamedOutcome>> one =
-                name -> errorOf(() -> topics.delete(access, name)).thenApply(error -> new NamedOutcome(name, error));
-        exchange.replyWith(
-                EachElement.all(exchange.client(), request.topics, one).thenApply(TopicOutcomes::new));
+                name -> errorOf(() -> validates ? topics.validateDeletion(access, name) : topics.delete(access, name))
+                        .thenApply(error -> new NamedOutcome(name, error));
+        exchange.replyWith(EachElement.all(exchange.client(), validates ? request.validate : request.topics, one)
+                .thenApply(TopicOutcomes::new));
     }
 
     private void createPartitions(CreatePartitions.Request request, Exchange<TopicOutcomes> exchange) {

@@ -237,20 +237,37 @@ public final class Topics {
     /** Deletes a topic with its records. Fails with a {@link BrokerException}. */
     public CompletableFuture<Void> delete(Access access, String name) {
         try {
-            if (!deletesTopics) {
-                throw BrokerException.ofElement(
-                        ErrorCode.TOPIC_DELETION_DISABLED,
-                        "topic " + name + " cannot be deleted, because the broker has delete.topic.enable=false");
-            }
-            access.require(AclOperation.DELETE, ResourceType.TOPIC, name);
-            String topicId =
-                    metadata.image().topic(name).map(TopicImage::topicId).orElse("");
-            TopicNames.checkNotInternal(name, topicId, "delete");
-            return metadata.submit(new MetadataCommand.DeleteTopic(name, topicId))
+            return metadata.submit(new MetadataCommand.DeleteTopic(name, idForDeletion(access, name)))
                     .thenApply(image -> null);
         } catch (BrokerException e) {
             return CompletableFuture.failedFuture(e);
         }
+    }
+
+    /** Fails as {@link #delete} would at this broker, and changes nothing. */
+    public CompletableFuture<Void> validateDeletion(Access access, String name) {
+        try {
+            idForDeletion(access, name);
+            if (metadata.image().topic(name).isEmpty()) {
+                throw BrokerException.ofElement(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "there is no topic " + name);
+            }
+            return CompletableFuture.completedFuture(null);
+        } catch (BrokerException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /** Throws if the client may not delete the topic. The id is empty if this broker does not know the topic. */
+    private String idForDeletion(Access access, String name) {
+        if (!deletesTopics) {
+            throw BrokerException.ofElement(
+                    ErrorCode.TOPIC_DELETION_DISABLED,
+                    "topic " + name + " cannot be deleted, because the broker has delete.topic.enable=false");
+        }
+        access.require(AclOperation.DELETE, ResourceType.TOPIC, name);
+        String topicId = metadata.image().topic(name).map(TopicImage::topicId).orElse("");
+        TopicNames.checkNotInternal(name, topicId, "delete");
+        return topicId;
     }
 
     /**

@@ -12,6 +12,10 @@ import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.api.DeleteTopics;
+import io.minikafka.common.api.Metadata;
+import io.minikafka.common.api.NamedOutcome;
+import io.minikafka.common.api.TopicOutcomes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +58,9 @@ public final class TopicsDelete implements Callable<Integer> {
             if (!common.json()) {
                 show(found, logs);
             }
-            if (!consent.isDryRun()) {
+            if (consent.isDryRun()) {
+                validate(session, List.copyOf(names));
+            } else {
                 consent.ask(streams, "Delete " + Amount.count(found.size(), "topic") + " with all records?");
                 session.get(session.admin()
                         .deleteTopics(found.stream().map(TopicDescription::name).toList())
@@ -63,6 +69,24 @@ public final class TopicsDelete implements Callable<Integer> {
             report(found, logs);
         }
         return ExitCode.OK;
+    }
+
+    /** In a cluster, both the broker that is asked and the controller must allow the deletion. */
+    private static void validate(Session session, List<String> names) {
+        DeleteTopics.Request request = new DeleteTopics.Request(List.of(), names);
+        requireAllowed(session, session.call(request));
+        Metadata.Result cluster = session.call(new Metadata.Request(Optional.of(List.of()), false));
+        if (cluster.brokers.size() > 1 && cluster.controllerId >= 0) {
+            requireAllowed(session, session.callBroker(cluster.controllerId, request));
+        }
+    }
+
+    private static void requireAllowed(Session session, TopicOutcomes outcomes) {
+        for (NamedOutcome topic : outcomes.topics) {
+            if (topic.error.isPresent()) {
+                throw session.failure(topic.error.get().exception());
+            }
+        }
     }
 
     private void show(List<TopicDescription> found, Optional<LogDirDescription> logs) {
