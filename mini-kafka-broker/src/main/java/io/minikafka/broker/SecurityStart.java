@@ -26,13 +26,17 @@ import io.minikafka.broker.security.UsersOnly;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.tls.ClusterKey;
 import io.minikafka.broker.tls.TlsConfig;
+import io.minikafka.common.api.DescribeUsers.ConfiguredUser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -160,10 +164,39 @@ final class SecurityStart {
                     .orElseGet(() -> "; TLS certificate "
                             + config.dataDir().resolve("tls").resolve("broker.pem")));
         }
-        if (config.security().hasLogins() && Files.exists(FirstUser.passwordFile(config.dataDir()))) {
-            hints.add("; user admin, password in " + FirstUser.passwordFile(config.dataDir()));
+        if (config.security().hasLogins()) {
+            hints.add(adminHint(config));
         }
         return String.join("", hints);
+    }
+
+    /** A user admin of a listener overrides the stored one there. */
+    private static String adminHint(BrokerConfig config) {
+        Path file = FirstUser.passwordFile(config.dataDir());
+        ConfiguredUser admin = configuredUsers(config).get(FirstUser.NAME);
+        if (admin == null) {
+            return Files.exists(file) ? "; user admin, password in " + file : "";
+        }
+        boolean hasOtherListeners = config.listeners().all().stream()
+                .anyMatch(listener -> listener.protocol().hasLogins()
+                        && !admin.listeners.contains(listener.sasl().listener()));
+        return "; user admin has the password from " + admin.origin()
+                + (hasOtherListeners && Files.exists(file) ? "; at other listeners, password in " + file : "");
+    }
+
+    /** The users of all listeners, in the order of their names. */
+    private static Map<String, ConfiguredUser> configuredUsers(BrokerConfig config) {
+        Map<String, List<String>> listeners = new HashMap<>();
+        for (ListenerConfig listener : config.listeners().all()) {
+            for (String user : listener.sasl().userNames()) {
+                listeners
+                        .computeIfAbsent(user, name -> new ArrayList<>())
+                        .add(listener.sasl().listener());
+            }
+        }
+        Map<String, ConfiguredUser> users = new TreeMap<>();
+        listeners.forEach((user, names) -> users.put(user, new ConfiguredUser(user, names)));
+        return users;
     }
 
     private HandlerSet users(
@@ -180,6 +213,7 @@ final class SecurityStart {
                 context.clock);
         new FirstUser(first, folder.files(), folder.path()).prepare(config.adminPassword());
         return new UserHandlers(
-                new Users(() -> metadata.image().security(), change -> store(metadata, change), context.clock));
+                new Users(() -> metadata.image().security(), change -> store(metadata, change), context.clock),
+                configuredUsers(context.config));
     }
 }

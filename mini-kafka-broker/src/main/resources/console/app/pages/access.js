@@ -73,6 +73,17 @@ export function accessPage({ root, signal, title }) {
         empty: 'There are no users.',
         cards: true,
     });
+    const configured = table({
+        caption: 'Users from the configuration',
+        columns: [
+            { title: 'User from the configuration', wide: true, text: (u) => u.name, sort: (u) => u.name },
+            { title: 'Listeners', text: (u) => u.listeners.join(', ') },
+        ],
+        key: (u) => u.name,
+        empty: 'The configuration has no users.',
+        cards: true,
+    });
+    const configuredPart = h('div', { id: 'configured-users' }, configured.root);
     const acls = table({
         caption: 'ACLs',
         columns: [
@@ -95,7 +106,11 @@ export function accessPage({ root, signal, title }) {
         cards: true,
     });
     const parts = [
-        part('Users', 'users', 'describeUsers', users.root, (result) => users.update(result.users)),
+        part('Users', 'users', 'describeUsers', h('div', {}, users.root, configuredPart), (result) => {
+            users.update(result.users);
+            configured.update(result.configuredUsers ?? []);
+            configuredPart.hidden = !result.configuredUsers;
+        }),
         part('ACLs', 'acls', 'describeAcls', acls.root, (result) => {
             known = new Set(result.acls.map(keyOf));
             acls.update(result.acls);

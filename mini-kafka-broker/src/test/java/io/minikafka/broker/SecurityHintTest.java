@@ -10,7 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The certificate that the first line of a broker names. */
+/** The certificate and the password that the first line of a broker names. */
 final class SecurityHintTest {
     @TempDir
     Path folder;
@@ -26,6 +26,30 @@ final class SecurityHintTest {
     void aSingleBrokerHasItsOwn() {
         assertThat(hint(Map.of())).isEqualTo("; TLS certificate " + folder.resolve("data/tls/broker.pem"));
         assertThat(hint(Map.of("cluster.keystore.location", "cluster.p12"))).isEqualTo(hint(Map.of()));
+    }
+
+    @Test
+    void thePasswordFileIsNotNamedForAListenerThatHasItsOwnAdmin() throws IOException {
+        Path file =
+                Files.createFile(Files.createDirectory(folder.resolve("data")).resolve("admin-password"));
+        String line = "org.apache.kafka.common.security.plain.PlainLoginModule required user_%s=\"secret\";";
+        Map<String, String> settings = new HashMap<>(Map.of(
+                "broker.id", "1",
+                "data.dir", folder.resolve("data").toString(),
+                "listeners", "A://127.0.0.1:1,B://127.0.0.1:2,OPEN://127.0.0.1:3",
+                "listener.security.protocol.map", "A:SASL_PLAINTEXT,B:SASL_PLAINTEXT,OPEN:PLAINTEXT",
+                "inter.broker.listener.name", "A",
+                "listener.name.a.plain.sasl.jaas.config", line.formatted("ann")));
+        assertThat(SecurityStart.hint(BrokerConfig.of(settings))).isEqualTo("; user admin, password in " + file);
+
+        settings.put("listener.name.a.plain.sasl.jaas.config", line.formatted("admin"));
+        assertThat(SecurityStart.hint(BrokerConfig.of(settings)))
+                .isEqualTo("; user admin has the password from the configuration of listener A;"
+                        + " at other listeners, password in " + file);
+
+        settings.put("listener.name.b.user.admin", "secret");
+        assertThat(SecurityStart.hint(BrokerConfig.of(settings)))
+                .isEqualTo("; user admin has the password from the configuration of listeners A, B");
     }
 
     @Test

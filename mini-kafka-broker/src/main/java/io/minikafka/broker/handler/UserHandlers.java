@@ -42,9 +42,12 @@ public final class UserHandlers implements HandlerSet {
     private static final int MIN_ITERATIONS = 4096;
 
     private final Users users;
+    private final Map<String, DescribeUsers.ConfiguredUser> configured;
 
-    public UserHandlers(Users users) {
+    /** @param configured the users of this broker's listeners, in the order of their names */
+    public UserHandlers(Users users, Map<String, DescribeUsers.ConfiguredUser> configured) {
         this.users = users;
+        this.configured = configured;
     }
 
     @Override
@@ -52,8 +55,10 @@ public final class UserHandlers implements HandlerSet {
         Offload offload = dispatcher.offload();
         Handler<CreateUser.Request, NewPassword> createUser =
                 (request, exchange) -> password(exchange, offload, request.password, () -> create(request));
-        Handler<ChangePassword.Request, NewPassword> changePassword = (request, exchange) -> password(
-                exchange, offload, request.password, () -> users.changePassword(request.user, request.password));
+        Handler<ChangePassword.Request, NewPassword> changePassword = (request, exchange) -> {
+            refuseIfOnlyConfigured(request.user);
+            password(exchange, offload, request.password, () -> users.changePassword(request.user, request.password));
+        };
         dispatcher
                 .with(ApiMethod.DESCRIBE_USERS, this::describe)
                 .with(ApiMethod.CREATE_USER, createUser)
@@ -78,12 +83,21 @@ public final class UserHandlers implements HandlerSet {
                                 new NewPassword(Optional.of(password).filter(made -> chosen.isEmpty())))));
     }
 
+    /** Gives a better reason than that there is no such user. */
+    private void refuseIfOnlyConfigured(String name) {
+        if (configured.containsKey(name) && !users.image().users().containsKey(name)) {
+            throw BrokerException.ofElement(
+                    ErrorCode.RESOURCE_NOT_FOUND, configured.get(name).refusal());
+        }
+    }
+
     private void describe(DescribeUsers.Request request, Exchange<DescribeUsers.Result> exchange) {
         SecurityImage image = users.image();
-        exchange.reply(new DescribeUsers.Result(image.users().values().stream()
+        List<DescribeUsers.User> stored = image.users().values().stream()
                 .sorted(Comparator.comparing(UserImage::name))
                 .map(user -> user(user, image))
-                .toList()));
+                .toList();
+        exchange.reply(new DescribeUsers.Result(stored, List.copyOf(configured.values())));
     }
 
     private static DescribeUsers.User user(UserImage user, SecurityImage image) {
@@ -106,10 +120,12 @@ public final class UserHandlers implements HandlerSet {
     }
 
     private void delete(DeleteUser.Request request, Exchange<DeleteUser.Result> exchange) {
+        refuseIfOnlyConfigured(request.name);
         exchange.replyWith(users.remove(request.name).thenApply(done -> new DeleteUser.Result()));
     }
 
     private void createToken(CreateToken.Request request, Exchange<CreateToken.Result> exchange) {
+        refuseIfOnlyConfigured(request.user);
         exchange.replyWith(users.addToken(request.user, Duration.ofMillis(request.lifetimeMs))
                 .thenApply(made -> new CreateToken.Result(made.id(), made.token())));
     }
@@ -124,7 +140,13 @@ public final class UserHandlers implements HandlerSet {
     }
 
     private CompletableFuture<NamedOutcome> alterUser(AlterScramCredentials.User user) {
-        return TopicHandlers.errorOf(() -> users.alter(user.name, changes(user)))
+        return TopicHandlers.errorOf(() -> {
+                    Map<ScramMechanism, Optional<ScramCredential>> changes = changes(user);
+                    if (!user.remove.isEmpty()) {
+                        refuseIfOnlyConfigured(user.name);
+                    }
+                    return users.alter(user.name, changes);
+                })
                 .thenApply(error -> new NamedOutcome(user.name, error));
     }
 

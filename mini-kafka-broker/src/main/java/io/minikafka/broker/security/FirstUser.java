@@ -21,8 +21,9 @@ import org.slf4j.LoggerFactory;
  * <p>Threads: the one that starts the broker.
  */
 public final class FirstUser {
+    public static final String NAME = "admin";
+
     private static final Logger LOG = LoggerFactory.getLogger(FirstUser.class);
-    private static final String NAME = "admin";
     private static final String FILE = "admin-password";
     private static final String NEXT = "admin-password.next";
     private static final int COOKIE_KEY_BYTES = 32;

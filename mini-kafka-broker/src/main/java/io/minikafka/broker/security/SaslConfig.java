@@ -35,6 +35,13 @@ public record SaslConfig(
         return hasMechanism ? Optional.ofNullable(plainUsers.get(user)) : Optional.empty();
     }
 
+    /** The names of the users of this listener who can log in. */
+    public List<String> userNames() {
+        return plainUsers.keySet().stream()
+                .filter(user -> passwordOf(user).isPresent())
+                .toList();
+    }
+
     /** Whether the operator has accepted that clients send passwords without TLS, by enabling PLAIN by name. */
     public boolean allowsReadablePasswords() {
         return mechanisms.contains(PLAIN);

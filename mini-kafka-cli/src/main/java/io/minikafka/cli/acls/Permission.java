@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -62,8 +63,10 @@ final class Permission {
 
     /** Warns of a mistyped name. Users whom a certificate or an identity provider names are not known either. */
     void warnIfUnknown(Session session, Streams streams) {
-        List<String> known = session.call(new DescribeUsers.Request()).users.stream()
-                .map(each -> each.name)
+        DescribeUsers.Result all = session.call(new DescribeUsers.Request());
+        List<String> known = Stream.concat(
+                        all.users.stream().map(each -> each.name),
+                        all.configuredUsers.stream().map(each -> each.name))
                 .toList();
         if (!user.equals(Acl.ANY) && !known.isEmpty() && !known.contains(user)) {
             String hint = Nearest.hint(user, known, "mini-kafka users list shows all users");

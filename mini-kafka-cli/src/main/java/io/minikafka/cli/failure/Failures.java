@@ -15,6 +15,9 @@ public final class Failures {
     private static final String DOCTOR = "mini-kafka doctor looks for the cause";
     private static final String LOGIN = "mini-kafka login saves user, password and certificate for further commands;"
             + " with --data-dir FOLDER, it finds them in the data folder of a broker on this machine";
+    private static final String MECHANISM =
+            "mini-kafka login --user USER --mechanism NAME saves a login with an allowed"
+                    + " mechanism; a user of a listener's JAAS line or file needs PLAIN";
 
     private Failures() {}
 
@@ -91,6 +94,7 @@ public final class Failures {
                 yield as(ExitCode.FAILED, message, MissingPermission.advice(message), failure);
             }
             case SASL_AUTHENTICATION_FAILED, ILLEGAL_SASL_STATE -> as(ExitCode.FAILED, failure, LOGIN);
+            case UNSUPPORTED_SASL_MECHANISM -> as(ExitCode.FAILED, failure, MECHANISM);
             case KAFKA_INVALID_REQUEST ->
                 as(ExitCode.FAILED, failure, line(failure).contains(" requires TLS") ? LOGIN : "");
             case INVALID_RECORD ->
@@ -101,7 +105,7 @@ public final class Failures {
 
     /** Whether the broker wants a login or another one. */
     public static boolean isAboutLogin(CliException failure) {
-        return failure.next().equals(LOGIN);
+        return failure.next().equals(LOGIN) || failure.next().equals(MECHANISM);
     }
 
     private static String aboutSettings(String message) {

@@ -164,6 +164,10 @@ public final class Login implements Callable<Integer> {
             CliException refusal = Failures.of(e);
             String advice =
                     mechanism == null ? "; a user of a listener's JAAS line or file needs --mechanism PLAIN" : "";
+            if (dataDir != null) {
+                advice += "; --data-dir gives the first password of admin, which a listener's JAAS line or a later"
+                        + " change overrides: leave out --data-dir to type the password";
+            }
             throw new CliException(refusal.exitCode(), refusal.getMessage(), "nothing was saved" + advice, refusal);
         }
     }

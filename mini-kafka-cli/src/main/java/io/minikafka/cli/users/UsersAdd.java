@@ -7,6 +7,7 @@ import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.api.CreateUser;
 import io.minikafka.common.api.NewPassword;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -59,9 +60,11 @@ public final class UsersAdd implements Callable<Integer> {
     @Override
     public Integer call() {
         try (Session session = new Session(common)) {
+            Optional<Namesake> namesake = Namesake.find(session, name);
             NewPassword result = session.call(new CreateUser.Request(
                     name, admin, new CreateUser.Grants(read, write, groups), password.read(streams)));
             PasswordInput.print(streams, name, result, "was added", common.json());
+            namesake.ifPresent(found -> found.warn(streams));
         }
         return ExitCode.OK;
     }

@@ -3,14 +3,17 @@ package io.minikafka.cli.users;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.api.DescribeUsers;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code users list}. */
 @Command(name = "list", description = "Lists the users.")
@@ -20,6 +23,12 @@ public final class UsersList implements Callable<Integer> {
     @Mixin
     private CommonOptions common;
 
+    @Option(
+            names = "--configured",
+            description = "Lists the users from the configuration of the broker's listeners, such as a JAAS line, in"
+                    + " place of the stored users.")
+    private boolean configured;
+
     public UsersList(Streams streams) {
         this.streams = streams;
     }
@@ -27,16 +36,41 @@ public final class UsersList implements Callable<Integer> {
     @Override
     public Integer call() {
         try (Session session = new Session(common)) {
-            List<DescribeUsers.User> users = session.call(new DescribeUsers.Request()).users;
-            if (common.json()) {
-                users.forEach(streams.out()::json);
-            } else if (users.isEmpty()) {
+            DescribeUsers.Result all = session.call(new DescribeUsers.Request());
+            if (configured) {
+                printConfigured(all.configuredUsers);
+            } else if (common.json()) {
+                all.users.forEach(streams.out()::json);
+            } else if (all.users.isEmpty()) {
                 streams.out().line("this broker has no users: nobody has to log in");
             } else {
-                printTable(users);
+                printTable(all.users);
+                mention(all.configuredUsers);
             }
         }
         return ExitCode.OK;
+    }
+
+    /** On standard error, because scripts expect only stored users in the table. */
+    private void mention(List<DescribeUsers.ConfiguredUser> users) {
+        if (!users.isEmpty()) {
+            String names = users.stream().map(user -> user.name).collect(Collectors.joining(", "));
+            streams.err()
+                    .println(SafeText.of(
+                            "Users from the configuration: " + names + "; --configured shows their listeners"));
+        }
+    }
+
+    private void printConfigured(List<DescribeUsers.ConfiguredUser> users) {
+        if (common.json()) {
+            users.forEach(streams.out()::json);
+        } else if (users.isEmpty()) {
+            streams.out().line("the configuration of this broker has no users");
+        } else {
+            TextTable table = new TextTable("USER", "LISTENERS");
+            users.forEach(user -> table.row(user.name, String.join(",", user.listeners)));
+            table.printTo(streams.out());
+        }
     }
 
     private void printTable(List<DescribeUsers.User> users) {

@@ -5,6 +5,7 @@ import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.api.ChangePassword;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,12 +32,14 @@ public final class UsersPasswd implements Callable<Integer> {
     @Override
     public Integer call() {
         try (Session session = new Session(common)) {
+            Optional<Namesake> namesake = Namesake.find(session, name);
             PasswordInput.print(
                     streams,
                     name,
                     session.call(new ChangePassword.Request(name, password.read(streams))),
                     "has the new password",
                     common.json());
+            namesake.ifPresent(found -> found.warn(streams));
         }
         return ExitCode.OK;
     }

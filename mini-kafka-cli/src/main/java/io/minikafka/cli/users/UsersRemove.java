@@ -12,6 +12,7 @@ import io.minikafka.common.api.DeleteUser;
 import io.minikafka.common.api.DescribeUsers;
 import io.minikafka.common.config.Nearest;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,17 +39,13 @@ public final class UsersRemove implements Callable<Integer> {
     @Override
     public Integer call() {
         try (Session session = new Session(common)) {
-            List<DescribeUsers.User> users = session.call(new DescribeUsers.Request()).users;
-            DescribeUsers.User user = users.stream()
+            DescribeUsers.Result all = session.call(new DescribeUsers.Request());
+            Optional<Namesake> namesake = Namesake.in(all, name);
+            DescribeUsers.User user = all.users.stream()
                     .filter(each -> each.name.equals(name))
                     .findFirst()
-                    .orElseThrow(() -> new CliException(
-                            ExitCode.NOT_FOUND,
-                            "there is no user " + name,
-                            Nearest.hint(
-                                    name,
-                                    users.stream().map(each -> each.name).toList(),
-                                    "mini-kafka users list shows all users")));
+                    .orElseThrow(() -> notStored(all.users, namesake));
+            namesake.ifPresent(found -> found.warn(streams));
             String what = "user " + name + " with " + Amount.count(user.tokens.size(), "token");
             if (consent.isDryRun()) {
                 streams.out().line(what + " would be removed; nothing was changed");
@@ -61,5 +58,16 @@ public final class UsersRemove implements Callable<Integer> {
             }
         }
         return ExitCode.OK;
+    }
+
+    private CliException notStored(List<DescribeUsers.User> users, Optional<Namesake> namesake) {
+        if (namesake.isPresent()) {
+            return new CliException(ExitCode.NOT_FOUND, namesake.get().user().refusal(), "");
+        }
+        List<String> names = users.stream().map(each -> each.name).toList();
+        return new CliException(
+                ExitCode.NOT_FOUND,
+                "there is no user " + name,
+                Nearest.hint(name, names, "mini-kafka users list shows all users"));
     }
 }

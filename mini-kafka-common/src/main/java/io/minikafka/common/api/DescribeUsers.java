@@ -114,21 +114,67 @@ public final class DescribeUsers {
         }
     }
 
+    /** A user whose password is in the configuration of listeners of the broker that answers. It is not stored. */
+    public static final class ConfiguredUser implements ApiMessage {
+        public final String name;
+        /** The names of the listeners at which the user can log in. */
+        public final List<String> listeners;
+
+        public ConfiguredUser(String name, List<String> listeners) {
+            this.name = name;
+            this.listeners = List.copyOf(listeners);
+        }
+
+        static ConfiguredUser read(JsonObject in) {
+            return new ConfiguredUser(in.string("name"), in.strings("listeners"));
+        }
+
+        /** For messages, such as "the configuration of listener OUTSIDE". */
+        public String origin() {
+            return "the configuration of " + (listeners.size() == 1 ? "listener " : "listeners ")
+                    + String.join(", ", listeners);
+        }
+
+        /** The message for a request that needs a stored user with this name. */
+        public String refusal() {
+            return "user " + name + " comes from " + origin() + ", and is not stored; such a user has no tokens, and to"
+                    + " change or remove it, edit that configuration and restart the broker";
+        }
+
+        @Override
+        public void writeFields(JsonGenerator out) throws IOException {
+            out.writeStringField("name", name);
+            Lists.writeStrings(out, "listeners", listeners);
+        }
+    }
+
     /** In the order of their names. */
     public static final class Result implements ApiMessage {
+        /** The stored users. */
         public final List<User> users;
 
+        /** A name may be in both lists. */
+        public final List<ConfiguredUser> configuredUsers;
+
         public Result(List<User> users) {
+            this(users, List.of());
+        }
+
+        public Result(List<User> users, List<ConfiguredUser> configuredUsers) {
             this.users = List.copyOf(users);
+            this.configuredUsers = List.copyOf(configuredUsers);
         }
 
         static Result read(JsonObject in) {
-            return new Result(in.list("users", User::read));
+            return new Result(in.list("users", User::read), in.listOrEmpty("configuredUsers", ConfiguredUser::read));
         }
 
         @Override
         public void writeFields(JsonGenerator out) throws IOException {
             Lists.write(out, "users", users);
+            if (!configuredUsers.isEmpty()) {
+                Lists.write(out, "configuredUsers", configuredUsers);
+            }
         }
     }
 }

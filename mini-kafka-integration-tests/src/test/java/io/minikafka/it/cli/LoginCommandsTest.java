@@ -169,6 +169,30 @@ password=${file:data/broker-1/admin-password}
         }
     }
 
+    @Test
+    void theHintsLeadToThePasswordOfAnAdminInAJaasLine() throws Exception {
+        Path home = Files.createDirectories(folder.resolve("jaas/data")).getParent();
+        try (Broker withLine = TestBroker.start(
+                home.resolve("data/broker-1"),
+                "listeners=SASL_PLAINTEXT://127.0.0.1:0",
+                "inter.broker.listener.name=SASL_PLAINTEXT",
+                "sasl.enabled.mechanisms=PLAIN",
+                "listener.name.sasl_plaintext.plain.sasl.jaas.config="
+                        + "org.apache.kafka.common.security.plain.PlainLoginModule required user_admin=\"secret\";")) {
+            String address = TestBroker.addressOf(withLine);
+
+            Ended byItself = run(home, "", "topics", "list", "-b", address);
+            Ended fromFile =
+                    run(home, "", "login", "--data-dir", "data/broker-1", "--mechanism", "PLAIN", "-b", address);
+            Ended typed = run(home, "secret\n", "login", "--mechanism", "PLAIN", "-b", address);
+
+            assertThat(byItself.output).contains("mini-kafka login --user USER --mechanism NAME");
+            assertThat(fromFile.output).contains("JAAS line", "leave out --data-dir");
+            assertThat(typed.status).as(typed.output).isZero();
+            assertThat(run(home, "", "topics", "list", "-b", address).status).isZero();
+        }
+    }
+
     private Ended run(Path where, String input, String... args) throws IOException, InterruptedException {
         String classPath = Pattern.compile(File.pathSeparator)
                 .splitAsStream(System.getProperty("java.class.path"))

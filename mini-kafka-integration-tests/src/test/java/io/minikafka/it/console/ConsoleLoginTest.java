@@ -202,6 +202,22 @@ final class ConsoleLoginTest {
         assertThat(browser.find("#nav").getSize().getHeight()).as("two rows").isEqualTo(76);
     }
 
+    @Test
+    void theUsersOfAListenerAreShownApart() throws IOException {
+        try (Broker withUser = TestBroker.start(
+                folder.resolve("listener"),
+                "listeners=SASL_PLAINTEXT://127.0.0.1:0",
+                "inter.broker.listener.name=SASL_PLAINTEXT",
+                "listener.name.sasl_plaintext.user.cy=secret")) {
+            browser.open("http://" + TestBroker.addressOf(withUser) + "/#/access");
+            logIn("cy", "secret");
+
+            browser.awaitText("#configured-users tr[data-key=cy]", "SASL_PLAINTEXT");
+            browser.open("about:blank");
+            browser.complaints();
+        }
+    }
+
     /** Makes it anew, as ConsoleTest does with the others. */
     @Test
     @EnabledIfSystemProperty(named = "minikafka.writeDocs", matches = "true")

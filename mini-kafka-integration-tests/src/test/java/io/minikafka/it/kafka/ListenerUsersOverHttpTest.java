@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -87,6 +88,18 @@ final class ListenerUsersOverHttpTest {
         assertThat(post(own, "/topics/t", ann, RECORDS_TYPE, RECORDS).status()).isEqualTo(200);
         assertThat(get(other, "/subjects", ann).status()).isEqualTo(401);
         assertThat(get(own, "/subjects", basic("ann", "wrong")).status()).isEqualTo(401);
+    }
+
+    @Test
+    void aRequestToChangeAUserOfTheLineNamesTheListener() throws IOException {
+        for (String call : List.of(
+                "'deleteUser','params':{'name':'ben'}",
+                "'alterScramCredentials','params':{'users':[{'name':'ben','remove':['SCRAM-SHA-256']}]}")) {
+            String request = ("{'jsonrpc':'2.0','id':1,'method':" + call + "}").replace('\'', '"');
+
+            assertThat(post(own, "/rpc", basic("ann", "secret"), JSON, request).body())
+                    .contains("RESOURCE_NOT_FOUND", "the configuration of listener OWN");
+        }
     }
 
     @Test
