@@ -15,6 +15,7 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,12 +51,14 @@ final class ShareMembers implements Members {
     /**
      * @param assigned those of its topics that existed at its last heartbeat
      * @param assignedEpoch the first epoch with this assignment
+     * @param awaitsEpoch whether it has lost topics at its last heartbeat. As in Kafka, it learns that before the next epoch begins
      */
     private record ShareMember(
             MemberIdentity identity,
             SortedSet<String> topics,
             List<GroupTopic> assigned,
             int assignedEpoch,
+            boolean awaitsEpoch,
             long heardNanos) {
         long bytes() {
             return GroupMemory.bytesOf(identity) + 2 * GroupMemory.bytesOf(topics);
@@ -94,7 +97,9 @@ final class ShareMembers implements Members {
         }
         ShareMember member = update(heartbeat, before);
         int intervalMs = context.config().live().share(groupId).heartbeatIntervalMs();
-        boolean knowsAssignment = heartbeat.topics().isEmpty() && heartbeat.memberEpoch() >= member.assignedEpoch();
+        boolean knowsAssignment = heartbeat.topics().isEmpty()
+                && !member.awaitsEpoch()
+                && heartbeat.memberEpoch() >= member.assignedEpoch();
         return new ConsumerGroupHeartbeat.Result(
                 id,
                 epoch,
@@ -129,10 +134,12 @@ final class ShareMembers implements Members {
                 .flatMap(name -> topics.get().topic(name).stream())
                 .toList();
         int assignedEpoch;
+        boolean awaitsEpoch = false;
         if (before == null || !before.topics().equals(names)) {
             assignedEpoch = Math.max(epoch + 1, FIRST_EPOCH);
-        } else if (before.assigned().equals(assigned)) {
+        } else if (!before.awaitsEpoch() && isPartOf(assigned, before.assigned())) {
             assignedEpoch = before.assignedEpoch();
+            awaitsEpoch = assigned.size() < before.assigned().size();
         } else { // a change of topics begins one epoch for all members
             assignedEpoch = Math.max(topicsChangedInThisEpoch ? epoch + 1 : epoch, heartbeat.memberEpoch() + 1);
         }
@@ -141,6 +148,7 @@ final class ShareMembers implements Members {
                 names,
                 assigned,
                 assignedEpoch,
+                awaitsEpoch,
                 context.clock().nanos());
         long bytes = memory.bytes() + member.bytes() - (before == null ? 0 : before.bytes());
         memory.usedBy(heartbeat.member().host());
@@ -157,6 +165,10 @@ final class ShareMembers implements Members {
             log.happened(heartbeat.member().memberId() + " joined");
         }
         return member;
+    }
+
+    private static boolean isPartOf(List<GroupTopic> some, List<GroupTopic> all) {
+        return some.equals(all) || new HashSet<>(all).containsAll(some);
     }
 
     private List<TopicPartition> partitions(ShareMember member) {

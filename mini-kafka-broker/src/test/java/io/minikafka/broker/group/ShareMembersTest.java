@@ -191,6 +191,21 @@ final class ShareMembersTest {
     }
 
     @Test
+    void aDeletedTopicLeavesTheAssignmentAtOnceAndTheNextEpochRepeatsThat() {
+        harness.setTopic("jobs", 1);
+        int epoch = beat("a", 0, "jobs", "orders").memberEpoch;
+
+        harness.deleteTopic("jobs");
+
+        for (int expected : List.of(epoch, epoch + 1)) {
+            ConsumerGroupHeartbeat.Result answer = beat("a", epoch);
+            assertThat(answer.memberEpoch).isEqualTo(expected);
+            assertThat(answer.assignment).contains(orders(0, 1, 2, 3));
+        }
+        assertThat(beat("a", epoch + 1).assignment).isEmpty();
+    }
+
+    @Test
     void anEpochThatWasNeverGivenIsFenced() {
         int epoch = beat("a", 0, "orders").memberEpoch;
 
