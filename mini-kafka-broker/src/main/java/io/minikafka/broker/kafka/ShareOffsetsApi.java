@@ -109,7 +109,9 @@ final class ShareOffsetsApi {
         topic.partitions = new ArrayList<>();
         for (int index : indexes) {
             DescribeQueues.Progress progress = known.get(new TopicPartition(name, index));
-            boolean hasBegun = progress != null && progress.startOffset >= 0;
+            // As in Kafka, a partition that has never had a record has no start offset. The group's position is stored
+            // nevertheless.
+            boolean hasBegun = progress != null && progress.startOffset >= 0 && progress.endOffset > 0;
             var partition = new DescribeShareGroupOffsetsResponsePartition();
             partition.partitionIndex = index;
             partition.startOffset = hasBegun ? progress.startOffset : -1;

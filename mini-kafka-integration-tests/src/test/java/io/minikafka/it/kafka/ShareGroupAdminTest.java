@@ -175,10 +175,29 @@ final class ShareGroupAdminTest extends KafkaTestBase {
         assertThat(offsets(new ListShareGroupOffsetsSpec())).isEqualTo(Map.of(FIRST, List.of(2L, 1L)));
     }
 
+    private void awaitTheStartInBothPartitions() {
+        await().until(() -> receive().isEmpty()
+                && call("describeQueues", "{groups:['mailers']}").findValues("startOffset").stream()
+                                .filter(start -> start.asLong() >= 0)
+                                .count()
+                        == 2);
+    }
+
+    @Test
+    void anEmptyPartitionShowsItsStartWithItsFirstRecordAndSkipsNone() throws Exception {
+        awaitTheStartInBothPartitions();
+        assertThat(offsets(new ListShareGroupOffsetsSpec())).containsOnlyKeys(FIRST);
+        restartBroker(() -> {});
+
+        call("produce", "{partitions:[{topic:'jobs',partition:1,records:[{value:'d'}]}]}");
+
+        assertThat(offsets(new ListShareGroupOffsetsSpec())).containsEntry(SECOND, List.of(0L, 1L));
+        await().until(() -> receive().contains("d"));
+    }
+
     @Test
     void theStartIsChosenOnceAndAnAddedPartitionBeginsAtItsFirstRecord() throws Exception {
-        await().until(() ->
-                receive().isEmpty() && offsets(new ListShareGroupOffsetsSpec()).size() == 2);
+        awaitTheStartInBothPartitions();
         assertThat(offsets(new ListShareGroupOffsetsSpec())).containsEntry(FIRST, List.of(3L, 0L));
         restartBroker(() -> {});
         call("createPartitions", "{topics:[{name:'jobs',partitions:3}]}");
