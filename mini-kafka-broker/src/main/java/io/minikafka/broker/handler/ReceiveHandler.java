@@ -98,6 +98,7 @@ final class ReceiveHandler implements Handler<Receive.Request, Receive.Result> {
                     request.maxRecords,
                     Math.min(request.maxBytes, isJson ? JsonRecords.MAX_RECORD_BYTES : PartitionReader.MAX_BYTES),
                     request.format == Receive.Format.WHOLE_BATCHES,
+                    0,
                     (int) Math.max(0, request.maxWaitMs - waitedMs()));
             queues.fetch(client, worker, List.of(), wanted).whenComplete((delivery, failure) -> {
                 if (failure != null) {

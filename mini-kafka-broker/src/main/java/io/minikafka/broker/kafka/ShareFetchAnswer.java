@@ -73,7 +73,7 @@ final class ShareFetchAnswer {
             PartitionData data = data(PartitionKey.of(part.partition()));
             data.records = new PartRecords(index, part.region().sizeInBytes());
             data.acquiredRecords =
-                    part.ranges().stream().map(ShareFetchAnswer::acquired).toList();
+                    part.named().stream().map(ShareFetchAnswer::acquired).toList();
         }
         ShareFetchResponse response = response(delivery.lockMs());
         List<LogRegion> ofParts = delivery.send();

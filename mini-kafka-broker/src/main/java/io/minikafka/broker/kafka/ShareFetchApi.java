@@ -121,6 +121,7 @@ final class ShareFetchApi {
                 Math.min(request.maxRecords, Queues.MAX_RECORDS),
                 Math.min(request.maxBytes, PartitionReader.MAX_BYTES),
                 request.shareAcquireMode == BATCH_OPTIMIZED,
+                request.shareAcquireMode == BATCH_OPTIMIZED ? Math.max(0, request.batchSize) : 0,
                 partitions.size() < keys.size()
                         ? Math.min(request.maxWaitMs, MAX_WAIT_WITH_ERROR_MS)
                         : request.maxWaitMs);

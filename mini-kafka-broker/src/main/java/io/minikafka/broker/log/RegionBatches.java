@@ -23,7 +23,7 @@ public final class RegionBatches {
      *
      * @param hasRecords false for a marker, an empty batch, and one that the region knows as aborted
      */
-    public record Header(long first, long last, boolean hasRecords, int start, int end) {}
+    public record Header(long first, long last, boolean hasRecords, boolean isMarker, int start, int end) {}
 
     /** Borrows {@code region}, which is not empty. */
     public RegionBatches(LogRegion region) {
@@ -47,6 +47,7 @@ public final class RegionBatches {
                         walker.baseOffset(),
                         walker.lastOffset(),
                         hasRecords,
+                        walker.isControl(),
                         walker.position(),
                         walker.nextPosition()));
             } else if (seen.isEmpty()) {
@@ -71,6 +72,11 @@ public final class RegionBatches {
 
     public Header current() {
         return seen.get(seen.size() - 1);
+    }
+
+    /** The batches so far, in their order. The caller does not change the list. */
+    public List<Header> seen() {
+        return seen;
     }
 
     public int count() {

@@ -27,13 +27,16 @@ final class Acquiring {
     private final LedLog log;
     private final Claim claim;
     private final int maxBytes;
+    private final int batchSize;
     private boolean hasChanged;
+    private boolean hasPart;
 
-    Acquiring(QueuePartition state, LedLog log, Claim claim, int maxBytes) {
+    Acquiring(QueuePartition state, LedLog log, Claim claim, int maxBytes, int batchSize) {
         this.state = state;
         this.log = log;
         this.claim = claim;
         this.maxBytes = maxBytes;
+        this.batchSize = batchSize;
     }
 
     /** Whether it has locked or finished anything. */
@@ -41,7 +44,7 @@ final class Acquiring {
         return hasChanged;
     }
 
-    /** {@code owner} takes over the part, if there are records. */
+    /** {@code owner} takes over the part, if there are records, or markers for a member. */
     Acquired run(QueueTime now, Consumer<Delivery.Part> owner) {
         long end = log.readableOffset();
         long from = state.firstAvailable(end, claim.others()).orElse(NONE);
@@ -49,7 +52,7 @@ final class Acquiring {
             Acquired acquired = acquire(from, end, now, owner);
             long next = state.firstAvailable(end, claim.others()).orElse(NONE);
             hasChanged |= acquired.records() > 0 || next != from;
-            if (acquired.records() > 0 || next == from) {
+            if (hasPart || next == from) {
                 return acquired;
             }
             from = next;
@@ -66,12 +69,17 @@ final class Acquiring {
                         claim, from, List.of(new Batch(from, end - 1, false)).iterator(), now);
             }
             RegionBatches batches = new RegionBatches(region);
+            long firstNew = state.firstNew();
             Acquired acquired = state.acquire(claim, from, new Fitting(batches, region.position() + maxBytes), now);
-            List<Acquired.Range> ranges = acquired.ranges();
+            List<Acquired.Range> ranges = claim.isMember()
+                    ? MemberRanges.of(
+                            batches.seen(), acquired.ranges(), markers(batches, firstNew, acquired), batchSize)
+                    : acquired.ranges();
             if (!ranges.isEmpty()) {
                 LogRegion cut = batches.cut(
                         ranges.get(0).first(), ranges.get(ranges.size() - 1).last());
-                owner.accept(new Delivery.Part(log.partition(), cut, ranges));
+                owner.accept(new Delivery.Part(log.partition(), cut, acquired.ranges(), ranges));
+                hasPart = true;
             }
             return acquired;
         } catch (BrokerException e) {
@@ -81,6 +89,14 @@ final class Acquiring {
             state.advance(now); // the start of the log has just moved
             return NOTHING;
         }
+    }
+
+    /** The markers that the claim has passed. They count as records here, so that the member can acknowledge all in one request. */
+    private List<RegionBatches.Header> markers(RegionBatches batches, long firstNewBefore, Acquired acquired) {
+        return batches.seen().stream()
+                .filter(batch -> batch.isMarker() && batch.first() >= firstNewBefore && batch.last() < state.firstNew())
+                .limit(Math.max(0, claim.maxRecords() - acquired.records()))
+                .toList();
     }
 
     /** The batches that fit into the response. Its first one may have any size. */

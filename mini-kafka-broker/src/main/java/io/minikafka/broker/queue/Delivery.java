@@ -31,9 +31,17 @@ public final class Delivery implements AutoCloseable {
      * The records of one partition.
      *
      * @param region a borrow: whole batches, which may have other records too
-     * @param ranges ascending, not empty. They have no markers and no aborted batches, but may have holes of a compacted batch
+     * @param ranges the locked records, ascending. They have no markers and no aborted batches, but may have holes of a compacted
+     *     batch. Only a member's part can have none
+     * @param named what the response names, not empty: {@link MemberRanges} for a member, and else the same as {@code ranges}
      */
-    public record Part(Partition partition, LogRegion region, List<Range> ranges) {}
+    public record Part(Partition partition, LogRegion region, List<Range> ranges, List<Range> named) {
+        long namedOffsets() {
+            return named.stream()
+                    .mapToLong(range -> range.last() - range.first() + 1)
+                    .sum();
+        }
+    }
 
     private static final class Taken {
         final LedQueue queue;
@@ -127,7 +135,7 @@ public final class Delivery implements AutoCloseable {
 
     private void giveBackFrom(Taken one, long offset) {
         List<Range> all = one.part.ranges;
-        if (all.get(all.size() - 1).last() >= offset) {
+        if (!all.isEmpty() && all.get(all.size() - 1).last() >= offset) {
             List<Range> rest = all.stream()
                     .filter(range -> range.last() >= offset)
                     .map(range -> new Range(Math.max(range.first(), offset), range.last(), range.deliveryCount()))

@@ -148,15 +148,15 @@ final class LedQueue {
         return state != null && state.offersLastDelivery();
     }
 
-    /** Adds a part to {@code delivery} if it has got records. */
-    Acquired acquire(Claim claim, int maxBytes, Delivery delivery, QueueTime now) {
+    /** Adds a part to {@code delivery} if it has got records or markers. */
+    Acquired acquire(Claim claim, int maxBytes, int batchSize, Delivery delivery, QueueTime now) {
         readAhead.requireWorking();
         if (state == null) {
             return Acquiring.NOTHING;
         }
         partition.role().requireWritable(false); // without a lease, workers may have finished these at a new leader
         advance(now);
-        Acquiring acquiring = new Acquiring(state, log, claim, maxBytes);
+        Acquiring acquiring = new Acquiring(state, log, claim, maxBytes, batchSize);
         Acquired acquired = acquiring.run(now, part -> delivery.add(this, part));
         if (acquiring.hasChanged()) {
             count(OWN_BYTES + state.heapBytes());
@@ -276,6 +276,9 @@ final class LedQueue {
         if (!isChanged.getAndSet(true)) {
             group.thread.execute(() -> {
                 isChanged.set(false);
+                if (!isDropped) {
+                    group.refreshSettings(); // a fetch that waits must not get new records under the old configs
+                }
                 react();
             });
         }

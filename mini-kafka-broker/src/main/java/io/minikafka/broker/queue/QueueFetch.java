@@ -191,7 +191,7 @@ final class QueueFetch {
         int maxBytes = Math.min(wanted.maxBytes(), PartitionReader.MAX_BYTES);
         Optional<Reservation> reservation = group.reservations.of(worker, queues);
         if (reservation.isPresent() && reservation.get().isReadyFor(beganStamp)) {
-            Claim claim = new Claim(worker.holder(), 1, false, Claim.Others.EXCLUDED);
+            Claim claim = new Claim(worker.holder(), 1, false, Claim.Others.EXCLUDED, worker.isMember());
             if (take(reservation.get().queue, claim, maxBytes, delivery, group.thread.now())
                     .alone()) {
                 reservation.get().delivered();
@@ -211,24 +211,28 @@ final class QueueFetch {
             LedQueue queue = queues.get(index);
             Claim.Others others =
                     parts.isEmpty() ? group.reservations.othersOf(worker, queue) : Claim.Others.IN_RESPONSE;
-            Claim claim = new Claim(worker.holder(), records, wanted.wholeBatches(), others);
+            Claim claim = new Claim(worker.holder(), records, wanted.wholeBatches(), others, worker.isMember());
+            int partsBefore = parts.size();
             Acquired acquired = take(queue, claim, bytes, delivery, now);
-            if (acquired.records() > 0) {
+            if (parts.size() > partsBefore) {
                 group.turn = parts.size() == 1 ? index + 1 : group.turn;
-                LogRegion region = parts.get(parts.size() - 1).region();
+                Delivery.Part part = parts.get(partsBefore);
+                LogRegion region = part.region();
                 bytes -= region.sizeInBytes();
                 boolean isFull = acquired.alone()
                         || bytes <= 0
                         || region.areFilesScarce()
                         || parts.size() == PartitionReader.MAX_PARTITIONS;
-                records = isFull ? 0 : records - acquired.records();
+                records = isFull ? 0 : records - (int) part.namedOffsets();
             }
         }
     }
 
     private Acquired take(LedQueue queue, Claim claim, int maxBytes, Delivery delivery, QueueTime now) {
         try {
-            Acquired acquired = mayTakeFrom(queue) ? queue.acquire(claim, maxBytes, delivery, now) : Acquiring.NOTHING;
+            Acquired acquired = mayTakeFrom(queue)
+                    ? queue.acquire(claim, maxBytes, wanted.batchSize(), delivery, now)
+                    : Acquiring.NOTHING;
             if (acquired.records() > 0) {
                 worker.partitions.add(queue.partition);
                 group.reservations.acquired(worker, queue, claim);

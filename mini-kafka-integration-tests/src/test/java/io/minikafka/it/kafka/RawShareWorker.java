@@ -77,7 +77,11 @@ public final class RawShareWorker implements AutoCloseable {
 
     /** Waits for records of partition 0, and returns their ranges as {@code FIRST-LAST#DELIVERY_COUNT}. */
     public List<String> acquire(int epoch) throws IOException {
-        return partition(fetch(fetching(epoch, 0).setMaxWaitMs(LONG_WAIT_MS))).acquiredRecords().stream()
+        return acquire(fetching(epoch, 0));
+    }
+
+    List<String> acquire(ShareFetchRequestData request) throws IOException {
+        return partition(fetch(request.setMaxWaitMs(LONG_WAIT_MS))).acquiredRecords().stream()
                 .map(range -> range.firstOffset() + "-" + range.lastOffset() + "#" + range.deliveryCount())
                 .toList();
     }

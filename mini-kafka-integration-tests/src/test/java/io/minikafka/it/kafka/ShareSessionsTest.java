@@ -13,10 +13,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.minikafka.doubles.RawClient;
+import io.minikafka.it.compatibility.KafkaClients;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ShareAcknowledgeRequestData.AcknowledgementBatch;
 import org.apache.kafka.common.message.ShareFetchRequestData.ForgottenTopic;
@@ -29,6 +32,7 @@ import org.junit.jupiter.api.Test;
 
 /** ShareFetch and ShareAcknowledge, request by request. Partition 0 has a batch of three records. */
 final class ShareSessionsTest extends KafkaTestBase {
+    private static final int GAP = 0;
     private static final int ACCEPT = 1;
     private static final int RELEASE = 2;
     private static final int RENEW = 4;
@@ -82,6 +86,42 @@ final class ShareSessionsTest extends KafkaTestBase {
 
         assertThat(ann.acknowledge(-1)).isEqualTo(NONE);
         assertThat(ann.error(ann.fetching(3))).isEqualTo(SHARE_SESSION_NOT_FOUND);
+    }
+
+    @Test
+    void batchSizeSplitsRangesBetweenBatchesButNotWithARecordLimit() throws IOException {
+        for (String value : List.of("d", "e", "f")) {
+            produce(0, "{value:'" + value + "'}");
+        }
+
+        assertThat(ann.acquire(ann.fetching(0, 0).setBatchSize(2))).containsExactly("0-2#1", "3-4#1", "5-5#1");
+        assertThat(ann.acknowledge(1, batch(0, 5, RELEASE))).isEqualTo(NONE);
+        assertThat(ann.acquire(ann.fetching(2, 0).setBatchSize(2).setShareAcquireMode((byte) 1)))
+                .containsExactly("0-5#2");
+    }
+
+    @Test
+    void markersComeOnceAsGapsAndAbortedRecordsNever() throws Exception {
+        rpc.call("alterConfigs", "{groups:[{name:'workers',set:{'share.isolation.level':'read_committed'}}]}")
+                .result();
+        try (KafkaProducer<String, String> producer =
+                new KafkaClients(bootstrapServers()).producer("transactional.id=jobs")) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("jobs", 0, null, "aborted")).get();
+            assertThat(ann.acquire(0)).containsExactly("0-2#1");
+            producer.abortTransaction();
+            assertThat(ann.acquire(1)).containsExactly("4-4#1");
+
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("jobs", 0, null, "committed"));
+            producer.commitTransaction();
+            assertThat(ann.acquire(2)).containsExactly("5-6#1");
+        }
+
+        assertThat(ann.acknowledge(3, batch(0, 2, RELEASE), batch(4, 6, GAP, RELEASE, GAP)))
+                .isEqualTo(NONE);
+        assertThat(ann.acquire(4)).containsExactly("0-2#2", "5-5#2");
     }
 
     @Test

@@ -286,6 +286,20 @@ final class QueueFailuresTest {
     }
 
     @Test
+    void aChangedConfigAppliesToAFetchThatWaitsAlready() throws IOException {
+        start(BrokerClock.system());
+        queue.create("partitions:1", "", "");
+        RawClient worker = queue.connect();
+        long waiting = worker.send("receive", queue.asking("maxWaitMs:25000"));
+        worker.call("receive", queue.asking("maxWaitMs:0")).result(); // the first one waits now
+
+        queue.configure("'share.delay.enable':'true'");
+        queue.produceRecords("{value:'later',headers:[{key:'x-delay',value:'3600000'}]},{value:'now'}");
+
+        assertThat(jobs(worker.await(waiting).result())).hasToString("[now#1]");
+    }
+
+    @Test
     void idleQueuesMakeRoomForOthersOfTheirGroup() throws IOException {
         start(BrokerClock.system(), "queue.memory.max.bytes=40000");
         queue.create("partitions:1", "", "");

@@ -9,16 +9,20 @@ import java.util.List;
 final class Acquisition {
     private final Unfinished runs;
     private final QueueSettings settings;
+    private final Throttle throttle;
     private final Claim claim;
     private final long lockEndMs;
     private final List<Range> ranges = new ArrayList<>();
     private int records;
     private boolean isAlone;
-    private boolean metLastDelivery;
+    private boolean isThrottled; // then it has only throttled records, and else none
+    private int maxThrottled = Integer.MAX_VALUE;
+    private boolean isOver;
 
-    Acquisition(Unfinished runs, QueueSettings settings, Claim claim, QueueTime now) {
+    Acquisition(Unfinished runs, QueueSettings settings, Throttle throttle, Claim claim, QueueTime now) {
         this.runs = runs;
         this.settings = settings;
+        this.throttle = throttle;
         this.claim = claim;
         this.lockEndMs = now.steadyMs() + settings.lockMs();
     }
@@ -28,11 +32,13 @@ final class Acquisition {
     }
 
     boolean wantsMore() {
-        return !metLastDelivery && records < claim.maxRecords();
+        return !isOver
+                && records < Math.min(claim.maxRecords(), maxThrottled)
+                && !(isThrottled && runs.ready.isEmpty());
     }
 
     boolean wantsNew() {
-        return claim.others() != Claim.Others.EXCLUDED && room() > 0;
+        return claim.others() != Claim.Others.EXCLUDED && !isThrottled && room() > 0;
     }
 
     /** Takes those records of one batch that are available again. */
@@ -41,15 +47,38 @@ final class Acquisition {
         LiveRun run = runs.pages.from(first);
         for (; run != null && run.first <= last && room() > 0; run = runs.pages.from(run.last() + 1)) {
             if (run.state == wanted) {
-                metLastDelivery = run.failures + 1 >= settings.deliveryLimit();
-                isAlone = metLastDelivery && records == 0 && claim.emptyHanded();
-                if (isAlone || !metLastDelivery) {
+                admit(run.failures);
+                if (isAlone || room() > 0) {
                     long start = Math.max(first, run.first);
                     run = runs.part(run, start, isAlone ? start : Math.min(last, start + room() - 1));
                     lock(run);
                 }
             }
         }
+    }
+
+    /** Decides how much room there is for the next records, which have so many failures. */
+    private void admit(int failures) {
+        boolean throttles = Throttle.applies(failures, settings);
+        if (comesAlone(failures)) {
+            isAlone = records == 0 && claim.emptyHanded();
+            isOver = true;
+        } else if (records > 0 && throttles != isThrottled) {
+            isOver = true;
+        } else if (throttles) {
+            isThrottled = true;
+            maxThrottled = Math.min(maxThrottled, throttle.maxRecords(failures, settings, claim));
+        }
+    }
+
+    /**
+     * With the limit 2, Kafka's consumers expect a full second delivery. They do not get it if the group has a dead-letter topic: a
+     * worker that releases a whole batch for one bad record would send all of them there.
+     */
+    private boolean comesAlone(int failures) {
+        boolean isFullRetry =
+                failures == 1 && settings.deliveryLimit() == 2 && claim.isMember() && !settings.deadLetters();
+        return failures + 1 >= settings.deliveryLimit() && !isFullRetry;
     }
 
     /** Takes new records from {@code next} on, within one page. Returns the offset after them. */
@@ -62,7 +91,7 @@ final class Acquisition {
     }
 
     private long room() {
-        long locks = metLastDelivery ? 0 : settings.maxLocks() - runs.locked();
+        long locks = isOver ? 0 : Math.min(settings.maxLocks() - runs.locked(), maxThrottled - records);
         return claim.wholeBatches() ? locks : Math.min(locks, claim.maxRecords() - records);
     }
 

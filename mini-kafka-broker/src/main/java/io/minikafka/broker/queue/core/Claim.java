@@ -5,11 +5,17 @@ package io.minikafka.broker.queue.core;
  *
  * @param holder a random number for whoever may acknowledge them: a share session, or the receipts of one response
  * @param wholeBatches whether it goes on from {@code maxRecords} to the end of that batch ({@code batch_optimized})
+ * @param isMember whether the worker uses Kafka's protocol
  */
-public record Claim(long holder, int maxRecords, boolean wholeBatches, Others others) {
+public record Claim(long holder, int maxRecords, boolean wholeBatches, Others others, boolean isMember) {
+    /** A claim of a worker that does not use Kafka's protocol. */
+    public Claim(long holder, int maxRecords, boolean wholeBatches, Others others) {
+        this(holder, maxRecords, wholeBatches, others, false);
+    }
+
     /** What the leader knows of other records that the worker holds. Any of them could be the one that crashes it. */
     public enum Others {
-        /** The response has records of other partitions already. The claim gets no last delivery. */
+        /** The response has records of other partitions already. The claim gets no delivery that must come alone. */
         IN_RESPONSE,
         /** The worker may hold others. If it leaves or hangs during a last delivery, that record becomes a suspect, and is not dead. */
         POSSIBLE,

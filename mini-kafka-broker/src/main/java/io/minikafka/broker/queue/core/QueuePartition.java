@@ -31,6 +31,7 @@ public final class QueuePartition {
     private final Unfinished runs;
     private final Settlement settlement;
     private final Outcomes outcomes;
+    private final Throttle throttle = new Throttle();
 
     private QueueSettings settings;
     private long next;
@@ -137,6 +138,11 @@ public final class QueuePartition {
         return !runs.ready.isEmpty() && runs.ready.first().failures + 1 >= settings.deliveryLimit();
     }
 
+    /** The first offset that was neither delivered, read ahead nor skipped. */
+    public long firstNew() {
+        return next;
+    }
+
     /** Whether a worker holds a record here. It looks at all locks. */
     public boolean hasHolder(long holder) {
         return runs.held.copy().stream().anyMatch(run -> run.isHeldBy(holder));
@@ -161,7 +167,10 @@ public final class QueuePartition {
      */
     public Acquired acquire(Claim claim, long from, Iterator<Batch> batches, QueueTime now) {
         advance(now);
-        Acquisition taken = new Acquisition(runs, settings, claim, now);
+        if (runs.records() == 0) {
+            throttle.reset();
+        }
+        Acquisition taken = new Acquisition(runs, settings, throttle, claim, now);
         long offset = from;
         while (taken.wantsMore() && available(claim.others()) - MAX_PASSED_OVER <= offset && batches.hasNext()) {
             Batch batch = batches.next();
@@ -173,6 +182,10 @@ public final class QueuePartition {
         }
         Acquired acquired = taken.result();
         outcomes.delivered += acquired.records();
+        throttle.delivered(acquired, settings);
+        if (claim.isAlone() && acquired.records() > 1) {
+            holdsOthers(claim.holder()); // any record of this delivery could be the one that crashes it
+        }
         return acquired;
     }
 

@@ -56,8 +56,10 @@ final class QueueInvariants {
     }
 
     void acquired(Claim claim, Acquired acquired, QueueModel model) {
-        boolean hasLast =
-                acquired.ranges().stream().anyMatch(range -> range.deliveryCount() >= settings.deliveryLimit());
+        int aloneFrom = claim.isMember() && !settings.deadLetters()
+                ? Math.max(3, settings.deliveryLimit())
+                : settings.deliveryLimit();
+        boolean hasLast = acquired.ranges().stream().anyMatch(range -> range.deliveryCount() >= aloneFrom);
         require(hasLast == acquired.alone(), "LastDeliveryComesAlone", acquired);
         require(!hasLast || (acquired.records() == 1 && claim.emptyHanded()), "LastDeliveryComesAlone", acquired);
         require(

@@ -42,7 +42,7 @@ final class QueueSimulation implements LongConsumer {
             random = new Random(seed * 0x9E3779B97F4A7C15L);
             settings = new QueueSettings(
                     100 + random.nextInt(400),
-                    2 + random.nextInt(3),
+                    2 + random.nextInt(4),
                     List.of(30L, 200L).subList(0, random.nextInt(3)),
                     random.nextBoolean(),
                     random.nextBoolean(),
@@ -128,8 +128,8 @@ final class QueueSimulation implements LongConsumer {
         leader.readAhead();
         leader.copyDead();
         long holder = random.nextBoolean() ? firstSession + random.nextInt(SESSIONS) : random.nextLong();
-        Delivery delivery =
-                leader.acquire(new Claim(holder, 1 + random.nextInt(5), random.nextBoolean(), someOthers(leader)));
+        Delivery delivery = leader.acquire(
+                new Claim(holder, 1 + random.nextInt(5), random.nextBoolean(), someOthers(leader), holder % 2 == 0));
         if (world.fault(3)) {
             leader.holdsOthers(holder);
         }
