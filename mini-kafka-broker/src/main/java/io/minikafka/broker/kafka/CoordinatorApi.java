@@ -24,6 +24,9 @@ final class CoordinatorApi {
 
     private static final int TRANSACTION = 1;
 
+    /** Kafka's brokers use it to find the coordinator that stores the state of a share partition. */
+    private static final int SHARE = 2;
+
     private final CoordinatorFinder finder;
 
     CoordinatorApi(CoordinatorFinder finder) {
@@ -46,6 +49,12 @@ final class CoordinatorApi {
     }
 
     private void findCoordinator(FindCoordinatorRequest request, KafkaCall<FindCoordinatorResponse> call) {
+        if (request.keyType == SHARE) {
+            throw new BrokerException(
+                    ErrorCode.KAFKA_INVALID_REQUEST,
+                    "key type 2 asks for a share coordinator, and there is none: the group coordinator stores the state of"
+                            + " share groups; allowed: 0 for groups, 1 for transactions");
+        }
         if (request.keyType != GROUP && request.keyType != TRANSACTION) {
             throw new BrokerException(
                     ErrorCode.KAFKA_INVALID_REQUEST,

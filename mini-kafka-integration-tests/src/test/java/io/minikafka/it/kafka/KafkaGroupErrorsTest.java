@@ -11,6 +11,7 @@ import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData.Coordinator;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
@@ -27,6 +28,7 @@ import org.apache.kafka.common.requests.ConsumerGroupHeartbeatResponse;
 import org.apache.kafka.common.requests.DescribeGroupsRequest;
 import org.apache.kafka.common.requests.DescribeGroupsResponse;
 import org.apache.kafka.common.requests.FindCoordinatorRequest;
+import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.apache.kafka.common.requests.FindCoordinatorResponse;
 import org.apache.kafka.common.requests.ListGroupsRequest;
 import org.apache.kafka.common.requests.ListGroupsResponse;
@@ -216,6 +218,23 @@ final class KafkaGroupErrorsTest extends KafkaTestBase {
                 .as("READ, DELETE, DESCRIBE, DESCRIBE_CONFIGS, ALTER_CONFIGS")
                 .containsOnly(3400);
         assertThat(authorizedOperations(false)).containsOnly(Integer.MIN_VALUE);
+    }
+
+    @Test
+    void version6OfFindCoordinatorFindsGroupsButNoShareCoordinator() throws IOException {
+        assertThat(findCoordinator(CoordinatorType.GROUP, "billing").port())
+                .isEqualTo(broker().address().getPort());
+
+        Coordinator share = findCoordinator(CoordinatorType.SHARE, "billing:AAAAAAAAAAAAAAAAAAAAAg:0");
+        assertThat(share.errorCode()).isEqualTo(Errors.INVALID_REQUEST.code());
+        assertThat(share.errorMessage()).contains("share coordinator");
+        assertThat(share.nodeId()).isEqualTo(-1);
+    }
+
+    private Coordinator findCoordinator(CoordinatorType type, String key) throws IOException {
+        var data = new FindCoordinatorRequestData().setKeyType(type.id()).setCoordinatorKeys(List.of(key));
+        var found = (FindCoordinatorResponse) client.call(new FindCoordinatorRequest.Builder(data).build((short) 6));
+        return found.coordinatorByKey(key).orElseThrow();
     }
 
     /** The default of these fields is "", but Apache Kafka sets them, and tests of clients compare them. */
