@@ -25,7 +25,7 @@ public final class ProducerState {
         return producer.lastSequence;
     }
 
-    /** The latest timestamp of the last batch, in ms since the epoch; -1 if there is none. */
+    /** When the broker wrote the last batch or marker, in ms since the epoch; -1 if there is none. */
     public long lastTimestamp() {
         return producer.lastTimestamp;
     }

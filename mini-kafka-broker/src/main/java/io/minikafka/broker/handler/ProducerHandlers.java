@@ -81,7 +81,9 @@ public final class ProducerHandlers implements HandlerSet {
                         "the partitions before " + id + " have " + before + " producers; allowed in one answer: "
                                 + MAX_PRODUCERS + ", so ask for fewer partitions at once");
             }
-            Partition partition = topics.partition(access, AclOperation.READ, id);
+            Partition partition = hasOffsets(id) // only its leader has loaded the groups
+                    ? topics.partition(access, AclOperation.READ, id)
+                    : topics.readable(access, id, Optional.empty());
             List<DescribeProducers.Producer> producers = hasOffsets(id)
                     ? inOffsets.getOrDefault(id.partition(), List.of()).stream()
                             .map(ProducerHandlers::described)
@@ -101,6 +103,7 @@ public final class ProducerHandlers implements HandlerSet {
                 producer.producerEpoch(),
                 producer.lastSequence(),
                 producer.lastWriteMs(),
+                producer.lastBatchTimestamp(),
                 producer.coordinatorEpoch(),
                 producer.openFrom());
     }

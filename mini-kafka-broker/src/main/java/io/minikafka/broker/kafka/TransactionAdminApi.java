@@ -198,7 +198,7 @@ final class TransactionAdminApi {
                     state.producerId = producer.producerId;
                     state.producerEpoch = producer.producerEpoch;
                     state.lastSequence = producer.lastSequence;
-                    state.lastTimestamp = producer.lastTimestamp;
+                    state.lastTimestamp = producer.lastBatchTimestamp;
                     state.coordinatorEpoch = producer.coordinatorEpoch;
                     state.currentTxnStartOffset = producer.currentTxnStartOffset;
                     return state;

@@ -5,6 +5,8 @@ package io.minikafka.broker.log;
  *
  * @param lastSequence -1 if it has written nothing in its epoch
  * @param lastWriteMs when its last batch or marker was written
+ * @param lastBatchTimestamp the largest timestamp in that batch or marker, which is the same in all replicas; {@code
+ *     lastWriteMs} if the producer is only known from a snapshot
  * @param coordinatorEpoch of its last marker; -1 if there is none
  * @param openFrom the first offset of its open transaction; -1 if there is none
  */
@@ -13,5 +15,6 @@ public record ActiveProducer(
         short producerEpoch,
         int lastSequence,
         long lastWriteMs,
+        long lastBatchTimestamp,
         int coordinatorEpoch,
         long openFrom) {}

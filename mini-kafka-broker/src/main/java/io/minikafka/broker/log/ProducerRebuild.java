@@ -101,7 +101,8 @@ final class ProducerRebuild {
                 aborted.ifPresent(entry -> index(segment, entry, appendLock));
                 states.open(Long.MAX_VALUE);
             } else if (walker.producerId() >= 0 && walker.baseSequence() != RecordBatch.NO_SEQUENCE) {
-                states.appended(BatchMetadata.at(walker, nowMs), walker.isTransactional());
+                states.appended(BatchMetadata.at(walker, nowMs), walker.isTransactional())
+                        .stamped(walker.maxTimestamp());
             }
             more = walker.advance();
         }

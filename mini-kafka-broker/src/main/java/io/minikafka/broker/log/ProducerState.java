@@ -22,6 +22,7 @@ final class ProducerState {
     private short epoch = RecordBatch.NO_PRODUCER_EPOCH;
     private boolean isWhole; // the log has all sequences of the epoch, from 0 to the last one
     private long lastWriteMs;
+    private long lastBatchTimestamp;
     private int coordinatorEpoch = NO_COORDINATOR_EPOCH;
     private long openFrom = NO_OFFSET;
     private long guard;
@@ -122,6 +123,12 @@ final class ProducerState {
         }
         epoch = newEpoch;
         lastWriteMs = nowMs;
+        lastBatchTimestamp = nowMs;
+    }
+
+    /** The last write was a batch with this largest timestamp. Without this call, the time of the write takes its place. */
+    void stamped(long maxTimestamp) {
+        lastBatchTimestamp = maxTimestamp;
     }
 
     void began(long firstOffset) {
@@ -140,7 +147,8 @@ final class ProducerState {
     }
 
     ActiveProducer describe() {
-        return new ActiveProducer(producerId, epoch, lastSequence(), lastWriteMs, coordinatorEpoch, openFrom);
+        return new ActiveProducer(
+                producerId, epoch, lastSequence(), lastWriteMs, lastBatchTimestamp, coordinatorEpoch, openFrom);
     }
 
     int batchCount() {

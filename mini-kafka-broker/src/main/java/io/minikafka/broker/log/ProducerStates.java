@@ -195,10 +195,11 @@ final class ProducerStates {
         return false;
     }
 
-    private void ended(long producerId, short epoch, int coordinatorEpoch, long nowMs) {
+    private ProducerState ended(long producerId, short epoch, int coordinatorEpoch, long nowMs) {
         ProducerState state = writing(producerId, nowMs);
         state.continueIn(epoch, nowMs);
         state.ended(coordinatorEpoch, ++markers);
+        return state;
     }
 
     /**
@@ -216,7 +217,7 @@ final class ProducerStates {
         if (batch.isControl()) {
             return markerAppended(batch, nowMs);
         }
-        appended(BatchMetadata.of(batch, nowMs), batch.isTransactional());
+        appended(BatchMetadata.of(batch, nowMs), batch.isTransactional()).stamped(batch.maxTimestamp());
         return Optional.empty();
     }
 
@@ -240,13 +241,14 @@ final class ProducerStates {
         count(states.size());
     }
 
-    /** Adds an appended batch. It must come after the known ones. */
-    void appended(BatchMetadata batch, boolean transactional) {
+    /** Adds an appended batch. It must come after the known ones. Returns the state of its producer. */
+    ProducerState appended(BatchMetadata batch, boolean transactional) {
         ProducerState state = writing(batch.producerId(), batch.appendedMs());
         state.appended(batch);
         if (transactional && !state.isOpen()) {
             began(state, batch.lastOffset() - batch.offsetDelta());
         }
+        return state;
     }
 
     private void began(ProducerState state, long firstOffset) {
@@ -263,7 +265,7 @@ final class ProducerStates {
         long firstOffset = wasOpen ? before.openFrom() : ProducerState.NO_OFFSET;
         int coordinatorEpoch =
                 marker.map(present -> present.coordinatorEpoch).orElse(ProducerState.NO_COORDINATOR_EPOCH);
-        ended(producerId, batch.producerEpoch(), coordinatorEpoch, nowMs);
+        ended(producerId, batch.producerEpoch(), coordinatorEpoch, nowMs).stamped(batch.maxTimestamp());
         if (!wasOpen) {
             return Optional.empty();
         }

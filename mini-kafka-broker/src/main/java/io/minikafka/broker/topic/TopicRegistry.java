@@ -260,7 +260,7 @@ public final class TopicRegistry {
     /** A partition that this broker has, whether it leads it or not. */
     public Optional<Partition> replica(TopicPartition id) {
         ServedTopic topic = topics.get(id.topic());
-        return topic == null || id.partition() >= topic.replicas.length
+        return topic == null || id.partition() < 0 || id.partition() >= topic.replicas.length
                 ? Optional.empty()
                 : Optional.ofNullable(topic.replicas[id.partition()]);
     }

@@ -277,7 +277,9 @@ final class LogTransactionsTest {
         assertThat(TransactionIndex.find(test.log.view(), 0, 1000).orElseThrow())
                 .isEqualTo(aborted)
                 .hasSize(20);
-        assertThat(test.log.transactions().producers()).isEqualTo(producers);
+        assertThat(test.log.transactions().producers())
+                .usingRecursiveFieldByFieldElementComparatorIgnoringFields("lastBatchTimestamp") // not in a snapshot
+                .containsExactlyElementsOf(producers);
         assertThat(test.log.transactions().open())
                 .extracting(OpenTransaction::producerId)
                 .containsExactly(9L, 8L);

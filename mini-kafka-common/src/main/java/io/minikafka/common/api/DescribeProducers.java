@@ -46,8 +46,10 @@ public final class DescribeProducers {
         public final int producerEpoch;
         /** -1 if the producer has written nothing in its epoch. */
         public final int lastSequence;
-        /** The largest timestamp of the last batch, in ms since the epoch; -1 if there is none. */
+        /** When the broker wrote the last batch or marker, in ms since the epoch; -1 if there is none. */
         public final long lastTimestamp;
+        /** The largest timestamp in that batch or marker; {@link #lastTimestamp} if the broker does not know it. */
+        public final long lastBatchTimestamp;
         /** The epoch of the coordinator that wrote the last marker; -1 if there is none. */
         public final int coordinatorEpoch;
         /** The offset of the first record of the open transaction; -1 if none is open. */
@@ -60,10 +62,29 @@ public final class DescribeProducers {
                 long lastTimestamp,
                 int coordinatorEpoch,
                 long currentTxnStartOffset) {
+            this(
+                    producerId,
+                    producerEpoch,
+                    lastSequence,
+                    lastTimestamp,
+                    lastTimestamp,
+                    coordinatorEpoch,
+                    currentTxnStartOffset);
+        }
+
+        public Producer(
+                long producerId,
+                int producerEpoch,
+                int lastSequence,
+                long lastTimestamp,
+                long lastBatchTimestamp,
+                int coordinatorEpoch,
+                long currentTxnStartOffset) {
             this.producerId = producerId;
             this.producerEpoch = producerEpoch;
             this.lastSequence = lastSequence;
             this.lastTimestamp = lastTimestamp;
+            this.lastBatchTimestamp = lastBatchTimestamp;
             this.coordinatorEpoch = coordinatorEpoch;
             this.currentTxnStartOffset = currentTxnStartOffset;
         }
@@ -74,6 +95,7 @@ public final class DescribeProducers {
                     in.int32("producerEpoch"),
                     in.int32("lastSequence"),
                     in.int64("lastTimestamp"),
+                    in.int64(in.has("lastBatchTimestamp") ? "lastBatchTimestamp" : "lastTimestamp"),
                     in.int32("coordinatorEpoch"),
                     in.int64("currentTxnStartOffset"));
         }
@@ -84,6 +106,7 @@ public final class DescribeProducers {
             out.writeNumberField("producerEpoch", producerEpoch);
             out.writeNumberField("lastSequence", lastSequence);
             out.writeNumberField("lastTimestamp", lastTimestamp);
+            out.writeNumberField("lastBatchTimestamp", lastBatchTimestamp);
             out.writeNumberField("coordinatorEpoch", coordinatorEpoch);
             out.writeNumberField("currentTxnStartOffset", currentTxnStartOffset);
         }

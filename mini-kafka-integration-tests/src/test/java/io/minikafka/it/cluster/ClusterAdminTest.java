@@ -8,6 +8,7 @@ import io.minikafka.broker.TestCluster;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.common.api.CreateTopics;
+import io.minikafka.doubles.RawClient;
 import io.minikafka.it.TestBroker;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.Set;
 import org.apache.kafka.clients.admin.AbortTransactionSpec;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.DescribeProducersOptions;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -32,6 +34,8 @@ import org.apache.kafka.common.errors.BrokerIdNotRegisteredException;
 import org.apache.kafka.common.errors.ElectionNotNeededException;
 import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
 import org.apache.kafka.common.errors.NoReassignmentInProgressException;
+import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -82,6 +86,37 @@ final class ClusterAdminTest {
         admin.alterPartitionReassignments(Map.of(ORDERS, Optional.of(new NewPartitionReassignment(List.of(target)))))
                 .all()
                 .get();
+    }
+
+    @Test
+    void aFollowerDescribesTheSameProducersAsTheLeader() throws Exception {
+        create(3, 1);
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", cluster.bootstrap()), new StringSerializer(), new StringSerializer())) {
+            producer.send(new ProducerRecord<>("orders", 0, 1234L, "key", "value"))
+                    .get();
+        }
+
+        assertThat(producersAt(3))
+                .hasSize(2)
+                .extracting(ProducerState::lastTimestamp)
+                .endsWith(1234L);
+        await().atMost(LIMIT).ignoreExceptions().until(() -> producersAt(1).equals(producersAt(3)));
+        assertThatThrownBy(() -> producersAt(2)).hasCauseInstanceOf(NotLeaderOrFollowerException.class);
+        try (RawClient follower = new RawClient(cluster.broker(1).address())) {
+            assertThat(follower.call("describeProducers", "{partitions:[{topic:'orders',partition:-1}]}")
+                            .result()
+                            .at("/partitions/0/error/code")
+                            .asInt())
+                    .isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
+        }
+    }
+
+    private List<ProducerState> producersAt(int broker) throws Exception {
+        return admin.describeProducers(List.of(ORDERS), new DescribeProducersOptions().brokerId(broker))
+                .partitionResult(ORDERS)
+                .get()
+                .activeProducers();
     }
 
     @Test
