@@ -53,7 +53,11 @@ public final class ConfigViews {
      */
     public List<ConfigView> broker(Access access, AclOperation operation) {
         access.requireCluster(operation);
-        return views(Stream.concat(broker.keys().stream(), DynamicKeys.THROTTLES.stream()), defaults.brokerId());
+        return views(brokerKeys(), defaults.brokerId());
+    }
+
+    private Stream<Key<?>> brokerKeys() {
+        return Stream.concat(broker.keys().stream(), DynamicKeys.EXTRA.stream());
     }
 
     /** The same for the settings that can be changed for all brokers, without what is set for this one alone. */
@@ -68,12 +72,11 @@ public final class ConfigViews {
         return KafkaNames.of(broker, defaults.brokerId(), dataDir);
     }
 
-    /** Those of {@link #kafkaNames} that the broker was started with. */
+    /** Those of {@link #kafkaNames} that the broker was started with, and that {@link #broker} does not have. */
     public List<ConfigView> givenKafkaNames(Access access) {
         return kafkaNames(access).stream()
                 .filter(view -> broker.given().containsKey(view.entry().name))
-                .filter(view ->
-                        broker.keys().stream().noneMatch(key -> key.name().equals(view.entry().name)))
+                .filter(view -> brokerKeys().noneMatch(key -> key.name().equals(view.entry().name)))
                 .toList();
     }
 
@@ -186,8 +189,9 @@ public final class ConfigViews {
     }
 
     private ConfigView view(Key<?> key, Map<String, String> ofGroup) {
-        Key<?> inherited = broker.defaultOf(key).orElse(key);
-        List<Synonym> synonyms = synonyms(inherited, BrokerConfigs.EMPTY, BrokerConfigs.ALL);
+        Key<?> inherited =
+                broker.defaultOf(key).or(() -> DynamicKeys.defaultOf(key)).orElse(key);
+        List<Synonym> synonyms = synonyms(inherited, metadata.image().brokerConfigs(), defaults.brokerId());
         String fallback = synonyms.get(0).value();
         if (ofGroup.containsKey(key.name())) {
             synonyms.add(0, new Synonym(key.name(), ofGroup.get(key.name()), ConfigSource.GROUP));

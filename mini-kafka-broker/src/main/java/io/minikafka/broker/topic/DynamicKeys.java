@@ -3,6 +3,7 @@ package io.minikafka.broker.topic;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Parser;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The broker settings that can be changed while the broker runs. */
@@ -22,10 +23,27 @@ public final class DynamicKeys {
             FOLLOWER_RATE,
             rate("replica.alter.log.dirs.io.max.bytes.per.second", "Without effect: a broker has one data folder"));
 
+    /** The defaults of three configs of groups. Like those, they are stored and described, and have no effect. */
+    static final List<Key<?>> ASSIGNMENT_INTERVALS = GroupConfigKeys.ASSIGNMENT_INTERVALS.stream()
+            .<Key<?>>map(key -> new Key<>(
+                    GroupDefaults.PREFIX + key.name(), key.defaultText(), GroupConfigKeys.NOT_NEGATIVE, key.meaning()))
+            .toList();
+
+    /** Those that are not among the settings in {@code docs/config.md}. */
+    static final List<Key<?>> EXTRA =
+            Stream.concat(THROTTLES.stream(), ASSIGNMENT_INTERVALS.stream()).toList();
+
     static final List<Key<?>> ALL =
-            Stream.concat(TopicConfig.BROKER_KEYS.stream(), THROTTLES.stream()).toList();
+            Stream.concat(TopicConfig.BROKER_KEYS.stream(), EXTRA.stream()).toList();
 
     private DynamicKeys() {}
+
+    /** The one of {@link #ASSIGNMENT_INTERVALS} that is the default of a config of groups. */
+    static Optional<Key<?>> defaultOf(Key<?> groupConfig) {
+        return ASSIGNMENT_INTERVALS.stream()
+                .filter(key -> key.name().equals(GroupDefaults.PREFIX + groupConfig.name()))
+                .findFirst();
+    }
 
     private static Key<Long> rate(String name, String meaning) {
         return new Key<>(name, Long.toString(Long.MAX_VALUE), Parser.int64(0, Long.MAX_VALUE), meaning);

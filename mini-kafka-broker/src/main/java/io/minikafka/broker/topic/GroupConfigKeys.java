@@ -14,11 +14,11 @@ import java.util.Optional;
 public final class GroupConfigKeys {
     static final int MAX_VALUE_BYTES = 1024;
     static final int MAX_BACKOFF_STEPS = 20;
+    static final Parser<Integer> NOT_NEGATIVE = Parser.int32(0, Integer.MAX_VALUE);
 
     private static final String BY_DURATION = "by_duration:";
     private static final String AT_ONCE = "Without effect: the coordinator assigns partitions at once";
     private static final String NO_STREAMS = "Without effect: there are no groups of the streams protocol";
-    private static final Parser<Integer> NOT_NEGATIVE = Parser.int32(0, Integer.MAX_VALUE);
 
     static final Key<String> OFFSET_RESET = new Key<>(
             "share.auto.offset.reset",
@@ -77,6 +77,15 @@ public final class GroupConfigKeys {
     static final Key<Integer> CONSUMER_HEARTBEAT_MS =
             inherited("consumer.heartbeat.interval.ms", GroupDefaults.POSITIVE);
 
+    private static final Key<Integer> SHARE_ASSIGNMENT_MS =
+            new Key<>("share.assignment.interval.ms", "1000", NOT_NEGATIVE, AT_ONCE);
+    private static final Key<Integer> CONSUMER_ASSIGNMENT_MS =
+            new Key<>("consumer.assignment.interval.ms", "1000", NOT_NEGATIVE, AT_ONCE);
+    private static final Key<Integer> STREAMS_ASSIGNMENT_MS =
+            new Key<>("streams.assignment.interval.ms", "1000", NOT_NEGATIVE, NO_STREAMS);
+    static final List<Key<Integer>> ASSIGNMENT_INTERVALS =
+            List.of(SHARE_ASSIGNMENT_MS, CONSUMER_ASSIGNMENT_MS, STREAMS_ASSIGNMENT_MS);
+
     /** In the order of {@code docs/config.md}. */
     public static final List<Key<?>> ALL = List.of(
             OFFSET_RESET,
@@ -95,14 +104,14 @@ public final class GroupConfigKeys {
             SHARE_HEARTBEAT_MS,
             CONSUMER_SESSION_MS,
             CONSUMER_HEARTBEAT_MS,
-            new Key<>("share.assignment.interval.ms", "1000", NOT_NEGATIVE, AT_ONCE),
+            SHARE_ASSIGNMENT_MS,
             new Key<>("share.assignor.offload.enable", "true", Parser.bool(), AT_ONCE),
-            new Key<>("consumer.assignment.interval.ms", "1000", NOT_NEGATIVE, AT_ONCE),
+            CONSUMER_ASSIGNMENT_MS,
             new Key<>("streams.session.timeout.ms", "45000", GroupDefaults.POSITIVE, NO_STREAMS),
             new Key<>("streams.heartbeat.interval.ms", "5000", GroupDefaults.POSITIVE, NO_STREAMS),
             new Key<>("streams.num.standby.replicas", "0", NOT_NEGATIVE, NO_STREAMS),
             new Key<>("streams.initial.rebalance.delay.ms", "3000", NOT_NEGATIVE, NO_STREAMS),
-            new Key<>("streams.assignment.interval.ms", "1000", NOT_NEGATIVE, NO_STREAMS));
+            STREAMS_ASSIGNMENT_MS);
 
     private GroupConfigKeys() {}
 

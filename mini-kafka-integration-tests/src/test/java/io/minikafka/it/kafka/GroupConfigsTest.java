@@ -49,6 +49,7 @@ import org.junit.jupiter.api.Test;
 final class GroupConfigsTest extends KafkaTestBase {
     private static final String PASSWORD = "correct horse battery";
     private static final String LOCK_MS = "share.record.lock.duration.ms";
+    private static final String INTERVAL_MS = "consumer.assignment.interval.ms";
     private static final String DEAD_LETTERS = "errors.deadletterqueue.topic.name";
     private static final ConfigResource MAILERS = group("mailers");
 
@@ -64,7 +65,9 @@ final class GroupConfigsTest extends KafkaTestBase {
                 "admin.password",
                 PASSWORD,
                 "group." + LOCK_MS,
-                "20000");
+                "20000",
+                "group." + INTERVAL_MS,
+                "0");
     }
 
     @BeforeEach
@@ -97,6 +100,34 @@ final class GroupConfigsTest extends KafkaTestBase {
                 .get();
         assertThat(describe(admin).get(LOCK_MS).value()).isEqualTo("20000");
         assertThat(listed()).isEmpty();
+    }
+
+    @Test
+    void anAssignmentIntervalHasKafkasSynonymsAndSaysThatItHasNoEffect() throws Exception {
+        String setting = "group." + INTERVAL_MS;
+        set(admin, new ConfigResource(ConfigResource.Type.BROKER, ""), setting, "10")
+                .get();
+        set(admin, new ConfigResource(ConfigResource.Type.BROKER, "1"), setting, "20")
+                .get();
+        set(admin, MAILERS, INTERVAL_MS, "30").get();
+
+        DescribeConfigsOptions all =
+                new DescribeConfigsOptions().includeSynonyms(true).includeDocumentation(true);
+        ConfigEntry entry = admin.describeConfigs(List.of(MAILERS), all)
+                .all()
+                .get()
+                .get(MAILERS)
+                .get(INTERVAL_MS);
+
+        assertThat(entry.documentation()).startsWith("Without effect");
+        assertThat(entry.synonyms())
+                .extracting(synonym -> synonym.source() + " " + synonym.name() + "=" + synonym.value())
+                .containsExactly(
+                        "DYNAMIC_GROUP_CONFIG " + INTERVAL_MS + "=30",
+                        "DYNAMIC_BROKER_CONFIG " + setting + "=20",
+                        "DYNAMIC_DEFAULT_BROKER_CONFIG " + setting + "=10",
+                        "STATIC_BROKER_CONFIG " + setting + "=0",
+                        "DEFAULT_CONFIG " + setting + "=1000");
     }
 
     @Test
