@@ -385,6 +385,7 @@ final class BrokerStart {
                                 registry,
                                 new KafkaService.Coordinators(
                                         state.groups(),
+                                        config.offersConsumerProtocol(),
                                         state.transactions(),
                                         routing.entry(state.transactions()),
                                         coordinators),

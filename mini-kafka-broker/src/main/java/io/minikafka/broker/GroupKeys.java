@@ -63,6 +63,13 @@ final class GroupKeys {
             "Memory for the members and offsets of all groups, in bytes, of which one group may take a quarter; 0 for a"
                     + " quarter of the heap");
 
+    private static final Key<List<String>> PROTOCOLS = new Key<>(
+            "group.coordinator.rebalance.protocols",
+            "classic,consumer,streams",
+            Parser.listOf(Parser.oneOf("classic", "consumer", "share", "streams")),
+            "The group protocols that Kafka's consumers may use. The list must contain classic. Without consumer, the broker"
+                    + " refuses clients with group.protocol=consumer. The values share and streams change nothing");
+
     private static final Key<Integer> SHARE_MAX_SIZE =
             new Key<>("group.share.max.size", "1000", Parser.int32(1, 1000), "Most members of a share group");
     private static final Key<Integer> SHARE_SESSIONS = new Key<>(
@@ -88,6 +95,7 @@ final class GroupKeys {
             GROUP_MAX_SIZE,
             INITIAL_REBALANCE_DELAY_MS,
             GROUP_MEMORY_BYTES,
+            PROTOCOLS,
             SHARE_MAX_SIZE,
             SHARE_SESSIONS,
             QUEUE_MEMORY_BYTES);
@@ -108,6 +116,16 @@ final class GroupKeys {
                 new GroupConfig.Limits(s.get(GROUP_MAX_SIZE), s.get(OFFSET_METADATA_MAX_BYTES), groupMemoryBytes(s)),
                 new GroupConfig.Expiry(
                         Duration.ofMinutes(s.get(OFFSETS_RETENTION_MINUTES)), Intervals.of(s.get(OFFSETS_CHECK_MS))));
+    }
+
+    /** Whether Kafka's clients may use {@code group.protocol=consumer}. As in Kafka, the classic protocol cannot be disabled. */
+    static boolean offersConsumerProtocol(Settings s) {
+        List<String> protocols = s.get(PROTOCOLS);
+        if (!protocols.contains("classic")) {
+            throw new ConfigException(PROTOCOLS.name() + " is " + String.join(",", protocols)
+                    + "; allowed: a list that contains classic");
+        }
+        return protocols.contains("consumer");
     }
 
     static QueueLimits queues(Settings s) {

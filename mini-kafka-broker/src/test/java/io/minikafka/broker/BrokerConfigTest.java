@@ -280,6 +280,7 @@ final class BrokerConfigTest {
         properties.putAll(Map.of(
                 "ssl.keystore.key", "", "ssl.keystore.certificate.chain", "", "ssl.truststore.certificates", ""));
         properties.put("delete.topic.enable", "false");
+        properties.put("group.coordinator.rebalance.protocols", "classic, share");
         GroupDefaults.KEYS.forEach(key -> properties.put(key.name(), "540")); // see GroupSettingsTest
         assertThat(properties.keySet())
                 .containsExactlyInAnyOrderElementsOf(BrokerConfig.KEYS.stream()
@@ -318,6 +319,7 @@ final class BrokerConfigTest {
         assertThat(config.schemasMaxBytes()).isEqualTo(5_400_000);
         assertThat(config.dataDir()).isEqualTo(Path.of("/x"));
         assertThat(config.deletesTopics()).isFalse();
+        assertThat(config.offersConsumerProtocol()).isFalse();
         assertThat(config.autoCreateTopics()).isFalse();
         assertThat(config.defaultPartitions()).isEqualTo(4);
         assertThat(config.topicNames().toString()).isEqualTo("<team>.<type> in snake_case");
@@ -376,6 +378,14 @@ final class BrokerConfigTest {
                         "--set protected.mode=false");
         properties.put("protected.mode", "false");
         assertThat(BrokerConfig.of(properties).network().host()).isEqualTo(host);
+    }
+
+    @Test
+    void theClassicProtocolCannotBeDisabled() {
+        assertThatThrownBy(() ->
+                        BrokerConfig.of(Map.of("broker.id", "1", "group.coordinator.rebalance.protocols", "consumer")))
+                .isInstanceOf(ConfigException.class)
+                .hasMessage("group.coordinator.rebalance.protocols is consumer; allowed: a list that contains classic");
     }
 
     @Test

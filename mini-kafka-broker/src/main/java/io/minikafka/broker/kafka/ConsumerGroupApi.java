@@ -35,10 +35,12 @@ final class ConsumerGroupApi {
 
     private final GroupCoordinator groups;
     private final TopicRegistry topics;
+    private final boolean isEnabled;
 
-    ConsumerGroupApi(GroupCoordinator groups, TopicRegistry topics) {
+    ConsumerGroupApi(GroupCoordinator groups, TopicRegistry topics, boolean isEnabled) {
         this.groups = groups;
         this.topics = topics;
+        this.isEnabled = isEnabled;
     }
 
     void addTo(KafkaHandlers handlers) {
@@ -46,7 +48,7 @@ final class ConsumerGroupApi {
                         KafkaApi.CONSUMER_GROUP_HEARTBEAT,
                         ConsumerGroupHeartbeatRequest::new,
                         this::heartbeat,
-                        ConsumerGroupApi::refused,
+                        this::refused,
                         ConsumerGroupHeartbeatResponse::write)
                 .with(
                         KafkaApi.CONSUMER_GROUP_DESCRIBE,
@@ -56,7 +58,16 @@ final class ConsumerGroupApi {
                         ConsumerGroupDescribeResponse::write);
     }
 
+    private void requireEnabled() {
+        if (!isEnabled) {
+            throw new BrokerException(
+                    ErrorCode.UNSUPPORTED_VERSION,
+                    "group.coordinator.rebalance.protocols of the broker does not contain consumer");
+        }
+    }
+
     private void heartbeat(ConsumerGroupHeartbeatRequest request, KafkaCall<ConsumerGroupHeartbeatResponse> call) {
+        requireEnabled();
         if (request.memberId.isBlank() && (call.version() >= OWN_MEMBER_IDS || request.memberEpoch != 0)) {
             throw new BrokerException(
                     ErrorCode.KAFKA_INVALID_REQUEST,
@@ -146,17 +157,19 @@ final class ConsumerGroupApi {
         return partitions.stream().mapToInt(TopicPartition::partition).sorted().toArray();
     }
 
-    private static ConsumerGroupHeartbeatResponse refused(
+    private ConsumerGroupHeartbeatResponse refused(
             ConsumerGroupHeartbeatRequest request,
             KafkaCall<ConsumerGroupHeartbeatResponse> call,
             BrokerException failure) {
         ConsumerGroupHeartbeatResponse answer = new ConsumerGroupHeartbeatResponse();
         answer.errorCode = call.code(failure.code());
-        answer.errorMessage = failure.getMessage();
+        // Kafka sends no message for a disabled protocol: the client has its own, which names the way out.
+        answer.errorMessage = isEnabled ? failure.getMessage() : null;
         return answer;
     }
 
     private void describe(ConsumerGroupDescribeRequest request, KafkaCall<ConsumerGroupDescribeResponse> call) {
+        requireEnabled();
         call.replyOffloadedWith(groups.descriptions(call.client().access(), request.groupIds), described -> {
             ConsumerGroupDescribeResponse answer = new ConsumerGroupDescribeResponse();
             answer.groups =

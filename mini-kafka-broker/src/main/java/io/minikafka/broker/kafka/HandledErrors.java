@@ -218,7 +218,10 @@ final class HandledErrors {
                 ofGroup()
                         .with(UNKNOWN_MEMBER_ID, STALE_MEMBER_EPOCH, UNSTABLE_OFFSET_COMMIT)
                         .with(UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID, TOPIC_AUTHORIZATION_FAILED);
-            case DESCRIBE_GROUPS, CONSUMER_GROUP_DESCRIBE, SHARE_GROUP_DESCRIBE -> // Describe…GroupsHandler
+            case CONSUMER_GROUP_DESCRIBE -> // DescribeConsumerGroupsHandler, which tries DescribeGroups after
+                // UNSUPPORTED_VERSION
+                ofGroup().with(GROUP_ID_NOT_FOUND, TOPIC_AUTHORIZATION_FAILED, MESSAGE_TOO_LARGE, UNSUPPORTED_VERSION);
+            case DESCRIBE_GROUPS, SHARE_GROUP_DESCRIBE -> // Describe…GroupsHandler
                 ofGroup().with(GROUP_ID_NOT_FOUND, TOPIC_AUTHORIZATION_FAILED, MESSAGE_TOO_LARGE);
             case DELETE_GROUPS -> // DeleteGroupsHandler
                 ofGroup().with(GROUP_ID_NOT_FOUND, NON_EMPTY_GROUP, UNSTABLE_OFFSET_COMMIT);

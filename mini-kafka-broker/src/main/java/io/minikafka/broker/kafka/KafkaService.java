@@ -39,11 +39,13 @@ public final class KafkaService implements ProtocolService {
     /**
      * Who keeps the state of clients.
      *
+     * @param offersConsumerProtocol whether clients may use {@code group.protocol=consumer}
      * @param entry asks also the transaction coordinators of other brokers
      * @param finder finds the broker that a client has to ask
      */
     public record Coordinators(
             GroupCoordinator groups,
+            boolean offersConsumerProtocol,
             TransactionCoordinator transactions,
             TransactionEntry entry,
             CoordinatorFinder finder) {}
@@ -74,7 +76,7 @@ public final class KafkaService implements ProtocolService {
         new TransactionAdminApi(coordinators.transactions()).addTo(handlers);
         new WriteTxnMarkersApi(coordinators.entry(), topics).addTo(handlers);
         new ClassicGroupApi(groups).addTo(handlers);
-        new ConsumerGroupApi(groups, topics).addTo(handlers);
+        new ConsumerGroupApi(groups, topics, coordinators.offersConsumerProtocol()).addTo(handlers);
         new GroupAdminApi(groups).addTo(handlers);
         new OffsetCommitApi(groups, topics).addTo(handlers);
         new OffsetFetchApi(groups, topics).addTo(handlers);
