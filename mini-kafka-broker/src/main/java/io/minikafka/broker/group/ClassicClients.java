@@ -1,6 +1,7 @@
 package io.minikafka.broker.group;
 
 import io.minikafka.broker.group.MemberHeartbeat.LeaveReason;
+import io.minikafka.broker.group.classic.Bytes;
 import io.minikafka.broker.group.classic.ClassicMember;
 import io.minikafka.broker.group.classic.ClassicMembers;
 import io.minikafka.broker.group.classic.ConsumerProtocol;
@@ -14,11 +15,9 @@ import io.minikafka.common.api.ConsumerGroupHeartbeat;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
@@ -35,7 +34,6 @@ final class ClassicClients {
     private final Supplier<Membership> membership;
     private final Sessions sessions;
     private final BiFunction<MemberHeartbeat, MemberConnection, ConsumerGroupHeartbeat.Result> heartbeats;
-    private final Set<String> memberIds = new HashSet<>();
     private final Map<String, Waiting> waiting = new HashMap<>(); // heartbeats, by member id
 
     private record Waiting(MemberGeneration sender, CompletableFuture<Void> answer) {}
@@ -52,13 +50,11 @@ final class ClassicClients {
         this.heartbeats = heartbeats;
     }
 
-    /** Whether the member was heard with the classic protocol since the broker was started. */
-    boolean contains(String memberId) {
-        return memberIds.contains(memberId);
+    boolean contains(Member member) {
+        return !member.subscription().protocols().isEmpty() || sessions.usesClassicProtocol(member.id());
     }
 
     JoinedGroup join(JoinGroup request, MemberConnection from) {
-        Protocol protocol = ClassicUpgrade.protocol(request);
         ClassicMember sender = request.member();
         Optional<String> instanceId = sender.identity().instanceId();
         if (sender.id().isEmpty()
@@ -67,6 +63,7 @@ final class ClassicClients {
             return JoinedGroup.memberIdRequired(
                     sender.identity().clientId() + "-" + context.memberIds().get());
         }
+        Protocol protocol = ClassicUpgrade.protocol(request);
         if (sender.id().isEmpty()) { // the next process of a static member: the classic protocol waits for no other
             instanceId.flatMap(membership.get()::memberOfInstance).ifPresent(old -> sessions.released(old.id()));
         } else {
@@ -75,8 +72,6 @@ final class ClassicClients {
         MemberHeartbeat heartbeat = heartbeat(sender, protocol);
         RequestChecks.heartbeat(heartbeat, context.config());
         ConsumerGroupHeartbeat.Result answer = heartbeats.apply(heartbeat, from);
-        memberIds.retainAll(membership.get().memberIds());
-        memberIds.add(answer.memberId);
         String noLeader = "";
         return new JoinedGroup(
                 answer.memberEpoch,
@@ -94,20 +89,34 @@ final class ClassicClients {
                 Optional.of(""),
                 Optional.of(""),
                 Optional.of(sender.rebalanceTimeoutMs()),
-                Optional.of(sender.sessionTimeoutMs()));
+                Optional.of(sender.sessionTimeoutMs()),
+                sender.protocols());
         return new MemberHeartbeat(
                 sender.identity(),
                 membership.get().member(sender.id()).map(Member::epoch).orElse(MemberHeartbeat.JOIN),
                 subscription,
                 Optional.of(ConsumerProtocol.ownedPartitions(protocol.metadata())),
-                MemberHeartbeat.Client.MINI_KAFKA, // owns exactly what it names
+                MemberHeartbeat.Client.CLASSIC,
                 LeaveReason.NONE);
     }
 
     SyncedGroup sync(SyncGroup request) {
         Member member = heard(request.sender());
+        List<Protocol> protocols = member.subscription().protocols();
+        Optional<Protocol> used = protocols.stream()
+                .filter(protocol ->
+                        request.protocol().map(protocol.name()::equals).orElse(true))
+                .findFirst();
+        String type = request.protocolType().orElse(ConsumerProtocol.TYPE);
+        if (!type.equals(ConsumerProtocol.TYPE) || (used.isEmpty() && !protocols.isEmpty())) {
+            throw new BrokerException(
+                    ErrorCode.INCONSISTENT_GROUP_PROTOCOL,
+                    "member " + member.id() + " names " + request.protocol().orElse("") + " of type " + type
+                            + "; it has not joined with that");
+        }
+        Bytes subscription = used.map(Protocol::metadata).orElse(Bytes.EMPTY);
         return new SyncedGroup(
-                ConsumerProtocol.TYPE, request.protocol().orElse(""), ConsumerProtocol.assignment(member.assigned()));
+                type, request.protocol().orElse(""), ConsumerProtocol.assignment(member.assigned(), subscription));
     }
 
     /** See {@link GroupCoordinator#classicHeartbeat}. */
@@ -151,7 +160,7 @@ final class ClassicClients {
     }
 
     private void checkAssignment(Member member) {
-        if (membership.get().hasNewAssignment(member)) {
+        if (membership.get().hasNewAssignment(member) || member.hasToRevoke()) {
             throw ClassicMembers.rebalancing();
         }
     }
@@ -159,7 +168,6 @@ final class ClassicClients {
     private Member heard(MemberGeneration sender) {
         Member member = member(sender);
         sessions.heard(member.id());
-        memberIds.add(member.id());
         return member;
     }
 
@@ -168,8 +176,9 @@ final class ClassicClients {
         Member member = membership
                 .get()
                 .member(sender.memberId())
+                .filter(found -> !sessions.usesKafkaProtocol(found.id()))
                 .orElseThrow(() -> new BrokerException(
-                        ErrorCode.UNKNOWN_MEMBER_ID, "there is no member \"" + sender.memberId() + "\""));
+                        ErrorCode.UNKNOWN_MEMBER_ID, "there is no classic member \"" + sender.memberId() + "\""));
         if (sender.generation() != member.epoch()) {
             throw new BrokerException(
                     ErrorCode.ILLEGAL_GENERATION,

@@ -66,13 +66,22 @@ final class Group {
                         .classicType()
                         .filter(type -> from.members().isEmpty())
                         .map(type -> ClassicMembers.empty(from.metadata().epoch(), type)));
-        group.members = classic.<Members>map(all -> new LeaderAssigned(id, context, journal, all))
-                .orElseGet(() -> group.serverAssigned(List.copyOf(from.members())));
+        group.members =
+                classic.<Members>map(group::resumed).orElseGet(() -> group.serverAssigned(List.copyOf(from.members())));
         return group;
     }
 
+    /** The rebalance that follows a downgrade is not stored before it is complete, so it begins again. */
+    private LeaderAssigned resumed(ClassicMembers all) {
+        LeaderAssigned classic = new LeaderAssigned(id, context, journal, all);
+        if (!all.generation().epochs().isEmpty()) {
+            classic.rebalance(Cause.loaded());
+        }
+        return classic;
+    }
+
     private ServerAssigned serverAssigned(List<Member> of) {
-        return new ServerAssigned(id, context, topics, journal, of);
+        return new ServerAssigned(id, context, topics, journal, of, this::downgradeIfAllClassic);
     }
 
     String id() {
@@ -164,12 +173,14 @@ final class Group {
         } else if (heartbeat.memberEpoch() == MemberHeartbeat.JOIN) {
             members.asConsumers(topics.get()).ifPresent(this::becomeConsumerGroup);
         }
-        return members.heartbeat(heartbeat, from);
+        ConsumerGroupHeartbeat.Result answer = members.heartbeat(heartbeat, from);
+        downgradeIfAllClassic();
+        return answer;
     }
 
     /** The first member with the new protocol joins a classic group: from now on the broker assigns the partitions. */
     private void becomeConsumerGroup(List<Member> continuing) {
-        int epoch = continuing.stream().mapToInt(Member::epoch).max().orElse(0);
+        int epoch = continuing.stream().mapToInt(Member::epoch).reduce(epoch(), Math::max);
         List<StateRecord> records = new ArrayList<>(List.of(GroupRecords.noClassic(id)));
         continuing.forEach(member -> records.add(GroupRecords.member(id, member)));
         journal.write(new GroupMetadata(epoch, GroupMetadata.NOT_EMPTY, Optional.empty()), records);
@@ -183,7 +194,40 @@ final class Group {
             int generation = journal.metadata().epoch();
             replace(new LeaderAssigned(id, context, journal, ClassicMembers.empty(generation, "")));
         }
+        members.checkJoin(request);
+        members.asClassic(Optional.of(request)).ifPresent(this::becomeClassicGroup);
         return members.join(request, from);
+    }
+
+    /** If this cannot be written, the broker goes on assigning the partitions, and tries again after the next event. */
+    private void downgradeIfAllClassic() {
+        try {
+            members.asClassic(Optional.empty()).ifPresent(this::becomeClassicGroup);
+        } catch (BrokerException e) {
+            journal.log().couldNotWrite("the change to a classic group", e);
+        }
+    }
+
+    /** The last member with the new protocol has gone: from now on a leader assigns the partitions. */
+    private void becomeClassicGroup(ClassicDowngrade downgrade) {
+        ClassicMembers continuing = downgrade.members();
+        Set<String> memberIds = continuing.members().keySet();
+        List<StateRecord> records = new ArrayList<>();
+        memberIds.forEach(memberId -> records.add(GroupRecords.noMember(id, memberId)));
+        records.add(GroupRecords.classic(id, continuing));
+        journal.write(
+                new GroupMetadata(
+                        continuing.generation().id(), GroupMetadata.NOT_EMPTY, Optional.of(ConsumerProtocol.TYPE)),
+                records);
+        LeaderAssigned classic = new LeaderAssigned(id, context, journal, continuing);
+        if (downgrade.rebalances()) {
+            classic.rebalance(new Cause(
+                    Cause.Kind.LEFT, Optional.empty(), "the last member with the consumer group protocol left"));
+        } else {
+            memberIds.forEach(members::endClassicHeartbeat);
+        }
+        replace(classic);
+        journal.log().happened("becomes a classic group with " + memberIds.size() + " members");
     }
 
     private boolean isEmptyOf(GroupType type) {

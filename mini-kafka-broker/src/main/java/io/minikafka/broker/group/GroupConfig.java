@@ -18,8 +18,9 @@ public record GroupConfig(
         int initialRebalanceDelayMs,
         Limits limits,
         Expiry expiry,
+        MigrationPolicy migration,
         LiveSettings live) {
-    /** No group has settings of its own. */
+    /** Groups may change their type in both directions, and none has settings of its own. */
     public GroupConfig(
             int minSessionTimeoutMs,
             int maxSessionTimeoutMs,
@@ -36,6 +37,7 @@ public record GroupConfig(
                 initialRebalanceDelayMs,
                 limits,
                 expiry,
+                MigrationPolicy.BIDIRECTIONAL,
                 LiveSettings.DEFAULTS);
     }
 
@@ -66,6 +68,7 @@ public record GroupConfig(
                 initialRebalanceDelayMs,
                 limits,
                 expiry,
+                migration,
                 live);
     }
 
@@ -78,7 +81,21 @@ public record GroupConfig(
                 initialRebalanceDelayMs,
                 limits,
                 expiry,
+                migration,
                 newLive);
+    }
+
+    public GroupConfig with(MigrationPolicy newMigration) {
+        return new GroupConfig(
+                minSessionTimeoutMs,
+                maxSessionTimeoutMs,
+                consumerSessionTimeoutMs,
+                heartbeatIntervalMs,
+                initialRebalanceDelayMs,
+                limits,
+                expiry,
+                newMigration,
+                live);
     }
 
     /** Of the members of one consumer group that name none. */

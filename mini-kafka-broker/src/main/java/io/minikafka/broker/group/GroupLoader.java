@@ -11,6 +11,7 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import java.io.ByteArrayInputStream;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -122,7 +123,8 @@ final class GroupLoader {
                 TopicRegex.of(in.string("subscribedRegex", ""), topics, Access.BROKER),
                 Optional.ofNullable(in.string("assignor", null)),
                 in.int32("rebalanceTimeoutMs"),
-                in.int32("sessionTimeoutMs"));
+                in.int32("sessionTimeoutMs"),
+                in.has("protocols") ? protocols(in) : List.of());
         SortedMap<TopicPartition, Ownership> owned = new TreeMap<>();
         for (SortedMap<TopicPartition, Ownership> sameAnswer : in.list("held", this::owned)) {
             owned.putAll(sameAnswer);
@@ -145,9 +147,18 @@ final class GroupLoader {
     }
 
     private static ClassicMembers classic(JsonObject in) {
+        Map<String, Integer> epochs = new TreeMap<>();
+        if (in.has("epochs")) {
+            in.list("epochs", member -> Map.entry(member.string("memberId"), member.int32("epoch")))
+                    .forEach(member -> epochs.put(member.getKey(), member.getValue()));
+        }
         return ClassicMembers.stable(
                 new ClassicMembers.Generation(
-                        in.int32("generation"), in.string("protocolType"), in.string("protocol"), in.string("leader")),
+                        in.int32("generation"),
+                        in.string("protocolType"),
+                        in.string("protocol"),
+                        in.string("leader"),
+                        epochs),
                 in.list("members", GroupLoader::classicMember));
     }
 
@@ -156,8 +167,12 @@ final class GroupLoader {
                 identity(in.string("memberId"), in),
                 in.int32("sessionTimeoutMs"),
                 in.int32("rebalanceTimeoutMs"),
-                in.list("protocols", protocol -> new Protocol(protocol.string("name"), bytes(protocol, "metadata"))),
+                protocols(in),
                 bytes(in, "assignment"));
+    }
+
+    private static List<Protocol> protocols(JsonObject in) {
+        return in.list("protocols", protocol -> new Protocol(protocol.string("name"), bytes(protocol, "metadata")));
     }
 
     private static Bytes bytes(JsonObject in, String name) {

@@ -3,11 +3,13 @@ package io.minikafka.broker.group;
 import io.minikafka.broker.group.classic.ClassicMember;
 import io.minikafka.broker.group.classic.ClassicMembers;
 import io.minikafka.broker.group.classic.MemberIdentity;
+import io.minikafka.broker.group.classic.Protocol;
 import io.minikafka.broker.health.OncePerMinute;
 import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import org.slf4j.Logger;
@@ -153,6 +155,7 @@ final class GroupMemory {
         return bytesOf(member.identity())
                 + bytesOf(subscription.names())
                 + bytesOf(subscription.regex().topics())
+                + bytesOf(subscription.protocols())
                 + (long) PARTITION_BYTES * member.owned().size();
     }
 
@@ -164,13 +167,15 @@ final class GroupMemory {
     }
 
     private static long bytesOf(ClassicMember member) {
-        long bytes = bytesOf(member.identity()) + member.assignment().size();
-        return bytes
-                + member.protocols().stream()
-                        .mapToLong(protocol -> STRING_BYTES
-                                + protocol.name().length()
-                                + protocol.metadata().size())
-                        .sum();
+        return bytesOf(member.identity()) + member.assignment().size() + bytesOf(member.protocols());
+    }
+
+    private static long bytesOf(List<Protocol> protocols) {
+        return protocols.stream()
+                .mapToLong(protocol -> STRING_BYTES
+                        + protocol.name().length()
+                        + protocol.metadata().size())
+                .sum();
     }
 
     static long bytesOf(CommittedOffset offset) {

@@ -116,6 +116,9 @@ final class GroupRecords {
             out.writeStringField("protocolType", generation.protocolType());
             out.writeStringField("protocol", generation.protocol());
             out.writeStringField("leader", generation.leader());
+            if (!generation.epochs().isEmpty()) {
+                writeEpochs(out, generation.epochs());
+            }
             out.writeArrayFieldStart("members");
             for (ClassicMember member : members.members().values()) {
                 writeClassicMember(out, member);
@@ -125,22 +128,37 @@ final class GroupRecords {
         })));
     }
 
+    private static void writeEpochs(JsonGenerator out, Map<String, Integer> epochs) throws IOException {
+        out.writeArrayFieldStart("epochs");
+        for (Map.Entry<String, Integer> member : new TreeMap<>(epochs).entrySet()) {
+            out.writeStartObject();
+            out.writeStringField("memberId", member.getKey());
+            out.writeNumberField("epoch", member.getValue());
+            out.writeEndObject();
+        }
+        out.writeEndArray();
+    }
+
     private static void writeClassicMember(JsonGenerator out, ClassicMember member) throws IOException {
         out.writeStartObject();
         out.writeStringField("memberId", member.id());
         writeIdentity(out, member.identity());
         out.writeNumberField("sessionTimeoutMs", member.sessionTimeoutMs());
         out.writeNumberField("rebalanceTimeoutMs", member.rebalanceTimeoutMs());
+        writeProtocols(out, member.protocols());
+        Json.writeBytes(out, "assignment", member.assignment().array());
+        out.writeEndObject();
+    }
+
+    private static void writeProtocols(JsonGenerator out, List<Protocol> protocols) throws IOException {
         out.writeArrayFieldStart("protocols");
-        for (Protocol protocol : member.protocols()) {
+        for (Protocol protocol : protocols) {
             out.writeStartObject();
             out.writeStringField("name", protocol.name());
             Json.writeBytes(out, "metadata", protocol.metadata().array());
             out.writeEndObject();
         }
         out.writeEndArray();
-        Json.writeBytes(out, "assignment", member.assignment().array());
-        out.writeEndObject();
     }
 
     private static void writeIdentity(JsonGenerator out, MemberIdentity identity) throws IOException {
@@ -191,6 +209,9 @@ final class GroupRecords {
             out.writeStringField("assignor", member.subscription().assignor().orElse(null));
             out.writeNumberField("rebalanceTimeoutMs", member.subscription().rebalanceTimeoutMs());
             out.writeNumberField("sessionTimeoutMs", member.subscription().sessionTimeoutMs());
+            if (!member.subscription().protocols().isEmpty()) {
+                writeProtocols(out, member.subscription().protocols());
+            }
             writeOwned(out, member.owned());
             out.writeEndObject();
         })));

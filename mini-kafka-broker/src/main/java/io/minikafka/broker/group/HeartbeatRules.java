@@ -24,7 +24,9 @@ import java.util.stream.Stream;
  * changes an assignment, so a member is never more than one answer behind.
  *
  * <p>Members of Kafka's protocol get Apache Kafka's numbers where that rule allows it: a new group has epoch 1 before the first
- * one joins, a removal increases the epoch, and a takeover does not.
+ * one joins, a removal increases the epoch, and a takeover does not. They also keep their epoch while they revoke partitions, if
+ * something else tells a confirmation from an older heartbeat: see {@link Member#witnessedBy}. Classic members need nothing for
+ * that, because they own exactly what they name.
  */
 final class HeartbeatRules {
     private static final int DEFAULT_REBALANCE_TIMEOUT_MS = 300_000;
@@ -55,7 +57,7 @@ final class HeartbeatRules {
             return known.map(member -> joinAgain(member, heartbeat, from, now, topics))
                     .orElseGet(() -> join(heartbeat, from, now, topics));
         }
-        if (heartbeat.client() != MemberHeartbeat.Client.MINI_KAFKA) { // ours learn it when they join again
+        if (heartbeat.client() == MemberHeartbeat.Client.KAFKA) { // ours learn it when they join again
             now.checkInstance(heartbeat.member().memberId(), heartbeat.member().instanceId());
         }
         Member member = known.orElseThrow(() -> new BrokerException(
@@ -199,20 +201,44 @@ final class HeartbeatRules {
         }
         boolean releasedUnasked = assignable.stream()
                 .anyMatch(partition -> member.owned().containsKey(partition) && !nowOwned.contains(partition));
-        if (releasedUnasked || !assignable.equals(member.assigned())) {
-            next = next.answered(updated, assignment, nowNanos());
-        }
-        return new Outcome(member.id(), next, Cause.revoked(member), "");
+        boolean gets = releasedUnasked || !member.assigned().containsAll(assignable);
+        Member inSameEpoch = updated.answered(member.epoch(), assignment, nowNanos());
+        Membership answered = switch (heartbeat.client()) {
+            case MINI_KAFKA ->
+                gets || !member.isAssigned(assignable) ? next.answered(updated, assignment, nowNanos()) : next;
+            case CLASSIC ->
+                gets || nowOwned.size() < member.owned().size()
+                        ? next.caughtUp(updated, assignment, nowNanos())
+                        : next.with(inSameEpoch);
+            case KAFKA -> {
+                if (!nowOwned.containsAll(member.witnessedBy(member.assigned()))) {
+                    yield next.answered(updated, assignment, nowNanos()); // the next owners catch up with this epoch
+                }
+                boolean needsEpoch = gets || !(member.isAssigned(assignable) || hasWitnesses(inSameEpoch));
+                yield needsEpoch ? next.caughtUp(updated, assignment, nowNanos()) : next.with(inSameEpoch);
+            }
+        };
+        return new Outcome(member.id(), answered, Cause.revoked(member), "");
+    }
+
+    /** Whether each partition that the member has to revoke has a witness. */
+    private static boolean hasWitnesses(Member member) {
+        Set<TopicPartition> assigned = member.assigned();
+        return assigned.size() + member.witnessedBy(assigned).size()
+                == member.owned().size();
     }
 
     /** Kafka's clients do not name a new partition before they have prepared it: it is theirs all the same. */
     private static Set<TopicPartition> kept(Member member, MemberHeartbeat heartbeat) {
         Set<TopicPartition> owned = heartbeat.owned().orElse(Set.of());
-        if (heartbeat.client() == MemberHeartbeat.Client.MINI_KAFKA) {
+        if (heartbeat.client() != MemberHeartbeat.Client.KAFKA) {
             return owned;
         }
-        Set<TopicPartition> kept = new HashSet<>(owned);
-        kept.addAll(member.assigned());
+        Set<TopicPartition> assigned = member.assigned();
+        Set<TopicPartition> kept = new HashSet<>(member.witnessedBy(assigned));
+        kept.removeAll(member.witnessedBy(owned));
+        kept.addAll(owned);
+        kept.addAll(assigned);
         return kept;
     }
 
@@ -310,7 +336,8 @@ final class HeartbeatRules {
                         .orElse(DEFAULT_REBALANCE_TIMEOUT_MS),
                 asked.sessionTimeoutMs()
                         .or(() -> before.map(MemberSubscription::sessionTimeoutMs))
-                        .orElse(context.config().consumerSessionTimeoutMs(groupId)));
+                        .orElse(context.config().consumerSessionTimeoutMs(groupId)),
+                asked.protocols());
     }
 
     private static boolean areSame(List<String> sorted, SortedSet<String> names) {

@@ -14,6 +14,7 @@ import io.minikafka.broker.group.classic.MemberGeneration;
 import io.minikafka.broker.group.classic.SyncGroup;
 import io.minikafka.broker.group.classic.SyncedGroup;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.ConsumerGroupHeartbeat;
 import io.minikafka.common.api.OffsetCommit;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -233,7 +234,11 @@ final class LeaderAssigned implements Members {
 
     @Override
     public void rebalance() {
-        update(rules.rebalance(members, nowNanos()), Cause.requested());
+        rebalance(Cause.requested());
+    }
+
+    void rebalance(Cause cause) {
+        update(rules.rebalance(members, nowNanos()), cause);
         answerWaiting();
     }
 
@@ -247,7 +252,16 @@ final class LeaderAssigned implements Members {
 
     @Override
     public Optional<List<Member>> asConsumers(GroupTopics topics) {
-        return ClassicUpgrade.members(members, owners(stored), topics);
+        return Optional.of(ClassicUpgrade.members(groupId, context.config().migration(), members, stored, topics));
+    }
+
+    /** The sender may have been removed just before the group became classic. It joins again. */
+    @Override
+    public ConsumerGroupHeartbeat.Result heartbeat(MemberHeartbeat heartbeat, MemberConnection from) {
+        throw new BrokerException(
+                ErrorCode.UNKNOWN_MEMBER_ID,
+                "group " + groupId + " is a classic group, and has no member \""
+                        + heartbeat.member().memberId() + "\" with the consumer group protocol");
     }
 
     @Override

@@ -3,6 +3,8 @@ package io.minikafka.broker.group;
 import io.minikafka.broker.group.classic.MemberIdentity;
 import io.minikafka.common.TopicPartition;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -15,7 +17,7 @@ import java.util.TreeSet;
  * A member of a consumer group (KIP-848) as it is stored: all that a restarted broker needs to continue with it. Immutable.
  *
  * @param epoch of its last answer
- * @param previousEpoch of the answer before that, for a member whose last answer was lost; 0 for none
+ * @param previousEpoch its epoch before that, for a member whose last answer was lost; 0 for none
  * @param owned all partitions that it may believe to own: those of its last answer, and those that it has not revoked yet
  */
 record Member(
@@ -66,6 +68,31 @@ record Member(
         return count == partitions.size();
     }
 
+    boolean hasToRevoke() {
+        return !owned.values().stream().allMatch(Ownership::assigned);
+    }
+
+    /**
+     * The partitions that it has to revoke and for which {@code named} has a witness: a partition of the same topic that it keeps,
+     * and that it got at the same time or later. A Kafka client that names the witness has prepared both. So if it omits the
+     * other one, it has revoked it.
+     */
+    Set<TopicPartition> witnessedBy(Set<TopicPartition> named) {
+        Map<String, Integer> latest = new HashMap<>(); // by topic
+        owned.forEach((partition, ownership) -> {
+            if (ownership.assigned() && named.contains(partition)) {
+                latest.merge(partition.topic(), ownership.sinceEpoch(), Math::max);
+            }
+        });
+        Set<TopicPartition> witnessed = new HashSet<>();
+        owned.forEach((partition, ownership) -> {
+            if (!ownership.assigned() && ownership.sinceEpoch() <= latest.getOrDefault(partition.topic(), -1)) {
+                witnessed.add(partition);
+            }
+        });
+        return witnessed;
+    }
+
     /** Empty unless the member has owned the partition without a break since its answer of {@code sinceEpoch}, or longer. */
     Optional<Ownership> ownedSince(int sinceEpoch, TopicPartition partition) {
         return Optional.ofNullable(owned.get(partition)).filter(ownership -> ownership.sinceEpoch() <= sinceEpoch);
@@ -98,6 +125,6 @@ record Member(
             Ownership before = owned.get(partition);
             now.put(partition, before == null ? Ownership.assigned(topicId, newEpoch) : before.assignedAgain());
         });
-        return new Member(identity, subscription, newEpoch, epoch, now);
+        return new Member(identity, subscription, newEpoch, newEpoch == epoch ? previousEpoch : epoch, now);
     }
 }

@@ -1,6 +1,7 @@
 package io.minikafka.broker.group;
 
 import io.minikafka.broker.group.classic.MemberIdentity;
+import io.minikafka.broker.group.classic.Protocol;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.ConsumerGroupHeartbeat;
 import java.util.List;
@@ -29,24 +30,38 @@ public record MemberHeartbeat(
      * What a member asks for. An empty field means: as before.
      *
      * @param topics sorted. That takes time, so the sender's thread does it
+     * @param protocols of a classic member, which always names them
      */
     public record Subscription(
             Optional<List<String>> topics,
             Optional<String> regex,
             Optional<String> assignor,
             Optional<Integer> rebalanceTimeoutMs,
-            Optional<Integer> sessionTimeoutMs) {
+            Optional<Integer> sessionTimeoutMs,
+            List<Protocol> protocols) {
         public Subscription {
             topics = topics.map(names -> names.stream().sorted().toList());
         }
+
+        /** Of a member that is not classic. */
+        public Subscription(
+                Optional<List<String>> topics,
+                Optional<String> regex,
+                Optional<String> assignor,
+                Optional<Integer> rebalanceTimeoutMs,
+                Optional<Integer> sessionTimeoutMs) {
+            this(topics, regex, assignor, rebalanceTimeoutMs, sessionTimeoutMs, List.of());
+        }
     }
 
-    /** The two kinds of clients differ in when they own a partition, and in how they learn of a new assignment. */
+    /** The kinds of clients differ in when they own a partition, and in how they learn of a new assignment. */
     public enum Client {
         /** Owns a partition as soon as it has read the answer; is told with {@code groupChanged} when to ask again. */
         MINI_KAFKA,
         /** Names an assigned partition only after it has prepared it; learns of changes by its next heartbeat. */
-        KAFKA
+        KAFKA,
+        /** Owns exactly what its JoinGroup request names; learns by a Heartbeat request when to join again. */
+        CLASSIC
     }
 
     /** @param text for people, maybe empty */
@@ -57,12 +72,16 @@ public record MemberHeartbeat(
     /**
      * Whether the answer need not name the assignment. Kafka's clients expect one after each heartbeat that names what they own.
      *
+     * @param before the sender before the heartbeat; empty if it joins
      * @param answered the sender after the heartbeat; empty if it has left
      */
-    boolean knowsAssignmentOf(Optional<Member> answered, int epoch) {
+    boolean knowsAssignmentOf(Optional<Member> before, Optional<Member> answered, int epoch) {
         return owned.map(named -> client == Client.MINI_KAFKA
                         && answered.map(member -> member.isAssigned(named)).orElseGet(named::isEmpty))
-                .orElse(epoch == memberEpoch);
+                .orElseGet(() -> epoch == memberEpoch
+                        && (epoch < 0
+                                || before.equals(answered)
+                                || before.map(Member::assigned).equals(answered.map(Member::assigned))));
     }
 
     /** A ConsumerGroupHeartbeat request of Kafka's protocol: what is null there is empty here. */

@@ -1,5 +1,7 @@
 package io.minikafka.broker.group;
 
+import io.minikafka.broker.group.classic.Protocol;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -9,13 +11,15 @@ import java.util.TreeSet;
  *
  * @param names topics by name; they need not exist. Never changed
  * @param assignor the one that it votes for
+ * @param protocols of its last JoinGroup request; empty unless it is a classic member. Older versions stored none
  */
 record MemberSubscription(
         SortedSet<String> names,
         TopicRegex regex,
         Optional<String> assignor,
         int rebalanceTimeoutMs,
-        int sessionTimeoutMs) {
+        int sessionTimeoutMs,
+        List<Protocol> protocols) {
     /** By name and by regular expression. */
     SortedSet<String> topics() {
         if (regex.topics().isEmpty()) {
@@ -32,6 +36,6 @@ record MemberSubscription(
     }
 
     MemberSubscription with(TopicRegex newRegex) {
-        return new MemberSubscription(names, newRegex, assignor, rebalanceTimeoutMs, sessionTimeoutMs);
+        return new MemberSubscription(names, newRegex, assignor, rebalanceTimeoutMs, sessionTimeoutMs, protocols);
     }
 }

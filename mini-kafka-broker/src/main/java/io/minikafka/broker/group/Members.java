@@ -10,7 +10,6 @@ import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.ConsumerGroupHeartbeat;
 import io.minikafka.common.api.OffsetCommit;
 import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,21 +79,31 @@ interface Members {
     /** Tells every member that has a new assignment, once. */
     default void notifyMembers() {}
 
-    /** These members as members of a consumer group; empty if that is not possible, or if they are. */
+    /**
+     * These members as members of a consumer group; empty unless they are a classic group.
+     *
+     * @throws BrokerException if they cannot become one
+     */
     default Optional<List<Member>> asConsumers(GroupTopics topics) {
         return Optional.empty();
     }
 
+    /**
+     * These members as a classic group; empty unless they are a consumer group that has to become one.
+     *
+     * @param joining the request that is served next, which has passed {@link #checkJoin}
+     */
+    default Optional<ClassicDowngrade> asClassic(Optional<JoinGroup> joining) {
+        return Optional.empty();
+    }
+
+    /** Throws a {@link BrokerException} if a consumer group cannot have this classic member. */
+    default void checkJoin(JoinGroup request) {}
+
     /** Ends all waiting with this error. */
     void close(BrokerException reason);
 
-    default ConsumerGroupHeartbeat.Result heartbeat(MemberHeartbeat heartbeat, MemberConnection from) {
-        throw new BrokerException(
-                ErrorCode.GROUP_ID_NOT_FOUND,
-                "the group has " + size()
-                        + " members that use the classic group protocol with an assignor of their own;"
-                        + " they have to leave before others can use the consumer group protocol");
-    }
+    ConsumerGroupHeartbeat.Result heartbeat(MemberHeartbeat heartbeat, MemberConnection from);
 
     CompletableFuture<JoinedGroup> join(JoinGroup request, MemberConnection from);
 

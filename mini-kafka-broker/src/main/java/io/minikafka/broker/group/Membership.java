@@ -51,7 +51,7 @@ final class Membership {
         return membership.retargeted(topics, cause);
     }
 
-    /** Increases with every answer that changes an assignment, and continues when the members have left. */
+    /** No member has a higher epoch. It continues when the members have left. */
     int epoch() {
         return epoch;
     }
@@ -178,6 +178,13 @@ final class Membership {
         return inNextEpoch().with(member.answered(epoch + 1, assignment, nowNanos));
     }
 
+    /** The same, but a member that is behind the epoch of the group gets that epoch. */
+    Membership caughtUp(Member member, Map<TopicPartition, String> assignment, long nowNanos) {
+        return member.epoch() < epoch
+                ? with(member.answered(epoch, assignment, nowNanos))
+                : answered(member, assignment, nowNanos);
+    }
+
     /** The state after the first answer to a successor. Its member id tells its requests from those of its predecessor. */
     Membership answeredInThisEpoch(Member successor, long nowNanos) {
         return with(successor.answered(epoch, assignable(successor), nowNanos));
@@ -279,7 +286,7 @@ final class Membership {
         boolean isStable = members.values().stream()
                 .allMatch(member -> member.assigned().equals(target.of(member.id()))
                         && member.assigned().equals(assignable(member).keySet())
-                        && member.owned().values().stream().allMatch(Ownership::assigned));
+                        && !member.hasToRevoke());
         return isStable ? GroupState.STABLE : GroupState.RECONCILING;
     }
 }

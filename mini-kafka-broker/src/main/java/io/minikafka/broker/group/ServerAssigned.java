@@ -37,7 +37,10 @@ final class ServerAssigned implements Members {
     /** When a change that could not be written is tried again. */
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    /** Kafka's clients learn of new assignments by heartbeats only, so they send more of them while partitions move. */
+    /**
+     * Kafka's clients learn of new assignments by heartbeats only, so they send more of them while partitions move.
+     * Classic members move at the pace of their own heartbeats, so their groups keep the configured interval.
+     */
     private static final int KAFKA_RECONCILING_INTERVAL_MS = 100;
 
     private final String groupId;
@@ -49,17 +52,25 @@ final class ServerAssigned implements Members {
     private final DeadlineTimer timer;
     private final ClassicClients classic;
     private final GroupMemory.Account memory;
+    private final Runnable downgrade;
     private Membership membership;
+    private boolean hasClassicMembers;
     private GroupState state;
     private boolean someMayHaveNewAssignment;
 
-    /** All members continue with what they own, and their sessions begin now. */
+    /**
+     * All members continue with what they own, and their sessions begin now.
+     *
+     * @param downgrade may replace this object by a classic group: see {@link #asClassic}
+     */
     ServerAssigned(
             String groupId,
             GroupContext context,
             Supplier<GroupTopics> topics,
             GroupJournal journal,
-            Collection<Member> members) {
+            Collection<Member> members,
+            Runnable downgrade) {
+        this.downgrade = downgrade;
         this.groupId = groupId;
         this.context = context;
         this.topics = topics;
@@ -68,8 +79,7 @@ final class ServerAssigned implements Members {
         this.rules = new HeartbeatRules(groupId, context, sessions);
         this.timer = new DeadlineTimer(context.clock());
         this.classic = new ClassicClients(context, () -> membership, sessions, this::heartbeat);
-        this.membership = Membership.of(groupId, journal.metadata().epoch(), members, topics.get(), Cause.loaded());
-        this.state = membership.state();
+        set(Membership.of(groupId, journal.metadata().epoch(), members, topics.get(), Cause.loaded()));
         this.memory = context.memory().account(groupId);
         memory.set(bytesOf(membership));
         members.forEach(member -> sessions.resume(member.id()));
@@ -101,7 +111,7 @@ final class ServerAssigned implements Members {
         return membership.members().stream()
                 .map(member -> new GroupDescription.Member(
                         member.identity(),
-                        classic.contains(member.id()) ? GroupType.CLASSIC : GroupType.CONSUMER,
+                        classic.contains(member) ? GroupType.CLASSIC : GroupType.CONSUMER,
                         member.epoch(),
                         new GroupDescription.Subscription(
                                 member.subscription().topics(),
@@ -145,7 +155,7 @@ final class ServerAssigned implements Members {
                 setTimer();
             }
         }
-        return answer(heartbeat, outcome.memberId());
+        return answer(heartbeat, outcome.memberId(), before);
     }
 
     private void heard(String memberId, MemberHeartbeat heartbeat, MemberConnection from, Optional<Member> before) {
@@ -159,7 +169,7 @@ final class ServerAssigned implements Members {
                 before.map(member -> member.epoch() != heartbeat.memberEpoch()).orElse(false);
     }
 
-    private ConsumerGroupHeartbeat.Result answer(MemberHeartbeat heartbeat, String memberId) {
+    private ConsumerGroupHeartbeat.Result answer(MemberHeartbeat heartbeat, String memberId, Optional<Member> before) {
         Optional<Member> member = membership.member(memberId);
         int sessionTimeoutMs = member.map(Member::subscription)
                 .map(MemberSubscription::sessionTimeoutMs)
@@ -172,7 +182,7 @@ final class ServerAssigned implements Members {
                 memberId,
                 epoch,
                 intervalMs(heartbeat, sessionTimeoutMs),
-                heartbeat.knowsAssignmentOf(member, epoch)
+                heartbeat.knowsAssignmentOf(before, member, epoch)
                         ? Optional.empty()
                         : Optional.of(
                                 member.map(Member::assigned).map(List::copyOf).orElseGet(List::of)));
@@ -180,7 +190,9 @@ final class ServerAssigned implements Members {
 
     private int intervalMs(MemberHeartbeat heartbeat, int sessionTimeoutMs) {
         int most = context.config().heartbeatIntervalMs(groupId, sessionTimeoutMs);
-        return heartbeat.client() == MemberHeartbeat.Client.KAFKA && state == GroupState.RECONCILING
+        return heartbeat.client() == MemberHeartbeat.Client.KAFKA
+                        && state == GroupState.RECONCILING
+                        && !hasClassicMembers
                 ? Math.min(most, KAFKA_RECONCILING_INTERVAL_MS)
                 : most;
     }
@@ -196,7 +208,8 @@ final class ServerAssigned implements Members {
 
     /** Clients of the classic protocol know no epochs, only generations. */
     private BrokerException forClient(String memberId, BrokerException refusal) {
-        return refusal.code() == ErrorCode.STALE_MEMBER_EPOCH && classic.contains(memberId)
+        return refusal.code() == ErrorCode.STALE_MEMBER_EPOCH
+                        && membership.member(memberId).filter(classic::contains).isPresent()
                 ? new BrokerException(ErrorCode.ILLEGAL_GENERATION, refusal.getMessage(), refusal)
                 : refusal;
     }
@@ -216,6 +229,22 @@ final class ServerAssigned implements Members {
     public CompletableFuture<JoinedGroup> join(JoinGroup request, MemberConnection from) {
         memory.usedBy(from.host());
         return CompletableFuture.completedFuture(classic.join(request, from));
+    }
+
+    @Override
+    public void checkJoin(JoinGroup request) {
+        ClassicUpgrade.checkJoin(request, membership, context.config().migration());
+    }
+
+    @Override
+    public Optional<ClassicDowngrade> asClassic(Optional<JoinGroup> joining) {
+        if (!context.config().migration().allowsDowngrade()) {
+            return Optional.empty();
+        }
+        if (joining.isPresent()) {
+            return ClassicDowngrade.before(joining.get(), membership);
+        }
+        return hasClassicMembers ? ClassicDowngrade.of(membership) : Optional.empty();
     }
 
     @Override
@@ -300,6 +329,7 @@ final class ServerAssigned implements Members {
             }
             classic.notifyMembers();
         }
+        downgrade.run();
     }
 
     @Override
@@ -318,8 +348,7 @@ final class ServerAssigned implements Members {
         memory.check(bytes, ErrorCode.GROUP_MAX_SIZE_REACHED);
         journal.write(metadata(next), GroupRecords.difference(groupId, before, next));
         memory.set(bytes);
-        membership = next;
-        state = next.state();
+        set(next);
         someMayHaveNewAssignment = true;
         sessions.retain(next.memberIds());
         if (!news.isEmpty()) {
@@ -336,6 +365,13 @@ final class ServerAssigned implements Members {
                         .or(() -> before.member(id))
                         .map(Member::name)
                         .orElse(id));
+    }
+
+    private void set(Membership next) {
+        membership = next;
+        state = next.state();
+        hasClassicMembers = next.members().stream()
+                .anyMatch(member -> !member.subscription().protocols().isEmpty());
     }
 
     private static long bytesOf(Membership membership) {

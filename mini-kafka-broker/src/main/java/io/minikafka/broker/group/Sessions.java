@@ -28,7 +28,7 @@ final class Sessions {
         private long heardNanos;
         private boolean notified;
         private boolean released;
-        private boolean usesKafkaProtocol;
+        private MemberHeartbeat.Client client; // null until it is heard
         private int seenUnderEpoch;
     }
 
@@ -39,7 +39,7 @@ final class Sessions {
 
     void heard(String memberId, MemberHeartbeat.Client client, MemberConnection from) {
         Session session = sessions.computeIfAbsent(memberId, id -> new Session());
-        session.usesKafkaProtocol = client == MemberHeartbeat.Client.KAFKA;
+        session.client = client;
         session.heardNanos = clock.nanos();
         session.notified = false;
         session.released = false;
@@ -57,9 +57,10 @@ final class Sessions {
                 .orElse(Access.BROKER);
     }
 
-    /** On the same connection as before. */
+    /** With the classic protocol, on the same connection as before. */
     void heard(String memberId) {
         Session session = sessions.get(memberId);
+        session.client = MemberHeartbeat.Client.CLASSIC;
         session.heardNanos = clock.nanos();
         session.released = false;
     }
@@ -84,13 +85,18 @@ final class Sessions {
 
     /** Whether the member has sent a ConsumerGroupHeartbeat of Kafka's protocol since the group was loaded. */
     boolean usesKafkaProtocol(String memberId) {
-        return sessions.get(memberId).usesKafkaProtocol;
+        return sessions.get(memberId).client == MemberHeartbeat.Client.KAFKA;
+    }
+
+    /** Whether the member was heard with the classic protocol since the group was loaded. */
+    boolean usesClassicProtocol(String memberId) {
+        return sessions.get(memberId).client == MemberHeartbeat.Client.CLASSIC;
     }
 
     /** Whether a static member holds its instance id until it leaves or its session ends, as in Kafka's protocol. */
     boolean holdsInstanceForSession(Member member) {
         Session session = sessions.get(member.id());
-        return session.usesKafkaProtocol && !session.released;
+        return usesKafkaProtocol(member.id()) && !session.released;
     }
 
     /** Whether the process of a static member seems to have ended, so that the next one may take its place. */

@@ -130,7 +130,8 @@ final class ClassicGroupApi {
             JoinGroupRequest request, KafkaCall<JoinGroupResponse> call, BrokerException failure) {
         JoinGroupResponse answer = new JoinGroupResponse();
         answer.errorCode = call.code(failure.code());
-        answer.memberId = request.memberId;
+        // Kafka's consumer groups name no member with this error, and no client joins again after it.
+        answer.memberId = failure.code() == ErrorCode.INCONSISTENT_GROUP_PROTOCOL ? "" : request.memberId;
         answer.protocolName = call.version() >= 7 ? null : "";
         return answer;
     }

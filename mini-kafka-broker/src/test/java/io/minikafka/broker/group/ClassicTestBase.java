@@ -14,7 +14,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
 /** A group of the classic protocol whose clock stands still until a test moves it. */
 abstract class ClassicTestBase {
-    final GroupHarness harness = new GroupHarness();
+    GroupHarness harness = new GroupHarness();
 
     ClassicTestMember member() {
         return new ClassicTestMember(harness);

@@ -122,6 +122,58 @@ final class KafkaHeartbeatTest {
         assertThat(assigned.heartbeatIntervalMs).isEqualTo(3_000);
     }
 
+    private ConsumerGroupHeartbeat.Result owning(String memberId, int epoch, int... partitions) {
+        return send(memberId, epoch, Optional.empty(), AS_BEFORE, Optional.of(Set.copyOf(orders(partitions))));
+    }
+
+    @Test
+    void aMemberKeepsItsEpochUntilItHasRevoked() {
+        join("a", topics("orders"));
+        join("b", topics("orders"));
+
+        ConsumerGroupHeartbeat.Result revoke = beat("a", 2);
+        assertThat(revoke.memberEpoch).isEqualTo(2);
+        assertThat(revoke.assignment).contains(orders(0, 1));
+        assertThat(owning("a", 2, 0, 1, 2, 3).assignment)
+                .as("after a lost response")
+                .contains(orders(0, 1));
+        assertThat(harness.commit("a", 2, 7, order(3))).containsExactly(Optional.empty());
+
+        assertThat(owning("a", 2, 0, 1).memberEpoch).isEqualTo(4);
+        ConsumerGroupHeartbeat.Result assigned = beat("b", 3);
+        assertThat(assigned.memberEpoch).isEqualTo(4);
+        assertThat(assigned.assignment).contains(orders(2, 3));
+    }
+
+    @Test
+    void aLateHeartbeatFromBeforeThePartitionsWerePreparedReleasesNone() {
+        join("a", topics("orders"));
+        join("b", topics("orders"));
+        assertThat(beat("a", 2).memberEpoch).isEqualTo(2);
+        harness.restart();
+
+        owning("a", 2);
+
+        assertThat(harness.owners().values()).hasSize(4).containsOnly("a");
+    }
+
+    @Test
+    void aRevocationOfTheLatestPartitionsHasANewEpochBecauseALateHeartbeatWouldLookLikeItsConfirmation() {
+        harness.setTopic("refunds", 1);
+        join("a", topics("refunds"));
+        harness.setTopic("refunds", 2);
+        int epoch = beat("a", 2).memberEpoch;
+        join("b", topics("refunds"));
+
+        ConsumerGroupHeartbeat.Result revoke = beat("a", epoch);
+        List<TopicPartition> first = List.of(new TopicPartition("refunds", 0));
+        send("a", epoch, Optional.empty(), AS_BEFORE, Optional.of(Set.copyOf(first)));
+
+        assertThat(revoke.assignment).contains(first);
+        assertThat(revoke.memberEpoch).isGreaterThan(epoch);
+        assertThat(harness.owners().values()).containsExactly("a", "a");
+    }
+
     @Test
     void aMemberGetsNewPartitionsOnlyAfterItHasRevokedItsOldOnes() {
         harness.setTopic("refunds", 1);

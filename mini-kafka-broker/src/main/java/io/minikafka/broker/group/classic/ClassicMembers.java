@@ -42,8 +42,18 @@ public record ClassicMembers(
      * @param protocolType kept after the last member has left
      * @param protocol the assignor that all members support
      * @param leader the member id of the leader
+     * @param epochs by member id, if this generation continues a consumer group: the number by which each member knows it
      */
-    public record Generation(int id, String protocolType, String protocol, String leader) {}
+    public record Generation(int id, String protocolType, String protocol, String leader, Map<String, Integer> epochs) {
+        public Generation {
+            epochs = Map.copyOf(epochs);
+        }
+
+        /** The number by which this member knows the generation. */
+        public int of(String memberId) {
+            return epochs.getOrDefault(memberId, id);
+        }
+    }
 
     /**
      * What the group waits for.
@@ -74,7 +84,7 @@ public record ClassicMembers(
 
     /** A group without members whose last generation was this one. */
     public static ClassicMembers empty(int generation, String protocolType) {
-        Generation last = new Generation(generation, protocolType, "", "");
+        Generation last = new Generation(generation, protocolType, "", "", Map.of());
         return new ClassicMembers(State.EMPTY, last, Map.of(), Map.of(), Phase.NONE);
     }
 
@@ -142,11 +152,11 @@ public record ClassicMembers(
      */
     public ClassicMember member(String memberId, Optional<String> instanceId, int inGeneration) {
         ClassicMember member = member(memberId, instanceId);
-        if (inGeneration != generation.id()) {
+        if (inGeneration != generation.of(memberId)) {
             throw new BrokerException(
                     ErrorCode.ILLEGAL_GENERATION,
                     "member " + memberId + " names generation " + inGeneration + "; the group is in "
-                            + generation.id());
+                            + generation.of(memberId));
         }
         return member;
     }
@@ -182,7 +192,7 @@ public record ClassicMembers(
                             member.id(), member.identity().instanceId(), member.metadata(generation.protocol()))));
         }
         return new JoinedGroup(
-                generation.id(),
+                generation.of(memberId),
                 generation.protocolType(),
                 generation.protocol(),
                 leads || !isLeader(memberId) ? generation.leader() : "", // an old client must not assign again

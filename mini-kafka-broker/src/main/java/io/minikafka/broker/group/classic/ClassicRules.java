@@ -71,13 +71,18 @@ public final class ClassicRules {
         return added(withRoom, member.withId(newId), request, nowNanos);
     }
 
-    private static void checkProtocols(ClassicMembers now, JoinGroup request, String memberId) {
-        int count = request.member().protocols().size();
+    /** Throws INCONSISTENT_GROUP_PROTOCOL if a member has too many protocols. */
+    public static void checkCount(List<Protocol> protocols) {
+        int count = protocols.size();
         if (count > MAX_PROTOCOLS) {
             throw new BrokerException(
                     ErrorCode.INCONSISTENT_GROUP_PROTOCOL,
                     "the member supports " + count + " protocols (assignors); allowed: " + MAX_PROTOCOLS);
         }
+    }
+
+    private static void checkProtocols(ClassicMembers now, JoinGroup request, String memberId) {
+        checkCount(request.member().protocols());
         List<ClassicMember> others = now.members().values().stream()
                 .filter(member -> !member.id().equals(memberId))
                 .toList();
@@ -126,7 +131,8 @@ public final class ClassicRules {
         ClassicMembers next = put(now.withPending(pending), member)
                 .in(
                         now.state(),
-                        new Generation(last.id(), request.protocolType(), last.protocol(), last.leader()),
+                        new Generation(
+                                last.id(), request.protocolType(), last.protocol(), last.leader(), last.epochs()),
                         now.phase());
         boolean initial = now.state() == State.PREPARING && now.phase().startNanos() - nowNanos > 0;
         if (initial) { // wait for the next one that starts at the same time
@@ -167,7 +173,12 @@ public final class ClassicRules {
         ClassicMembers renamed = now.with(members)
                 .in(
                         now.state(),
-                        new Generation(generation.id(), generation.protocolType(), generation.protocol(), leader),
+                        new Generation(
+                                generation.id(),
+                                generation.protocolType(),
+                                generation.protocol(),
+                                leader,
+                                generation.epochs()),
                         now.arrived(old.id()).phase());
         boolean goesOn = now.state() == State.STABLE
                 && ConsumerProtocol.isSameSubscription(
@@ -210,6 +221,9 @@ public final class ClassicRules {
         MemberGeneration sender = request.sender();
         ClassicMember member = now.member(sender.memberId(), sender.instanceId(), sender.generation());
         Generation generation = now.generation();
+        if (now.state() == State.PREPARING && !generation.epochs().isEmpty()) {
+            throw ClassicMembers.rebalancing(); // in the consumer group, each member had the protocol that it prefers
+        }
         if (!request.protocolType().orElse(generation.protocolType()).equals(generation.protocolType())
                 || !request.protocol().orElse(generation.protocol()).equals(generation.protocol())) {
             throw new BrokerException(
@@ -317,12 +331,13 @@ public final class ClassicRules {
             return now.with(members).in(State.PREPARING, last, longer);
         }
         String leader = joined.contains(last.leader()) ? last.leader() : joined.get(0);
-        Generation next = new Generation(last.id() + 1, last.protocolType(), chosenProtocol(members.values()), leader);
+        Generation next =
+                new Generation(last.id() + 1, last.protocolType(), chosenProtocol(members.values()), leader, Map.of());
         return now.with(members).in(State.COMPLETING, next, new Phase(members.keySet(), nowNanos, end));
     }
 
     /** Of the protocols that all members support, the one that most members prefer; empty if there is none. */
-    private static String chosenProtocol(Collection<ClassicMember> members) {
+    public static String chosenProtocol(Collection<ClassicMember> members) {
         Set<String> shared = new HashSet<>(names(members.iterator().next()));
         retainSupported(shared, members);
         Map<String, Integer> votes = new LinkedHashMap<>();

@@ -124,13 +124,14 @@ public final class ClassicWaits {
     }
 
     private static boolean isCurrent(ClassicMembers now, MemberGeneration sender) {
-        return now.members().containsKey(sender.memberId()) && now.generation().id() == sender.generation();
+        return now.members().containsKey(sender.memberId())
+                && now.generation().of(sender.memberId()) == sender.generation();
     }
 
     /** The group has begun a rebalance since, or even finished it: the member has to join again. */
     private static void check(ClassicMembers now, MemberGeneration sender) {
         now.member(sender.memberId(), sender.instanceId());
-        if (now.state() == State.PREPARING || now.generation().id() != sender.generation()) {
+        if (now.state() == State.PREPARING || now.generation().of(sender.memberId()) != sender.generation()) {
             throw ClassicMembers.rebalancing();
         }
     }

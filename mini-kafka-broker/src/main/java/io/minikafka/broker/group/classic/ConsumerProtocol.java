@@ -25,6 +25,9 @@ public final class ConsumerProtocol {
     /** The protocol type of consumers. */
     public static final String TYPE = "consumer";
 
+    /** Assignments have the same fields in all versions up to this one. */
+    private static final int LATEST_VERSION = 3;
+
     private ConsumerProtocol() {}
 
     /** The topics of a subscription; empty if the bytes are no subscription. */
@@ -39,15 +42,34 @@ public final class ConsumerProtocol {
                 : read(assignment, ConsumerProtocol::readPartitions);
     }
 
-    /** An assignment in the first version, which all clients can read. */
-    public static Bytes assignment(SortedSet<TopicPartition> partitions) {
+    /** Whether an assignment has user data after its partitions. */
+    public static boolean hasUserData(Bytes assignment) {
+        ByteBuffer in = ByteBuffer.wrap(assignment.array());
+        try {
+            in.getShort(); // version
+            readAll(in, ConsumerProtocol::readPartitions, new TreeSet<TopicPartition>());
+            return in.getInt() > 0;
+        } catch (BufferUnderflowException e) {
+            return false;
+        }
+    }
+
+    /**
+     * An assignment without user data.
+     *
+     * @param subscription of the member, whose version the assignment gets; empty for the first version
+     */
+    public static Bytes assignment(SortedSet<TopicPartition> partitions, Bytes subscription) {
+        int version = subscription.size() < Short.BYTES
+                ? 0
+                : ByteBuffer.wrap(subscription.array()).getShort();
         SortedMap<String, List<Integer>> byTopic = new TreeMap<>();
         partitions.forEach(partition -> byTopic.computeIfAbsent(partition.topic(), topic -> new ArrayList<>())
                 .add(partition.partition()));
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         DataOutputStream out = new DataOutputStream(bytes);
         try {
-            out.writeShort(0); // version
+            out.writeShort(Math.max(0, Math.min(version, LATEST_VERSION)));
             out.writeInt(byTopic.size());
             for (Map.Entry<String, List<Integer>> topic : byTopic.entrySet()) {
                 byte[] name = topic.getKey().getBytes(StandardCharsets.UTF_8);
