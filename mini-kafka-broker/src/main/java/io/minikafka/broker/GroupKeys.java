@@ -1,6 +1,7 @@
 package io.minikafka.broker;
 
 import io.minikafka.broker.group.GroupConfig;
+import io.minikafka.broker.group.MigrationPolicy;
 import io.minikafka.broker.overload.HeapBudgets;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Key;
@@ -8,6 +9,7 @@ import io.minikafka.common.config.Parser;
 import io.minikafka.common.config.Settings;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /** The settings of groups and their offsets. */
@@ -70,6 +72,15 @@ final class GroupKeys {
             "The group protocols that Kafka's consumers may use. The list must contain classic. Without consumer, the broker"
                     + " refuses clients with group.protocol=consumer. The values share and streams change nothing");
 
+    private static final Key<MigrationPolicy> MIGRATION_POLICY = new Key<>(
+            "group.consumer.migration.policy",
+            "bidirectional",
+            new Parser<>(
+                    "one of bidirectional, upgrade, downgrade, disabled",
+                    text -> MigrationPolicy.valueOf(text.toUpperCase(Locale.ROOT))),
+            "Whether a classic group with members may become a consumer group (upgrade), and the reverse (downgrade). With"
+                    + " disabled, classic members cannot join a consumer group either. An empty group can always change");
+
     private static final Key<Integer> SHARE_MAX_SIZE =
             new Key<>("group.share.max.size", "1000", Parser.int32(1, 1000), "Most members of a share group");
     private static final Key<Integer> SHARE_SESSIONS = new Key<>(
@@ -96,6 +107,7 @@ final class GroupKeys {
             INITIAL_REBALANCE_DELAY_MS,
             GROUP_MEMORY_BYTES,
             PROTOCOLS,
+            MIGRATION_POLICY,
             SHARE_MAX_SIZE,
             SHARE_SESSIONS,
             QUEUE_MEMORY_BYTES);
@@ -108,14 +120,17 @@ final class GroupKeys {
                     + MAX_SESSION_MS.name() + ", which is " + s.get(MAX_SESSION_MS));
         }
         return new GroupConfig(
-                Math.max(1, s.get(MIN_SESSION_MS)),
-                s.get(MAX_SESSION_MS),
-                s.get(CONSUMER_SESSION_MS),
-                s.get(HEARTBEAT_MS),
-                s.get(INITIAL_REBALANCE_DELAY_MS),
-                new GroupConfig.Limits(s.get(GROUP_MAX_SIZE), s.get(OFFSET_METADATA_MAX_BYTES), groupMemoryBytes(s)),
-                new GroupConfig.Expiry(
-                        Duration.ofMinutes(s.get(OFFSETS_RETENTION_MINUTES)), Intervals.of(s.get(OFFSETS_CHECK_MS))));
+                        Math.max(1, s.get(MIN_SESSION_MS)),
+                        s.get(MAX_SESSION_MS),
+                        s.get(CONSUMER_SESSION_MS),
+                        s.get(HEARTBEAT_MS),
+                        s.get(INITIAL_REBALANCE_DELAY_MS),
+                        new GroupConfig.Limits(
+                                s.get(GROUP_MAX_SIZE), s.get(OFFSET_METADATA_MAX_BYTES), groupMemoryBytes(s)),
+                        new GroupConfig.Expiry(
+                                Duration.ofMinutes(s.get(OFFSETS_RETENTION_MINUTES)),
+                                Intervals.of(s.get(OFFSETS_CHECK_MS))))
+                .with(s.get(MIGRATION_POLICY));
     }
 
     /** Whether Kafka's clients may use {@code group.protocol=consumer}. As in Kafka, the classic protocol cannot be disabled. */

@@ -158,6 +158,7 @@ final class BrokerConfigTest {
                 "http.allowed.hosts",
                 "a.example, b.example"));
         properties.put("group.initial.rebalance.delay.ms", "39");
+        properties.put("group.consumer.migration.policy", "Upgrade");
         properties.putAll(Map.of("group.memory.max.bytes", "40"));
         properties.putAll(Map.of(
                 "transaction.state.log.num.partitions",
@@ -347,7 +348,7 @@ final class BrokerConfigTest {
                         "GroupConfig[minSessionTimeoutMs=13, maxSessionTimeoutMs=14, consumerSessionTimeoutMs=50, heartbeatIntervalMs=15, "
                                 + "initialRebalanceDelayMs=39, "
                                 + "limits=Limits[maxSize=16, offsetMetadataMaxBytes=12, memoryBytes=40], "
-                                + "expiry=Expiry[retention=PT33M, checkInterval=PT0.034S], live="
+                                + "expiry=Expiry[retention=PT33M, checkInterval=PT0.034S], migration=UPGRADE, live="
                                 + config.groups().live() + "]");
         assertThat(config.transactions().toString())
                 .isEqualTo(
