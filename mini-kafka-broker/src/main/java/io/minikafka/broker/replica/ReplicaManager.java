@@ -293,10 +293,15 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
         return ends;
     }
 
-    /** For good. Nothing is appended to the logs of followers after that. */
+    /**
+     * For good. Nothing is appended to the logs of followers after that. Nobody keeps a fetcher, because images can still arrive when
+     * its event loop has ended.
+     */
     private void endCopying() {
         copies = false;
         fetchers.values().forEach(ReplicaFetcher::close);
+        fetchers.clear();
+        followers.values().forEach(follower -> follower.copyWith(Optional.empty()));
         followers.values().forEach(FollowerRole::end);
     }
 

@@ -142,6 +142,12 @@ public final class ReplicaBroker {
         return registry.replica(partition).orElseThrow();
     }
 
+    /** The first steps of a stop, after which images can still arrive. */
+    void stopCopying() {
+        metadata.submit(replicas::close).syncUninterruptibly();
+        copying.shutdownGracefully(0, 10, TimeUnit.SECONDS).syncUninterruptibly();
+    }
+
     /** As after {@code kill -9}: nothing is flushed, and no checkpoint is written. */
     public void kill() {
         server.close();

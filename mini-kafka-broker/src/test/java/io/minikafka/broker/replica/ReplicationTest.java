@@ -56,6 +56,20 @@ final class ReplicationTest {
     }
 
     @Test
+    void aBrokerThatIsStoppingStillAppliesImages() throws Exception {
+        try (ReplicaCluster cluster = new ReplicaCluster(path, LAG, Map.of(), 1, 2, 3)) {
+            cluster.broker(2).stopCopying();
+
+            cluster.elect(3, 1, 3);
+            cluster.kill(1);
+            cluster.elect(3, 3);
+
+            assertThat(cluster.broker(2).replica(PARTITION).leaderEpoch())
+                    .isEqualTo(cluster.partition().leaderEpoch());
+        }
+    }
+
+    @Test
     void aFormerLeaderTruncatesWhatNobodyElseHas() throws Exception {
         try (ReplicaCluster cluster = new ReplicaCluster(path, LAG, Map.of(), 1, 2, 3)) {
             append(cluster, 1, "committed");
