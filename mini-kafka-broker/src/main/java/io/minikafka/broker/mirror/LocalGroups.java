@@ -83,8 +83,9 @@ record LocalGroups(OwnCluster cluster) {
 
     /** The first offset that the group has not finished, or {@link Long#MAX_VALUE} if no client works with the group here. */
     CompletableFuture<Long> neededFrom(MirrorImage mirror, String group, TopicPartition partition) {
-        if (isOutdated(coordinator(group))) { // it cannot tell whether a queue is used
-            return CompletableFuture.completedFuture(0L);
+        OptionalInt coordinator = coordinator(group);
+        if (isOutdated(coordinator)) { // it cannot tell whether a queue is used
+            return CompletableFuture.failedFuture(notUpgraded(coordinator.getAsInt()));
         }
         return read(mirror, group)
                 .thenApply(state -> isUsed(state)
@@ -121,8 +122,7 @@ record LocalGroups(OwnCluster cluster) {
     private CompletableFuture<?> commitAsClient(
             int broker, String group, State seen, boolean isShare, List<Change> changes) {
         if (isShare) {
-            throw BrokerException.ofElement(
-                    ErrorCode.UNSUPPORTED_VERSION, "broker " + broker + " has to be upgraded first");
+            throw notUpgraded(broker);
         }
         List<OffsetCommit.Partition> commits = changes.stream()
                 .filter(change -> {
@@ -138,6 +138,11 @@ record LocalGroups(OwnCluster cluster) {
                         .thenAccept(result -> result.partitions.forEach(one -> one.error.ifPresent(error -> {
                             throw error.exception();
                         })));
+    }
+
+    private static BrokerException notUpgraded(int broker) {
+        return BrokerException.ofElement(
+                ErrorCode.UNSUPPORTED_VERSION, "broker " + broker + " has to be upgraded first");
     }
 
     private OptionalInt coordinator(String group) {

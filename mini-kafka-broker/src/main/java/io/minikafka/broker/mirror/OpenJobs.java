@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
  */
 @FunctionalInterface
 public interface OpenJobs {
-    /** The offset of the first such record, or {@link Long#MAX_VALUE}. Never fails: without an answer it is 0. */
+    /** The offset of the first such record, or {@link Long#MAX_VALUE}. Fails if a coordinator cannot answer. */
     CompletableFuture<Long> first(MirrorImage mirror, TopicPartition partition);
 
     static OpenJobs of(OwnCluster cluster) {
@@ -28,7 +28,7 @@ public interface OpenJobs {
                         .neededFrom(mirror, queue, partition)
                         .thenApply(own -> Math.min(ofOthers, own)));
             }
-            return first.exceptionally(noAnswer -> 0L);
+            return first;
         };
     }
 }

@@ -19,6 +19,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -222,10 +223,7 @@ final class PartitionCopy {
         }
         tombstones.copied(partition.log().logEndOffset(), part.highWatermark(), askedMs);
         if (rules.isChecked() && part.startOffset() > partition.logStartOffset() && nowMs >= nextStartMoveMs) {
-            firstOpenJob(nowMs).ifPresent(first -> {
-                nextStartMoveMs = nowMs + START_INTERVAL_MS;
-                log.followStart(Math.min(part.startOffset(), first));
-            });
+            followStart(part.startOffset(), nowMs);
         }
         error = "";
         retryMs = FIRST_RETRY_MS;
@@ -233,29 +231,65 @@ final class PartitionCopy {
         caughtUpMs = partition.log().logEndOffset() >= part.highWatermark() ? lastContactMs : caughtUpMs;
     }
 
-    /** A restart of the copy would empty the log. */
-    private void requireNoOpenJobs(long nowMs) {
-        long end = partition.log().logEndOffset();
-        if (end > partition.logStartOffset() && firstOpenJob(nowMs).orElse(0) < end) {
-            throw BrokerException.ofElement(
-                    ErrorCode.OFFSET_OUT_OF_RANGE,
-                    "the source has deleted records before they were copied, and the copy begins again only when no queue"
-                            + " that is used here has unfinished records in it; let the workers finish them, or delete the queue here");
+    /** A coordinator that fails does not stop the copying. Nothing is deleted then, and a later fetch tries again. */
+    private void followStart(long offset, long nowMs) {
+        try {
+            firstOpenJob(nowMs).ifPresent(first -> {
+                nextStartMoveMs = nowMs + START_INTERVAL_MS;
+                log.followStart(Math.min(offset, first));
+            });
+        } catch (CompletionException e) {
+            nextStartMoveMs = nowMs + START_INTERVAL_MS;
+            LOG.debug("{}: the start of the copy cannot follow that of the source now", partition.id(), e.getCause());
         }
     }
 
-    /** Empty until the coordinators have answered, so a later fetch has to ask again. */
-    private OptionalLong firstOpenJob(long nowMs) {
+    /** A restart of the copy would empty the log. */
+    private void requireNoOpenJobs(long nowMs) {
+        long end = partition.log().logEndOffset();
+        if (end == partition.logStartOffset()) {
+            return;
+        }
+        String reason;
+        try {
+            OptionalLong first = firstOpenJob(nowMs);
+            if (first.orElse(0) >= end) {
+                return;
+            }
+            reason = first.isPresent()
+                    ? "let the workers finish them, or delete the queue here"
+                    : "the coordinators of the queues have not answered yet";
+        } catch (CompletionException e) {
+            reason = "the coordinator of a queue cannot be asked: "
+                    + BrokerException.of(e).getMessage();
+        }
+        askForJobs(nowMs); // so that the next attempt has an answer, and does not hide this reason
+        throw BrokerException.ofElement(
+                ErrorCode.OFFSET_OUT_OF_RANGE,
+                "the source has deleted records before they were copied, and the copy begins again only when no queue"
+                        + " that is used here has unfinished records in it; " + reason);
+    }
+
+    private void askForJobs(long nowMs) {
         if (firstOpenJob == null || nowMs - askedForJobsMs > JOBS_ANSWER_VALID_MS) {
             firstOpenJob = openJobs.first(mirror, partition.id());
             askedForJobsMs = nowMs;
         }
-        if (!firstOpenJob.isDone()) {
+    }
+
+    /**
+     * Empty until the coordinators have answered, so a later fetch has to ask again.
+     *
+     * @throws CompletionException if one of them has failed
+     */
+    private OptionalLong firstOpenJob(long nowMs) {
+        askForJobs(nowMs);
+        CompletableFuture<Long> answer = firstOpenJob;
+        if (!answer.isDone()) {
             return OptionalLong.empty();
         }
-        long first = firstOpenJob.join();
         firstOpenJob = null;
-        return OptionalLong.of(first);
+        return OptionalLong.of(answer.join());
     }
 
     private void checkTombstones(ByteBuffer batches, long askedMs) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.source.Source;
 import io.minikafka.broker.topic.PartitionRole;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.mirror.MirrorState;
 import io.minikafka.common.record.Compression;
 import io.minikafka.common.record.RecordBatch;
@@ -285,6 +287,49 @@ final class CopierTest extends CopierTestBase {
         restartCopier();
 
         assertThat(status(0).writes().longestPauseSeconds()).isEqualTo(7);
+    }
+
+    @Test
+    void aCopyThatMayNotBeginAgainNamesTheReason() throws Exception {
+        mirror(1, 0, -1);
+        source.next().answer(Map.of(0, batch(0, "a", "b")));
+        until(() -> status(0).endOffset() == 2);
+        firstOpenJob = new CompletableFuture<>();
+        source.start = 500;
+        fail(source.next());
+        until(() -> status(0).failures() == 1);
+
+        assertThat(nextRefusal()).contains("have not answered yet").doesNotContain("workers");
+        firstOpenJob.completeExceptionally(new BrokerException(ErrorCode.NETWORK_EXCEPTION, "broker 2 is away"));
+        firstOpenJob = CompletableFuture.completedFuture(1L);
+        assertThat(nextRefusal()).contains("broker 2 is away").doesNotContain("workers");
+        assertThat(nextRefusal()).contains("let the workers finish them");
+        assertThat(status(0).endOffset()).isEqualTo(2);
+    }
+
+    @Test
+    void aCoordinatorThatFailsKeepsTheStartButDoesNotStopTheCopying() throws Exception {
+        firstOpenJob = CompletableFuture.failedFuture(new BrokerException(ErrorCode.NETWORK_EXCEPTION, "away"));
+        mirror(1, 0, -1);
+        source.next().answer(Map.of(0, batch(0, "a", "b")));
+        FakeSource.Fetch second = source.next();
+        source.start = 2;
+
+        second.answer(Map.of(0, batch(2, "c")));
+
+        until(() -> status(0).sourceStartOffset() == 2);
+        assertThat(status(0))
+                .extracting(CopyStatus::startOffset, CopyStatus::endOffset, CopyStatus::error)
+                .containsExactly(0L, 3L, "");
+    }
+
+    /** The answer to a fetch that was sent before the last refusal is ignored, so this may take several. */
+    private String nextRefusal() throws InterruptedException {
+        long failures = status(0).failures();
+        while (status(0).failures() == failures) {
+            source.next().answer(Map.of(0, batch(500, "c")));
+        }
+        return status(0).error();
     }
 
     private static ByteBuffer batchAt(long offset, long timeMs) {

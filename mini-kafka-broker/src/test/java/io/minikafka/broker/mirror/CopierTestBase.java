@@ -69,6 +69,7 @@ abstract class CopierTestBase {
     private TopicRegistry registry;
     LocalMetadata metadata;
     volatile Copier copier;
+    volatile CompletableFuture<Long> firstOpenJob = CompletableFuture.completedFuture(Long.MAX_VALUE);
 
     @BeforeEach
     void open() {
@@ -101,8 +102,7 @@ abstract class CopierTestBase {
     }
 
     private Copier newCopier() {
-        OpenJobs none = (mirror, partition) -> CompletableFuture.completedFuture(Long.MAX_VALUE);
-        return new Copier(loop, registry, metadata, none, mirror -> source);
+        return new Copier(loop, registry, metadata, (mirror, partition) -> firstOpenJob, mirror -> source);
     }
 
     /** As after a restart, or a new election here: all that was only in memory is gone. */
