@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The record names that {@code TopicRecordNameStrategy} can take from a schema. Finding them needs no library of a format.
@@ -23,14 +24,13 @@ import java.util.stream.Collectors;
  * @param messages the simple names of a Protobuf file's messages, each between spaces, which takes less heap than a set
  */
 record SchemaHint(String name, String messages) {
-    /** An import keeps a Protobuf descriptor in base64, where we do not see the names. So it may have any. */
-    private static final SchemaHint DESCRIPTOR = new SchemaHint("", "*");
+    /** An import keeps a Protobuf descriptor in base64. */
+    private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]++={0,2}");
 
-    private static final Pattern BASE64 = Pattern.compile("[\\w+/=\\s-]++");
     private static final Pattern COMMENT_OR_STRING =
             Pattern.compile("(?s)//[^\\n]*+|/\\*.*?\\*/|\"(?:[^\"\\\\]++|\\\\.)*+\"|'(?:[^'\\\\]++|\\\\.)*+'");
     private static final Pattern PACKAGE = Pattern.compile("\\bpackage\\s++([\\w.\\s-]++);");
-    private static final Pattern MESSAGE = Pattern.compile("\\bmessage\\s++(\\w++)\\s*+\\{");
+    private static final Pattern MESSAGE = Pattern.compile("\\bmessage\\s++([\\w-]++)\\s*+\\{");
     private static final Set<String> NAMING_FIELDS = Set.of("title", "name", "namespace", "type");
     private static final JsonFactory JSON = JsonFactory.builder()
             .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
@@ -39,20 +39,23 @@ record SchemaHint(String name, String messages) {
 
     static SchemaHint of(Schema schema) {
         if (schema.type == SchemaType.PROTOBUF) {
-            if (BASE64.matcher(schema.text).matches()) {
-                return DESCRIPTOR;
+            if (BASE64.matcher(schema.text.strip()).matches()) {
+                DescriptorNames names = DescriptorNames.of(schema.text.strip());
+                return ofProtobuf(names.inPackage(), names.messages().stream());
             }
             String code = COMMENT_OR_STRING.matcher(schema.text).replaceAll(" ");
             Matcher inPackage = PACKAGE.matcher(code);
-            return new SchemaHint(
-                    inPackage.find() ? inPackage.group(1).replaceAll("\\s", "") + "." : "",
-                    MESSAGE.matcher(code)
-                            .results()
-                            .map(found -> found.group(1))
-                            .collect(Collectors.joining(" ", " ", " ")));
+            return ofProtobuf(
+                    inPackage.find() ? inPackage.group(1).replaceAll("\\s", "") : "",
+                    MESSAGE.matcher(code).results().map(found -> found.group(1)));
         }
         Map<String, String> fields = namingFields(schema.text);
         return new SchemaHint(schema.type == SchemaType.JSON ? fields.getOrDefault("title", "") : avroName(fields), "");
+    }
+
+    private static SchemaHint ofProtobuf(String inPackage, Stream<String> messages) {
+        return new SchemaHint(
+                inPackage.isEmpty() ? "" : inPackage + ".", messages.collect(Collectors.joining(" ", " ", " ")));
     }
 
     /** Returns the start of the subject, if a hyphen and a record name of the schema follow it. */
@@ -62,12 +65,14 @@ record SchemaHint(String name, String messages) {
                     ? Optional.of(subject.substring(0, subject.length() - name.length() - 1))
                     : Optional.empty();
         }
-        int hyphen = subject.lastIndexOf("-" + name); // an imported file may have hyphens in its package
-        boolean namesMessage = hyphen >= 0
-                && Arrays.stream(subject.substring(hyphen + 1 + name.length()).split("\\.", -1))
-                        .allMatch(message ->
-                                equals(DESCRIPTOR) ? !message.equals("proto") : messages.contains(" " + message + " "));
-        return namesMessage ? Optional.of(subject.substring(0, hyphen)) : Optional.empty();
+        String start = "-" + name; // an imported file may have hyphens in its names, so each hyphen is tried
+        for (int hyphen = subject.lastIndexOf(start); hyphen >= 0; hyphen = subject.lastIndexOf(start, hyphen - 1)) {
+            if (Arrays.stream(subject.substring(hyphen + start.length()).split("\\.", -1))
+                    .allMatch(message -> messages.contains(" " + message + " "))) {
+                return Optional.of(subject.substring(0, hyphen));
+            }
+        }
+        return Optional.empty();
     }
 
     private static String avroName(Map<String, String> fields) {
