@@ -7,8 +7,6 @@ import io.minikafka.common.formats.FormatException;
 import io.minikafka.common.formats.ParsedSchema;
 import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
-import java.util.List;
-import java.util.Map;
 
 /**
  * A schema that {@link SchemaLookup} has found. Searches and writes may keep many, so it has only the texts. The parsed form belongs to
@@ -19,9 +17,6 @@ import java.util.Map;
 public final class KnownSchema {
     private final SchemaParser parser;
     private final GetSchema.Result got;
-    private final List<String> subjects; // those that have it
-    private final SchemaHint hint;
-    private final List<Map.Entry<String, SchemaHint>> needed; // the subjects of its references
     private volatile WeakReference<ParsedSchema> parsed = new WeakReference<>(null); // a race only asks the cache twice
 
     /** Parses the schema, and throws as {@link SchemaParser} does. */
@@ -34,12 +29,6 @@ public final class KnownSchema {
     private KnownSchema(GetSchema.Result got, SchemaParser parser) {
         this.parser = parser;
         this.got = got;
-        this.subjects = got.subjects;
-        this.hint = SchemaHint.of(got.found.schema);
-        this.needed = got.referenced.stream()
-                .map(version -> Map.entry(version.subject, SchemaHint.of(version.schema)))
-                .distinct()
-                .toList();
     }
 
     public int id() {
@@ -75,7 +64,7 @@ public final class KnownSchema {
     }
 
     boolean isVisibleTo(Access access) {
-        return subjects.stream().anyMatch(subject -> Subjects.mayRead(access, subject, hint))
-                && needed.stream().allMatch(to -> Subjects.mayRead(access, to.getKey(), to.getValue()));
+        return got.subjects.stream().anyMatch(subject -> Subjects.mayRead(got.topics, access, subject))
+                && got.referenced.stream().allMatch(to -> Subjects.mayRead(got.topics, access, to.subject));
     }
 }

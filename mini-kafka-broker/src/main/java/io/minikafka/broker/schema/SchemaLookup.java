@@ -116,18 +116,30 @@ public final class SchemaLookup {
         }
         return source.get(new GetSchema.Request(
                         named.subject, named.version, named.id, named.guid, SchemaOption.WITH_REFERENCES))
+                .exceptionallyCompose(failure -> requireReadOfMissing(access, named.subject, failure)
+                        .thenCompose(mayRead -> CompletableFuture.failedFuture(failure)))
                 .thenCompose(got -> {
-                    SchemaHint hint = SchemaHint.of(got.found.schema);
                     if (!named.subject.isEmpty()) {
-                        Subjects.requireRead(access, got.found.subject, hint); // it may have the context in its name
+                        Subjects.requireRead(
+                                got.topics, access, got.found.subject); // it may have the context in its name
                     }
-                    if (got.subjects.stream().noneMatch(subject -> Subjects.mayRead(access, subject, hint))) {
+                    if (got.subjects.stream().noneMatch(subject -> Subjects.mayRead(got.topics, access, subject))) {
                         throw Subjects.refusalOfId(access, got.found.subject, "that id");
                     }
-                    got.referenced.forEach(
-                            version -> Subjects.requireRead(access, version.subject, SchemaHint.of(version.schema)));
+                    got.referenced.forEach(version -> Subjects.requireRead(got.topics, access, version.subject));
                     return parse(access, got);
                 });
+    }
+
+    /** Only those who may read a subject learn which versions and ids it lacks. */
+    private CompletableFuture<Void> requireReadOfMissing(Access access, String subject, Throwable failure) {
+        if (subject.isEmpty() || !UNKNOWN.contains(BrokerException.of(failure).code())) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return ask(GetSchema.Request.ofVersion(
+                        subject, SchemaVersion.LATEST, SchemaOption.DELETED, SchemaOption.WITH_REFERENCES))
+                .thenAccept(
+                        latest -> latest.ifPresent(got -> Subjects.requireRead(got.topics, access, got.found.subject)));
     }
 
     private CompletableFuture<KnownSchema> parse(Access access, GetSchema.Result got) {

@@ -43,13 +43,13 @@ record SchemaReads(SchemaState state, Access access) {
         }
         List<SchemaVersion> referenced = referenced(described.schema);
         referenced.forEach(version -> Subjects.requireRead(state, access, version.subject));
-        return new GetSchema.Result(
-                described,
-                referenced,
-                visible(state.withId(found.id()))
-                        .map(Version::subject)
-                        .distinct()
-                        .toList());
+        List<String> subjects = visible(state.withId(found.id()))
+                .map(Version::subject)
+                .distinct()
+                .toList();
+        Stream<String> named =
+                Stream.concat(subjects.stream(), referenced.stream().map(version -> version.subject));
+        return new GetSchema.Result(described, referenced, subjects, Subjects.topicsByRecordName(state, named));
     }
 
     /** At least one version, and only those that the client may see. */

@@ -147,7 +147,8 @@ public final class Schemas {
                                         got.referenced.stream()
                                                 .map(version -> rules.formatted(version, request))
                                                 .toList(),
-                                        got.subjects))
+                                        got.subjects,
+                                        got.topics))
                         : CompletableFuture.completedFuture(got));
     }
 

@@ -8,7 +8,9 @@ import io.minikafka.broker.security.Access;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -96,36 +98,55 @@ final class Subjects {
                         && !access.hasAcl(DESCRIBE, TOPIC, owner));
     }
 
-    /** For one version, outside the registry. */
-    static boolean mayRead(Access access, String subject, SchemaHint hint) {
-        return mayRead(access, subject, ownerOf(subject, hint));
+    private static Optional<String> refusingRead(Access access, String subject, List<String> owners) {
+        return owners.stream().filter(owner -> !mayRead(access, subject, owner)).findFirst();
+    }
+
+    /** What {@link #mayRead(Map, Access, String)} needs to decide outside the registry as the registry does. */
+    static Map<String, List<String>> topicsByRecordName(SchemaState state, Stream<String> subjects) {
+        Map<String, List<String>> topics = new HashMap<>();
+        subjects.distinct().filter(subject -> !isKeyOrValue(subject)).forEach(subject -> {
+            List<String> owners = knownOwners(state, subject).stream()
+                    .filter(owner -> !owner.equals(subject))
+                    .toList();
+            if (!owners.isEmpty()) {
+                topics.put(subject, owners);
+            }
+        });
+        return topics;
+    }
+
+    private static List<String> knownOwners(Map<String, List<String>> topics, String subject) {
+        return isKeyOrValue(subject) ? List.of(likelyOwner(subject)) : topics.getOrDefault(subject, List.of());
+    }
+
+    /** @param topics what the registry has answered with {@link #topicsByRecordName} */
+    static boolean mayRead(Map<String, List<String>> topics, Access access, String subject) {
+        return refusingRead(access, subject, knownOwners(topics, subject)).isEmpty();
     }
 
     static boolean mayRead(SchemaState state, Access access, String subject) {
-        return knownOwners(state, subject).stream().allMatch(owner -> mayRead(access, subject, owner));
+        return refusingRead(access, subject, knownOwners(state, subject)).isEmpty();
     }
 
-    /** Refuses what is certain before the schema is known. */
+    /** Refuses what is certain before the registry has answered. */
     static void requireReadByName(Access access, String subject) {
-        checkName(subject);
-        if (isKeyOrValue(subject) && !mayRead(access, subject, likelyOwner(subject))) {
-            throw access.refusal(DESCRIBE, TOPIC, likelyOwner(subject));
-        }
+        requireRead(Map.of(), access, subject);
     }
 
-    static void requireRead(Access access, String subject, SchemaHint hint) {
-        checkName(subject);
-        if (!mayRead(access, subject, hint)) {
-            throw access.refusal(DESCRIBE, TOPIC, ownerOf(subject, hint));
-        }
+    static void requireRead(Map<String, List<String>> topics, Access access, String subject) {
+        requireRead(access, subject, knownOwners(topics, subject));
     }
 
     static void requireRead(SchemaState state, Access access, String subject) {
+        requireRead(access, subject, knownOwners(state, subject));
+    }
+
+    private static void requireRead(Access access, String subject, List<String> owners) {
         checkName(subject);
-        for (String owner : knownOwners(state, subject)) {
-            if (!mayRead(access, subject, owner)) {
-                throw access.refusal(DESCRIBE, TOPIC, owner);
-            }
+        Optional<String> refusing = refusingRead(access, subject, owners);
+        if (refusing.isPresent()) {
+            throw access.refusal(DESCRIBE, TOPIC, refusing.get());
         }
     }
 

@@ -12,7 +12,12 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.formats.SchemaId;
 import io.minikafka.common.formats.WireFormat;
+import io.minikafka.common.rpc.Json;
+import io.minikafka.common.rpc.JsonObject;
+import io.minikafka.common.schema.Compatibility;
 import io.minikafka.common.schema.SchemaVersion;
+import io.minikafka.common.schema.SubjectSettings;
+import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,7 +42,12 @@ final class SchemaLookupTest extends TestRegistry {
         asked++;
         return isAway
                 ? CompletableFuture.failedFuture(new BrokerException(ErrorCode.NETWORK_EXCEPTION, "away"))
-                : schemas.get(Access.BROKER, request);
+                : schemas.get(Access.BROKER, request).thenApply(got -> request.readResult(asFromAnotherBroker(got)));
+    }
+
+    private static JsonObject asFromAnotherBroker(GetSchema.Result got) {
+        return Json.readTrustedObject(
+                "result", new ByteArrayInputStream(Json.text(got).getBytes(StandardCharsets.UTF_8)));
     }
 
     private void pass(int seconds) {
@@ -117,6 +127,37 @@ final class SchemaLookupTest extends TestRegistry {
         assertThat(now(lookup.known(user("DESCRIBE orders", "DESCRIBE secret"), id)))
                 .isPresent();
         assertThat(asked).isEqualTo(1);
+    }
+
+    @Test
+    void allVersionsOfASubjectDecideWhoMayReadOneOfThemOrRefersToIt() {
+        alter("", new SubjectSettings(Optional.of(Compatibility.NONE), Optional.empty()));
+        register("pay-Salary", "{\"name\":\"Salary\"}");
+        int renamed = register("pay-Salary", "{\"name\":\"Wage\"}").id;
+        int referring = register("shared", "x", "pay-Salary").id;
+
+        for (int id : List.of(renamed, referring)) {
+            assertThat(now(lookup.known(user("DESCRIBE pay"), SchemaId.of(id)))).isPresent();
+            assertThat(now(lookup.known(user(), SchemaId.of(id)))).isEmpty();
+            refused(ErrorCode.TOPIC_AUTHORIZATION_FAILED, () -> encode(user(), GetSchema.Request.ofId(id), "7"));
+        }
+        GetSchema.Request missing = GetSchema.Request.ofVersion("pay-Salary", 9);
+        refused(ErrorCode.TOPIC_AUTHORIZATION_FAILED, () -> encode(user(), missing, "7"));
+        refused(ErrorCode.VERSION_NOT_FOUND, () -> encode(user("DESCRIBE pay"), missing, "7"));
+    }
+
+    /** The registry of release 8d47a080 names no topics, and protects only {@code X-key} and {@code X-value}. */
+    @Test
+    void theRuleOfAnOlderRegistryAppliesWhileItLeads() {
+        SchemaLookup mixed = new SchemaLookup(
+                request -> ask(request).thenApply(got -> new GetSchema.Result(got.found, got.referenced, got.subjects)),
+                formats,
+                () -> nanos);
+        register("pay-Salary", "{\"name\":\"Salary\"}");
+        register("pay-value", "x");
+
+        assertThat(now(mixed.known(user(), FIRST))).isPresent();
+        assertThat(now(mixed.known(user(), SchemaId.of(2)))).isEmpty();
     }
 
     @Test

@@ -5,7 +5,9 @@ import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.schema.SchemaOption;
 import io.minikafka.common.schema.SchemaVersion;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -73,18 +75,36 @@ public final class GetSchema {
         public final List<SchemaVersion> referenced;
         /** With WITH_REFERENCES: all that have the schema and that the caller may see, also in a soft-deleted version. */
         public final List<String> subjects;
+        /**
+         * With WITH_REFERENCES: the topics of those of {@link #subjects} and of the referenced subjects that belong to a topic because of
+         * the record name of any of their versions. Empty from a registry that lets every user read such subjects.
+         */
+        public final Map<String, List<String>> topics;
 
         public Result(SchemaVersion found, List<SchemaVersion> referenced, List<String> subjects) {
+            this(found, referenced, subjects, Map.of());
+        }
+
+        public Result(
+                SchemaVersion found,
+                List<SchemaVersion> referenced,
+                List<String> subjects,
+                Map<String, List<String>> topics) {
             this.found = found;
             this.referenced = List.copyOf(referenced);
             this.subjects = List.copyOf(subjects);
+            this.topics = Map.copyOf(topics);
         }
 
         static Result read(JsonObject in) {
+            Map<String, List<String>> topics = new HashMap<>();
+            JsonObject bySubject = in.has("topics") ? in.object("topics") : JsonObject.EMPTY;
+            bySubject.names().forEach(subject -> topics.put(subject, bySubject.strings(subject)));
             return new Result(
                     SchemaVersion.read(in),
                     in.listOrEmpty("referenced", SchemaVersion::read),
-                    in.stringsOrEmpty("subjects"));
+                    in.stringsOrEmpty("subjects"),
+                    topics);
         }
 
         @Override
@@ -92,6 +112,13 @@ public final class GetSchema {
             found.writeFields(out);
             Lists.write(out, "referenced", referenced);
             Lists.writeStrings(out, "subjects", subjects);
+            if (!topics.isEmpty()) {
+                out.writeObjectFieldStart("topics");
+                for (Map.Entry<String, List<String>> subject : topics.entrySet()) {
+                    Lists.writeStrings(out, subject.getKey(), subject.getValue());
+                }
+                out.writeEndObject();
+            }
         }
     }
 }

@@ -246,9 +246,7 @@ final class SubjectPermissionsTest {
     @Test
     void aPackageMayHaveBlanksOrAnImportedHyphen() throws IOException {
         String spaced = "package com . acme\n.hr; message Spaced {}";
-        String params = "{subject:'pay-my-shop.H',schemaType:'PROTOBUF',schema:'package my-shop; message H {}',"
-                + "id:690,version:1,import:true}";
-        assertThat(rpc(ROOT, "registerSchema", params).toString()).contains("\"id\":690");
+        importProto("pay-my-shop.H", 690, "package my-shop; message H {}");
 
         assertOnlyReader("r-pay", "pay-my-shop.H", 690, (byte) 0);
         assertOnlyReader(
@@ -257,12 +255,49 @@ final class SubjectPermissionsTest {
 
     @Test
     void anImportedDescriptorBelongsToTheTopicInItsSubject() throws IOException {
-        String descriptor = "IgMKAUQ="; // message D {}
-        String params =
-                "{subject:'pay-D',schemaType:'PROTOBUF',schema:'" + descriptor + "',id:700,version:1,import:true}";
-        assertThat(rpc(ROOT, "registerSchema", params).toString()).contains("\"id\":700");
+        importProto("pay-D", 700, "IgMKAUQ="); // message D {}
+        importProto("pay-b.F.proto", 702, "EgFiIgwKAUYaBwoFcHJvdG8="); // package b; message F { message proto {} }
+        importProto("common-street", 703, "IggKBlN0cmVldA=="); // message Street {}
 
         assertOnlyReader("r-pay", "pay-D", 700, (byte) 0);
+        assertOnlyReader("r-pay", "pay-b.F.proto", 702, (byte) 0);
+        idOf(get("r-shop", "/subjects/common-street/versions/1"));
+    }
+
+    @Test
+    void aNameWithAHyphenIsImportedAsTextButNotAsADescriptor() throws IOException {
+        String descriptor = "EgdteS1zaG9wIgMKAUU="; // package my-shop; message E {}
+        String params = "{subject:'pay-my-shop.E',schemaType:'PROTOBUF',schema:'" + descriptor
+                + "',id:710,version:1,import:true}";
+        assertThat(rpc(ROOT, "registerSchema", params).toString()).contains("INVALID_SCHEMA", "has a hyphen");
+
+        importProto("pay-my-slip", 711, "message my-slip {}");
+
+        idOf(get("r-pay", "/schemas/ids/711"));
+        assertRefused(get("r-shop", "/schemas/ids/711"));
+    }
+
+    private static void importProto(String subject, int id, String text) throws IOException {
+        String params = "{subject:'%s',schemaType:'PROTOBUF',schema:'%s',id:%d,version:1,import:true}"
+                .formatted(subject, text, id);
+        assertThat(rpc(ROOT, "registerSchema", params).toString()).contains("\"id\":" + id);
+    }
+
+    @Test
+    void aVersionWithARenamedRecordStaysWithTheTopicOfTheOtherVersions() throws IOException {
+        String subject = "pay-com.acme.Wage";
+        idOf(avro("w-pay", subject, "com.acme.Wage", ""));
+        assertThat(call(ROOT, "PUT", "/config/" + subject, "{\"compatibility\":\"NONE\"}")
+                        .status())
+                .isEqualTo(200);
+        int id = idOf(avro(ROOT, subject, "com.acme.Renamed", "{'name':'secret','type':'int'}"));
+
+        assertOnlyReader("r-pay", subject, id, (byte) 2);
+        for (String schema : List.of("id:" + id, "subject:'" + subject + "'", "subject:'" + subject + "',version:9")) {
+            String params = "{" + schema + ",values:['{}']}";
+            assertThat(rpc("r-shop", "encodeRecords", params).toString()).contains("has no permission");
+            assertThat(rpc("r-pay", "encodeRecords", params).toString()).containsAnyOf("secret", "has no version 9");
+        }
     }
 
     @Test
