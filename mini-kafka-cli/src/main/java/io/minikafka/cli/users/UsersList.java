@@ -41,7 +41,7 @@ public final class UsersList implements Callable<Integer> {
                 printConfigured(all.configuredUsers);
             } else if (common.json()) {
                 all.users.forEach(streams.out()::json);
-            } else if (all.users.isEmpty()) {
+            } else if (all.users.isEmpty() && all.configuredUsers.isEmpty()) {
                 streams.out().line("this broker has no users: nobody has to log in");
             } else {
                 printTable(all.users);

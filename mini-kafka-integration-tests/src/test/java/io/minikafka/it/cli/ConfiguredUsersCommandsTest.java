@@ -43,10 +43,14 @@ final class ConfiguredUsersCommandsTest extends CliTestBase {
     }
 
     private static Ran as(String user, String command) throws IOException {
+        return as(user, secure, command);
+    }
+
+    private static Ran as(String user, Broker at, String command) throws IOException {
         Path login = Files.writeString(
                 folder.resolve("login.properties"), "user=" + user + "\npassword=secret\nsasl.mechanism=PLAIN\n");
         List<String> all = new ArrayList<>(List.of(command.split(" ")));
-        addOptions(all, "--command-config", login.toString(), "--bootstrap-server", TestBroker.addressOf(secure));
+        addOptions(all, "--command-config", login.toString(), "--bootstrap-server", TestBroker.addressOf(at));
         return runAsIs("", Terminals.NONE, new Interrupts(), all.toArray(new String[0]));
     }
 
@@ -70,6 +74,23 @@ final class ConfiguredUsersCommandsTest extends CliTestBase {
                 .hasSize(3)
                 .startsWith("{\"name\":\"ann\",\"listeners\":[\"OWN\"]}");
         assertThat(as("ben", "users list --configured").err()).contains("CLUSTER_AUTHORIZATION_FAILED");
+    }
+
+    @Test
+    void theyAreNamedIfNoUserIsStored() throws IOException {
+        try (Broker other = TestBroker.start(
+                folder.resolve("other"),
+                "listeners=SASL_PLAINTEXT://127.0.0.1:0",
+                "inter.broker.listener.name=SASL_PLAINTEXT",
+                "sasl.enabled.mechanisms=PLAIN",
+                "listener.name.sasl_plaintext.user.cy=secret")) {
+            ok(as("cy", other, "users remove admin --yes"));
+
+            Ran listed = as("cy", other, "users list");
+
+            assertThat(listed.out()).doesNotContain("nobody has to log in");
+            assertThat(listed.err()).contains("Users from the configuration: cy");
+        }
     }
 
     @Test
