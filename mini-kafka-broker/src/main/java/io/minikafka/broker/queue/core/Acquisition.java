@@ -60,7 +60,7 @@ final class Acquisition {
     /** Decides how much room there is for the next records, which have so many failures. */
     private void admit(int failures) {
         boolean throttles = Throttle.applies(failures, settings);
-        if (comesAlone(failures)) {
+        if (failures + 1 >= settings.deliveryLimit()) {
             isAlone = records == 0 && claim.emptyHanded();
             isOver = true;
         } else if (records > 0 && throttles != isThrottled) {
@@ -69,16 +69,6 @@ final class Acquisition {
             isThrottled = true;
             maxThrottled = Math.min(maxThrottled, throttle.maxRecords(failures, settings, claim));
         }
-    }
-
-    /**
-     * With the limit 2, Kafka's consumers expect a full second delivery. They do not get it if the group has a dead-letter topic: a
-     * worker that releases a whole batch for one bad record would send all of them there.
-     */
-    private boolean comesAlone(int failures) {
-        boolean isFullRetry =
-                failures == 1 && settings.deliveryLimit() == 2 && claim.isMember() && !settings.deadLetters();
-        return failures + 1 >= settings.deliveryLimit() && !isFullRetry;
     }
 
     /** Takes new records from {@code next} on, within one page. Returns the offset after them. */

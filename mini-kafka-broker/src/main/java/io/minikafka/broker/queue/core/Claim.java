@@ -15,7 +15,7 @@ public record Claim(long holder, int maxRecords, boolean wholeBatches, Others ot
 
     /** What the leader knows of other records that the worker holds. Any of them could be the one that crashes it. */
     public enum Others {
-        /** The response has records of other partitions already. The claim gets no delivery that must come alone. */
+        /** The response has records of other partitions already. The claim gets no last delivery. */
         IN_RESPONSE,
         /** The worker may hold others. If it leaves or hangs during a last delivery, that record becomes a suspect, and is not dead. */
         POSSIBLE,

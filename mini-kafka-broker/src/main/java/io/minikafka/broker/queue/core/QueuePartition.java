@@ -183,9 +183,6 @@ public final class QueuePartition {
         Acquired acquired = taken.result();
         outcomes.delivered += acquired.records();
         throttle.delivered(acquired, settings);
-        if (claim.isAlone() && acquired.records() > 1) {
-            holdsOthers(claim.holder()); // any record of this delivery could be the one that crashes it
-        }
         return acquired;
     }
 

@@ -56,10 +56,8 @@ final class QueueInvariants {
     }
 
     void acquired(Claim claim, Acquired acquired, QueueModel model) {
-        int aloneFrom = claim.isMember() && !settings.deadLetters()
-                ? Math.max(3, settings.deliveryLimit())
-                : settings.deliveryLimit();
-        boolean hasLast = acquired.ranges().stream().anyMatch(range -> range.deliveryCount() >= aloneFrom);
+        boolean hasLast =
+                acquired.ranges().stream().anyMatch(range -> range.deliveryCount() >= settings.deliveryLimit());
         require(hasLast == acquired.alone(), "LastDeliveryComesAlone", acquired);
         require(!hasLast || (acquired.records() == 1 && claim.emptyHanded()), "LastDeliveryComesAlone", acquired);
         require(

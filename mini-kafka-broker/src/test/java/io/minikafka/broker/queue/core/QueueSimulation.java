@@ -128,8 +128,8 @@ final class QueueSimulation implements LongConsumer {
         leader.readAhead();
         leader.copyDead();
         long holder = random.nextBoolean() ? firstSession + random.nextInt(SESSIONS) : random.nextLong();
-        Delivery delivery = leader.acquire(
-                new Claim(holder, 1 + random.nextInt(5), random.nextBoolean(), someOthers(leader), holder % 2 == 0));
+        Delivery delivery =
+                leader.acquire(new Claim(holder, 1 + random.nextInt(5), random.nextBoolean(), someOthers(leader)));
         if (world.fault(3)) {
             leader.holdsOthers(holder);
         }

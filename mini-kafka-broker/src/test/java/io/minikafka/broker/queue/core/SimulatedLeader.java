@@ -134,9 +134,6 @@ final class SimulatedLeader {
                 jobs.put(job.offset(), job);
             }
         }
-        if (claim.others() == Claim.Others.NONE && acquired.records() > 1) {
-            model.holdsOthers(claim.holder());
-        }
         world.invariants.acquired(claim, acquired, model);
         return new Delivery(claim.holder(), acquired.ranges(), jobs);
     }

@@ -82,28 +82,11 @@ final class ThrottleTest {
     }
 
     @Test
-    void withTheLimit2OnlyAMemberOfAGroupWithoutDeadLettersGetsAFullSecondDelivery() {
+    void withTheLimit2TheLastDeliveryComesAloneToo() {
         queue = new TestQueue(settings(2, false), 10);
-        assertThat(release(3, MEMBER)).containsExactly(10, 10, 0);
+        assertThat(release(2, MEMBER)).containsExactly(10, 1);
 
         queue = new TestQueue(settings(2, true), 10);
         assertThat(release(2, MEMBER)).containsExactly(10, 1);
-
-        queue = new TestQueue(settings(2, false), 10);
-        assertThat(release(2, new Claim(HOLDER, 500, true, Claim.Others.NONE))).containsExactly(10, 1);
-    }
-
-    @Test
-    void aCrashDuringAFullLastDeliveryDropsNoRecord() {
-        queue = new TestQueue(settings(2, false), 10);
-        release(1, MEMBER);
-        queue.acquire(MEMBER);
-
-        queue.partition.holdersGone(holder -> true, queue.now());
-        queue.settle();
-
-        assertThat(queue.partition.suspects()).isEqualTo(10);
-        assertThat(queue.acquire(new Claim(HOLDER, 1, false, Claim.Others.EXCLUDED, true)))
-                .isEqualTo(new Acquired(List.of(new Range(0, 0, 3)), 1, true));
     }
 }
