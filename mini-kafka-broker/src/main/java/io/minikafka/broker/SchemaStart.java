@@ -83,6 +83,7 @@ final class SchemaStart implements Supplier<SchemaLookup> {
                 ApiMethod.REGISTER_SCHEMA,
                 ApiMethod.FIND_SCHEMA,
                 ApiMethod.CHECK_SCHEMA,
+                ApiMethod.CHECK_SCHEMA_IMPORT,
                 ApiMethod.GET_SCHEMA,
                 ApiMethod.LIST_SCHEMAS,
                 ApiMethod.DELETE_SCHEMAS,

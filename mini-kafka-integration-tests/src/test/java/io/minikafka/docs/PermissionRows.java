@@ -195,6 +195,16 @@ final class PermissionRows {
                     "{" + SUBJECT + ",schema:'\"double\"',id:1000}"),
             json("findSchema", "", "DESCRIBE topic", "{" + SUBJECT + "," + SCHEMA + "}"),
             json("checkSchema", "", "DESCRIBE topic", "{" + SUBJECT + "," + SCHEMA + "}"),
+            json(
+                    "checkSchemaImport",
+                    "of settings",
+                    "ALTER_CONFIGS topic",
+                    "{" + SUBJECT + ",settings:{compatibility:'NONE'}}"),
+            json(
+                    "checkSchemaImport",
+                    "of a version",
+                    "WRITE topic, DESCRIBE topic, ALTER_CONFIGS topic, ALTER cluster",
+                    "{" + SUBJECT + ",versions:[{" + SUBJECT + ",version:9,id:999999,guid:''," + SCHEMA + "}]}"),
             json("getSchema", "", "DESCRIBE topic", "{" + SUBJECT + "}"),
             json("getSchema", "by id: for one of its subjects", "DESCRIBE topic", "{id:1}"),
             json("listSchemas", "", "DESCRIBE topic", "{" + SUBJECT + "}"),

@@ -47,8 +47,16 @@ public final class Forwarder implements Forwarding {
     private static final Split.Form<String> TRANSACTIONS =
             new Split.Form<>("transactionalIds", "transactions", id -> JsonObject.EMPTY.with("transactionalId", id));
 
-    private static final Set<ApiMethod> FOR_REGISTRY =
-            EnumSet.range(ApiMethod.REGISTER_SCHEMA, ApiMethod.ALTER_SUBJECTS);
+    private static final Set<ApiMethod> FOR_REGISTRY = EnumSet.of(
+            ApiMethod.REGISTER_SCHEMA,
+            ApiMethod.FIND_SCHEMA,
+            ApiMethod.CHECK_SCHEMA,
+            ApiMethod.CHECK_SCHEMA_IMPORT,
+            ApiMethod.GET_SCHEMA,
+            ApiMethod.LIST_SCHEMAS,
+            ApiMethod.DELETE_SCHEMAS,
+            ApiMethod.DESCRIBE_SUBJECTS,
+            ApiMethod.ALTER_SUBJECTS);
 
     private final PartitionLeaders leaders;
     private final Brokers brokers;
@@ -113,6 +121,7 @@ public final class Forwarder implements Forwarding {
             case REGISTER_SCHEMA,
                     FIND_SCHEMA,
                     CHECK_SCHEMA,
+                    CHECK_SCHEMA_IMPORT,
                     GET_SCHEMA,
                     LIST_SCHEMAS,
                     DELETE_SCHEMAS,

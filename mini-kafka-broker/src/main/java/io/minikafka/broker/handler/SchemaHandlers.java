@@ -25,6 +25,7 @@ public record SchemaHandlers(Schemas schemas, RecordCodec codec) implements Hand
                         Handler.of((Access access, FindSchema.Request request) ->
                                 schemas.find(access, request).thenApply(FindSchema::result)))
                 .with(ApiMethod.CHECK_SCHEMA, Handler.of(schemas::check))
+                .with(ApiMethod.CHECK_SCHEMA_IMPORT, Handler.of(schemas::checkImport))
                 .with(ApiMethod.GET_SCHEMA, Handler.of(schemas::get))
                 .with(ApiMethod.LIST_SCHEMAS, Handler.of(schemas::list))
                 .with(ApiMethod.DELETE_SCHEMAS, Handler.of(schemas::delete))

@@ -155,7 +155,7 @@ public record MethodPolicy(
                 row(NONE, WAITING, AUDITED, LOGGED_IN, BY_TIME).forwardedAs(OTHER);
             case FIND_SCHEMA ->
                 row(NONE, WAITING, READ_ONLY, LOGGED_IN, BY_TIME).forwardedAs(OTHER);
-            case CHECK_SCHEMA ->
+            case CHECK_SCHEMA, CHECK_SCHEMA_IMPORT ->
                 row(NONE, WAITING, READ_ONLY, LOGGED_IN, BY_TIME).forwardedAs(OTHER);
             case GET_SCHEMA -> row(NONE, OTHER, READ_ONLY, LOGGED_IN, BY_TIME);
             case LIST_SCHEMAS -> row(NONE, LISTING, READ_ONLY, LOGGED_IN, BY_TIME);

@@ -8,8 +8,10 @@ import io.minikafka.common.formats.ParsedSchema;
 import io.minikafka.common.schema.Schema;
 import io.minikafka.common.schema.SchemaReference;
 import io.minikafka.common.schema.SchemaVersion;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -63,7 +65,37 @@ final class OfferedSchema {
         return new OfferedSchema(reads, parser, sent, normalize, parsed, StoredSchema.of(sent, parsed, mode));
     }
 
-    private static Schema resolved(SchemaReads reads, Schema sent, boolean withDeleted) {
+    /**
+     * As {@link #imported}, for an import that has not stored the references yet.
+     *
+     * @param referenced all that it needs, each after those that it needs itself
+     */
+    static OfferedSchema planned(
+            SchemaReads reads, SchemaParser parser, Schema schema, List<SchemaVersion> referenced, ParseMode mode) {
+        requireBounds(schema);
+        Schema sent = new Schema(
+                schema.type, schema.text, schema.references.stream().distinct().toList());
+        requireDistinctNames(sent);
+        Set<String> earlier = new HashSet<>();
+        for (SchemaVersion version : referenced) {
+            Subjects.requireRead(reads.state(), reads.access(), version.subject);
+            requireAmong(earlier, version.schema);
+            earlier.add(version.version + ":" + version.subject);
+        }
+        requireAmong(earlier, sent);
+        ParsedSchema parsed = parser.parse(sent, referenced, mode);
+        return new OfferedSchema(reads, parser, sent, false, parsed, StoredSchema.of(sent, parsed, mode));
+    }
+
+    private static void requireAmong(Set<String> earlier, Schema schema) {
+        for (SchemaReference to : schema.references) {
+            if (!earlier.contains(to.version + ":" + to.subject)) {
+                throw SchemaRules.invalid("the reference " + to + " is not among the versions before its schema");
+            }
+        }
+    }
+
+    private static void requireBounds(Schema sent) {
         long bytes = StoredSchema.bytesOf(sent);
         if (bytes > Formats.MAX_SCHEMA_BYTES) {
             throw BrokerException.ofElement(
@@ -74,6 +106,16 @@ final class OfferedSchema {
             throw SchemaRules.invalid(
                     "the schema has " + sent.references.size() + " references; allowed: " + Formats.MAX_REFERENCES);
         }
+    }
+
+    private static void requireDistinctNames(Schema schema) {
+        if (schema.references.stream().map(to -> to.name).distinct().count() < schema.references.size()) {
+            throw SchemaRules.invalid("two references of the schema have the same name");
+        }
+    }
+
+    private static Schema resolved(SchemaReads reads, Schema sent, boolean withDeleted) {
+        requireBounds(sent);
         Schema schema = new Schema(
                 sent.type,
                 sent.text,
@@ -81,9 +123,7 @@ final class OfferedSchema {
                         .map(to -> resolved(reads, to, withDeleted))
                         .distinct()
                         .toList());
-        if (schema.references.stream().map(to -> to.name).distinct().count() < schema.references.size()) {
-            throw SchemaRules.invalid("two references of the schema have the same name");
-        }
+        requireDistinctNames(schema);
         reads.referenced(schema)
                 .forEach(version -> Subjects.requireRead(reads.state(), reads.access(), version.subject));
         return schema;

@@ -3,10 +3,13 @@ package io.minikafka.broker.schema;
 import io.minikafka.broker.coordinator.StateRecord;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.api.AlterSubjects;
 import io.minikafka.common.api.CheckSchema;
+import io.minikafka.common.api.CheckSchemaImport;
 import io.minikafka.common.api.FindSchema;
 import io.minikafka.common.api.RegisterSchema;
 import io.minikafka.common.api.SchemaRequest;
+import io.minikafka.common.api.SchemaValidity;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.formats.FormatException;
@@ -21,9 +24,11 @@ import io.minikafka.common.schema.SchemaVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Decides about the schemas that one client sends. Pure: it changes nothing, and returns the records to write or throws a {@link
@@ -71,7 +76,13 @@ final class SchemaRules {
             Subjects.require(state, access, AclOperation.ALTER_CONFIGS, subject); // as to set the mode
         }
         if ((mode(subject) == SchemaMode.IMPORT || request.has(SchemaOption.IMPORT)) && id > 0) {
-            return imported(subject, request, id);
+            ParseMode mode = ParseMode.ofRecords(request.schema.type, !request.has(SchemaOption.OLD_INDEXES));
+            requireMayImport(subject, id);
+            return imported(
+                    subject,
+                    request,
+                    id,
+                    OfferedSchema.imported(reads, parser, request.schema, request.has(SchemaOption.NORMALIZE), mode));
         }
         OfferedSchema offered = offered(subject, request, request.schema, false);
         Predicate<Version> isNamed = version ->
@@ -167,18 +178,71 @@ final class SchemaRules {
                 : stored;
     }
 
-    private Change<SchemaVersion> imported(String subject, RegisterSchema.Request request, int id) {
-        Subjects.require(state, access, AclOperation.WRITE, subject);
-        access.requireCluster(AclOperation.ALTER);
-        if (id > MAX_IMPORTED_ID) {
-            throw invalid("the id is " + id + "; allowed: 1 to " + MAX_IMPORTED_ID);
+    /** Applies the rules of the requests that the step of an import consists of, and discards their changes. */
+    CheckSchemaImport.Result checkImport(CheckSchemaImport.Request request) {
+        String subject = request.subject;
+        new SubjectRules(state, access, maxBytes)
+                .alter(new AlterSubjects.Request(subject, request.settings, SchemaOption.FORCE, SchemaOption.IMPORT));
+        requireUpgraded(request.settings.normalize.orElse(false));
+        CheckSchemaImport.Result result =
+                request.versions.isEmpty() ? CheckSchemaImport.Result.NONE : checkLastVersion(request);
+        if (request.addedEntries > 0) {
+            long entryBytes = (long) SchemaState.ENTRY_BYTES * request.addedEntries;
+            requireRoom(state, request.addedBytes + result.bytes + entryBytes, maxBytes);
         }
-        OfferedSchema offered = OfferedSchema.imported(
+        return result;
+    }
+
+    private CheckSchemaImport.Result checkLastVersion(CheckSchemaImport.Request request) {
+        String subject = request.subject;
+        int last = request.versions.size() - 1;
+        SchemaVersion one = request.versions.get(last);
+        Subjects.requireMayOffer(state, access, subject);
+        requireMayImport(subject, one.id);
+        if (one.deleted) {
+            Subjects.require(state, access, AclOperation.DELETE, subject);
+        }
+        OfferedSchema offered = OfferedSchema.planned(
                 reads,
                 parser,
-                request.schema,
-                request.has(SchemaOption.NORMALIZE),
-                ParseMode.ofRecords(request.schema.type, !request.has(SchemaOption.OLD_INDEXES)));
+                one.schema,
+                request.versions.subList(0, last),
+                ParseMode.ofRecords(one.schema.type, one.declaredIndexes));
+        SchemaOption[] options =
+                Stream.of(SchemaOption.FORCE).filter(request::has).toArray(SchemaOption[]::new);
+        Change<SchemaVersion> change = imported(
+                subject,
+                new RegisterSchema.Request(
+                        subject, one.schema, OptionalInt.of(one.id), OptionalInt.of(one.version), options),
+                one.id,
+                offered);
+        requireUpgraded(change.needsDeclaredIndexes() || change.needsNewParser());
+        return new CheckSchemaImport.Result(
+                change.result().guid,
+                state.schema(one.id).isPresent()
+                        ? 0
+                        : StoredSchema.bytesOf(offered.stored().schema()),
+                validityOf(offered.parsed()));
+    }
+
+    private void requireUpgraded(boolean isNeeded) {
+        if (isNeeded && !host.isUpgraded()) {
+            throw BrokerException.ofElement(
+                    ErrorCode.UNSUPPORTED_VERSION,
+                    "all brokers have to be upgraded before the registry can store this");
+        }
+    }
+
+    private void requireMayImport(String subject, int id) {
+        Subjects.require(state, access, AclOperation.WRITE, subject);
+        access.requireCluster(AclOperation.ALTER);
+        if (id < 1 || id > MAX_IMPORTED_ID) {
+            throw invalid("the id is " + id + "; allowed: 1 to " + MAX_IMPORTED_ID);
+        }
+    }
+
+    private Change<SchemaVersion> imported(
+            String subject, RegisterSchema.Request request, int id, OfferedSchema offered) {
         Optional<StoredSchema> stored = state.schema(id);
         if (stored.isPresent() && !offered.isImportedAs(stored.get())) {
             throw notPermitted("id " + id + " means another schema");
@@ -323,6 +387,31 @@ final class SchemaRules {
             }
         } catch (FormatException e) {
             throw invalid("invalid " + offered.parsed().type() + " schema: " + e.getMessage());
+        }
+    }
+
+    /** The reasons may quote the references of the schema, so they need the permission to read those. */
+    SchemaValidity validity(SchemaVersion version) {
+        SchemaValidity validity;
+        try {
+            validity = validityOf(parse(version));
+        } catch (BrokerException e) { // for example, it is too large for the heap of this broker
+            validity = new SchemaValidity(List.of(), Optional.of(e.getMessage()));
+        }
+        if (reads.referenced(version.schema).stream().allMatch(to -> Subjects.mayRead(state, access, to.subject))) {
+            return validity;
+        }
+        String hidden = "the reason needs the permission to read its references";
+        return new SchemaValidity(
+                validity.violations.isEmpty() ? List.of() : List.of(hidden), validity.unusable.map(reason -> hidden));
+    }
+
+    private static SchemaValidity validityOf(ParsedSchema parsed) {
+        try {
+            return new SchemaValidity(
+                    parsed.violations().stream().limit(ParsedSchema.MAX_REASONS).toList(), parsed.whyUnusable());
+        } catch (FormatException e) {
+            return new SchemaValidity(List.of(e.getMessage()), parsed.whyUnusable());
         }
     }
 

@@ -4,6 +4,7 @@ import io.minikafka.broker.coordinator.CoordinatorRuntime;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.api.AlterSubjects;
 import io.minikafka.common.api.CheckSchema;
+import io.minikafka.common.api.CheckSchemaImport;
 import io.minikafka.common.api.DeleteSchemas;
 import io.minikafka.common.api.DescribeSubjects;
 import io.minikafka.common.api.FindSchema;
@@ -11,9 +12,11 @@ import io.minikafka.common.api.GetSchema;
 import io.minikafka.common.api.ListSchemas;
 import io.minikafka.common.api.RegisterSchema;
 import io.minikafka.common.api.SchemaRequest;
+import io.minikafka.common.api.SchemaValidity;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.schema.Schema;
+import io.minikafka.common.schema.SchemaOption;
 import io.minikafka.common.schema.SchemaVersion;
 import io.minikafka.common.schema.SubjectSettings;
 import io.netty.util.concurrent.EventExecutor;
@@ -135,21 +138,32 @@ public final class Schemas {
         return parse(access, request.subject, charsOf(request, request.schema), rules -> rules.check(request));
     }
 
+    public CompletableFuture<CheckSchemaImport.Result> checkImport(Access access, CheckSchemaImport.Request request) {
+        long heldBytes = request.versions.stream()
+                .mapToLong(one -> charsOf(request, one.schema))
+                .sum();
+        return parse(access, request.subject, heldBytes, rules -> rules.checkImport(request));
+    }
+
     public CompletableFuture<GetSchema.Result> get(Access access, GetSchema.Request request) {
         return read(access, reads -> reads.get(request))
-                .thenCompose(got -> SchemaRules.needsFormatting(got.found, request)
-                        ? parse(
-                                access,
-                                "",
-                                0,
-                                rules -> new GetSchema.Result(
-                                        rules.formatted(got.found, request),
-                                        got.referenced.stream()
-                                                .map(version -> rules.formatted(version, request))
-                                                .toList(),
-                                        got.subjects,
-                                        got.topics))
-                        : CompletableFuture.completedFuture(got));
+                .thenCompose(got ->
+                        SchemaRules.needsFormatting(got.found, request) || request.has(SchemaOption.WITH_VIOLATIONS)
+                                ? parse(
+                                        access,
+                                        "",
+                                        0,
+                                        rules -> new GetSchema.Result(
+                                                rules.formatted(got.found, request),
+                                                got.referenced.stream()
+                                                        .map(version -> rules.formatted(version, request))
+                                                        .toList(),
+                                                got.subjects,
+                                                got.topics,
+                                                request.has(SchemaOption.WITH_VIOLATIONS)
+                                                        ? rules.validity(got.found)
+                                                        : SchemaValidity.VALID))
+                                : CompletableFuture.completedFuture(got));
     }
 
     public CompletableFuture<ListSchemas.Result> list(Access access, ListSchemas.Request request) {

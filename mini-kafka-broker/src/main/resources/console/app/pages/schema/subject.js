@@ -17,7 +17,8 @@ import { DESCRIBE_SUBJECTS, levelButton, settingsOf } from './settings.js';
  * address names others.
  *
  * @typedef {{subject: string, version: number, name?: string}} Reference
- * @typedef {Reference & {id: number, guid: string, deleted?: boolean, schemaType: string, schema: string, references?: Reference[]}} Version
+ * @typedef {Reference & {id: number, guid: string, deleted?: boolean, schemaType: string, schema: string, references?: Reference[],
+ *     violations?: string[], unusable?: string}} Version
  */
 
 /** @param {Reference} version */
@@ -31,7 +32,7 @@ export async function subjectPage({ root, path, query, signal, title }) {
     title(subject);
     const level = h('span', {});
     fill(root, h('p', { class: 'crumbs' }, h('a', { href: '#/schemas' }, 'Schemas')), heading(subject, level));
-    const get = (/** @type {number} */ version) => call('getSchema', { subject, version, deleted: true }, signal);
+    const get = (/** @type {number} */ version) => call('getSchema', { subject, version, deleted: true, withViolations: true }, signal);
     async function showLevel() {
         const settings = settingsOf(await call(DESCRIBE_SUBJECTS.method, { subject }, signal), subject);
         fill(level, settings.mode !== 'READWRITE' && [badge(settings.mode, 'warn'), ' '], levelButton(subject, settings, showLevel, signal));
@@ -68,6 +69,9 @@ function textPanel(shown, choice) {
     return panel('Schema', { id: 'schema', actions: copyButton(() => textOf(shown)), calls },
         h('div', { class: 'bar records-bar' }, field('Version', choice),
             h('p', { class: 'check' }, badge(SCHEMA_TYPES[schemaType], 'set'), deleted && badge('deleted', 'warn'))),
+        shown.unusable
+            ? h('div', { class: 'error' }, `This version is unusable, so its records cannot be decoded, written or validated: ${shown.unusable}`)
+            : shown.violations && h('div', { class: 'error' }, `This version would be refused as a new schema: ${shown.violations.join('; ')}`),
         h('pre', { tabindex: '0', 'aria-label': 'Text of the schema' }, textOf(shown)),
         h('p', { class: 'note' }, `Guid ${guid}`)).root;
 }

@@ -36,9 +36,9 @@ record ImportPlan(List<Step> steps, Map<String, SubjectSettings> settings, Expor
         requireAgreement(Stream.concat(present.versions().stream(), wanted.versions().stream())
                 .toList());
         Map<String, SchemaVersion> there = new HashMap<>();
-        present.versions().forEach(one -> there.put(name(one), one));
+        present.versions().forEach(one -> there.put(Versions.name(one), one));
         Set<String> usable = new HashSet<>(there.keySet());
-        wanted.versions().forEach(one -> usable.remove(name(one)));
+        wanted.versions().forEach(one -> usable.remove(Versions.name(one)));
         Set<String> referenced = wanted.versions().stream()
                 .flatMap(one -> one.schema.references.stream())
                 .map(to -> Versions.name(to.subject, to.version))
@@ -46,12 +46,12 @@ record ImportPlan(List<Step> steps, Map<String, SubjectSettings> settings, Expor
         List<Step> steps = new ArrayList<>();
         Deque<Step> last = new ArrayDeque<>();
         for (SchemaVersion one : ordered(wanted.versions(), usable)) {
-            SchemaVersion before = there.put(name(one), one);
+            SchemaVersion before = there.put(Versions.name(one), one);
             if (before == null) {
                 steps.add(new Step(one, false));
             }
             boolean toDelete = one.deleted && (before == null || !before.deleted);
-            if (toDelete && referenced.contains(name(one))) {
+            if (toDelete && referenced.contains(Versions.name(one))) {
                 last.addFirst(new Step(one, true));
             } else if (toDelete) {
                 steps.add(new Step(one, true)); // at once, since a later version may have the same schema
@@ -102,7 +102,7 @@ record ImportPlan(List<Step> steps, Map<String, SubjectSettings> settings, Expor
         Map<String, SchemaVersion> byName = new HashMap<>();
         Map<Integer, SchemaVersion> byId = new HashMap<>();
         for (SchemaVersion one : all) {
-            SchemaVersion sameName = byName.computeIfAbsent(name(one), name -> one);
+            SchemaVersion sameName = byName.computeIfAbsent(Versions.name(one), name -> one);
             if (sameName.id != one.id) {
                 throw refusal(one + " cannot be imported, because there is " + sameName);
             }
@@ -132,7 +132,7 @@ record ImportPlan(List<Step> steps, Map<String, SubjectSettings> settings, Expor
                         + lacking(waiting.get(0), there).orElseThrow() + ", which is missing or cannot be imported");
             }
             ordered.addAll(isReady.get(true));
-            isReady.get(true).forEach(one -> there.add(name(one)));
+            isReady.get(true).forEach(one -> there.add(Versions.name(one)));
             waiting = isReady.get(false);
         }
         return ordered;
@@ -142,10 +142,6 @@ record ImportPlan(List<Step> steps, Map<String, SubjectSettings> settings, Expor
         return one.schema.references.stream()
                 .filter(to -> !there.contains(Versions.name(to.subject, to.version)))
                 .findFirst();
-    }
-
-    private static String name(SchemaVersion one) {
-        return Versions.name(one.subject, one.version);
     }
 
     private static CliException refusal(String message) {

@@ -1,6 +1,5 @@
 package io.minikafka.cli.schemas;
 
-import io.minikafka.admin.SchemaAdmin;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
@@ -9,22 +8,13 @@ import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Progress;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
-import io.minikafka.common.api.RegisterSchema;
-import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.JsonObject;
-import io.minikafka.common.schema.SchemaMode;
 import io.minikafka.common.schema.SchemaOption;
-import io.minikafka.common.schema.SchemaVersion;
-import io.minikafka.common.schema.SubjectSettings;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -74,16 +64,13 @@ public final class SchemasImport implements Callable<Integer> {
                 : Export.parse(InputFile.name(file), InputFile.read(streams, file, Export.MAX_BYTES));
         try (Session session = new Session(common)) {
             ImportPlan plan = ImportPlan.of(export, Export.of(session));
-            Map<String, String> failed = new LinkedHashMap<>();
-            if (!dryRun) {
-                plan.settingsBefore().forEach((subject, own) -> alter(session, subject, own));
-                addVersions(session, plan, failed);
-                plan.settingsAfter().forEach((subject, own) -> alter(session, subject, own));
-            }
-            other.printLeftOut(streams.err());
-            if (!failed.isEmpty()) {
-                throw incomplete(List.copyOf(failed.values()), export.versions().size());
-            }
+            List<SchemaOption> options = force ? List.of(SchemaOption.FORCE) : List.of();
+            ImportRun run = new ImportRun(
+                    dryRun ? new ImportTrial(session, plan.present(), options) : new ImportWriter(session, options),
+                    new Progress(streams),
+                    dryRun ? "nothing was changed" : "what came before it is imported, and another import skips that");
+            take(run, plan);
+            requireComplete(run, export.versions().size());
             report(plan, export.versions().size() - plan.adds());
         }
         other.requireWholeConfigs();
@@ -98,107 +85,48 @@ public final class SchemasImport implements Callable<Integer> {
         }
     }
 
-    private static void alter(Session session, String subject, SubjectSettings own) {
-        session.get(session.admin().schemas().alterSubject(subject, own, SchemaOption.FORCE, SchemaOption.IMPORT));
-    }
-
-    /**
-     * Only the subjects that get versions are in the mode IMPORT, and only meanwhile. A version that the registry refuses
-     * is added to {@code failed} with the reason. Any other failure ends the import.
-     */
-    private void addVersions(Session session, ImportPlan plan, Map<String, String> failed) {
-        SchemaAdmin registry = session.admin().schemas();
-        Map<String, Optional<SchemaMode>> modes = new HashMap<>();
-        Progress progress = new Progress(streams);
+    /** Whatever ends the run, the user learns what it has met so far. */
+    private void take(ImportRun run, ImportPlan plan) {
         try {
-            int done = 0;
-            for (ImportPlan.Step step : plan.steps()) {
-                SchemaVersion one = step.version();
-                modes.computeIfAbsent(
-                        one.subject,
-                        subject -> session.get(registry.alterSubject(
-                                        subject,
-                                        SubjectSettings.of(SchemaMode.IMPORT),
-                                        SchemaOption.FORCE,
-                                        SchemaOption.IMPORT))
-                                .mode
-                                .filter(mode ->
-                                        mode != SchemaMode.IMPORT)); // an import that was killed has left this one
-                String name = one.version + " " + one.subject;
-                if (!failed.containsKey(name)) {
-                    take(session, step).ifPresent(refusal -> failed.put(name, one + ": " + refusal));
-                }
-                int count = ++done;
-                progress.show(() -> Progress.bar(count, plan.steps().size()));
+            run.run(plan);
+        } catch (RuntimeException e) {
+            if (dryRun && ImportRun.codeOf(e).equals(Optional.of(ErrorCode.METHOD_NOT_FOUND))) {
+                print(List.of("a broker is of an earlier release, so the dry run cannot tell what it would refuse"));
+            } else {
+                print(run.refusedVersions);
+                print(run.refusedSettings);
+                throw e;
             }
         } finally {
-            progress.clear();
-            modes.forEach((subject, mode) -> session.get(
-                    mode.isPresent()
-                            ? registry.alterSubject(subject, SubjectSettings.of(mode.get()))
-                            : registry.alterSubject(subject, SubjectSettings.NONE, SchemaOption.RESET_MODE)));
+            print(run.notices);
+            other.printLeftOut(streams.err());
         }
     }
 
-    private CliException incomplete(List<String> refusals, int versions) {
-        String next = "all other versions are imported, and another import skips them";
+    private void requireComplete(ImportRun run, int versions) {
+        List<String> refusals = Stream.concat(run.refusedVersions.stream(), run.refusedSettings.stream())
+                .toList();
+        String next = dryRun
+                ? "all else would be imported; nothing was changed"
+                : "all other versions are imported, and another import skips them";
         if (refusals.size() == 1) {
-            return new CliException(ExitCode.FAILED, refusals.get(0), next);
+            throw new CliException(ExitCode.FAILED, refusals.get(0), next);
         }
-        refusals.forEach(refusal -> streams.err().println(SafeText.of(refusal)));
-        return new CliException(
-                ExitCode.FAILED, refusals.size() + " versions of " + versions + " could not be imported", next);
-    }
-
-    /** Returns why the registry has refused the step. */
-    private Optional<String> take(Session session, ImportPlan.Step step) {
-        SchemaAdmin registry = session.admin().schemas();
-        SchemaVersion one = step.version();
-        try {
-            if (step.isDelete()) {
-                session.get(registry.deleteSchemas(one.subject, one.version));
-                return Optional.empty();
-            }
-            SchemaVersion stored = session.call(new RegisterSchema.Request(
-                            one.subject, one.schema, OptionalInt.of(one.id), OptionalInt.of(one.version), options(one)))
-                    .version;
-            if (stored.id != one.id || stored.version != one.version) {
-                return Optional.of("the registry has this schema as " + stored);
-            }
-            if (!one.guid.isEmpty() && !one.guid.equals(stored.guid)) {
-                streams.err()
-                        .println(SafeText.of(one + " had the guid " + one.guid + " and has " + stored.guid
-                                + " here; records that name the old one cannot be decoded"));
-            }
-            return Optional.empty();
-        } catch (CliException e) {
-            if (isRefusalOfTheRegistry(e)) {
-                return Optional.of(e.getMessage());
-            }
+        if (!refusals.isEmpty()) {
+            print(refusals);
             throw new CliException(
-                    e.exitCode(),
-                    one + ": " + e.getMessage(),
-                    "what came before it is imported, and another import skips that",
-                    e);
+                    ExitCode.FAILED,
+                    Amount.count(run.refusedVersions.size(), "version") + " of " + versions
+                            + (run.refusedSettings.isEmpty()
+                                    ? ""
+                                    : " and " + Amount.count(run.refusedSettings.size(), "setting"))
+                            + (dryRun ? " would be refused" : " could not be imported"),
+                    next);
         }
     }
 
-    /** The registry's own errors have the numbers of its REST API. */
-    private static boolean isRefusalOfTheRegistry(Throwable failure) {
-        return failure instanceof BrokerException broker
-                ? broker.code().number() >= ErrorCode.SUBJECT_NOT_FOUND.number()
-                : failure.getCause() != null && isRefusalOfTheRegistry(failure.getCause());
-    }
-
-    private SchemaOption[] options(SchemaVersion one) {
-        List<SchemaOption> options = new ArrayList<>();
-        if (!one.declaredIndexes) {
-            options.add(SchemaOption.OLD_INDEXES);
-        }
-        if (force) {
-            options.add(SchemaOption.FORCE);
-        }
-        return options.toArray(SchemaOption[]::new);
+    private void print(List<String> lines) {
+        lines.forEach(line -> streams.err().println(SafeText.of(line)));
     }
 
     private void report(ImportPlan plan, long skipped) {

@@ -6,6 +6,7 @@ import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.api.SchemaValidity;
 import io.minikafka.common.schema.SchemaVersion;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -49,8 +50,14 @@ public final class SchemasShow implements Callable<Integer> {
             SchemaVersion found = id == null
                     ? Versions.get(session, subject, number)
                     : session.get(session.admin().schemas().getSchemaById(id));
+            SchemaValidity validity = Versions.validity(session, found);
             if (common.json()) {
-                streams.out().json(found);
+                streams.out().json(out -> {
+                    out.writeStartObject();
+                    found.writeFields(out);
+                    validity.writeFields(out);
+                    out.writeEndObject();
+                });
                 return ExitCode.OK;
             }
             if (streams.terminals().err()) {
@@ -59,6 +66,7 @@ public final class SchemasShow implements Callable<Integer> {
                 found.schema.references.forEach(
                         reference -> streams.err().println(SafeText.of("reference " + reference)));
             }
+            Versions.describe(found, validity).ifPresent(line -> streams.err().println(SafeText.of(line)));
             Versions.lines(found.schema).forEach(line -> Versions.print(streams.out(), line));
         }
         return ExitCode.OK;

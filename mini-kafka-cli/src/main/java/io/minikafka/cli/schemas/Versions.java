@@ -13,6 +13,8 @@ import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Output;
 import io.minikafka.cli.terminal.SafeText;
+import io.minikafka.common.api.GetSchema;
+import io.minikafka.common.api.SchemaValidity;
 import io.minikafka.common.config.Nearest;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -23,6 +25,7 @@ import io.minikafka.common.schema.SchemaVersion;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Versions of subjects as users name and read them. */
@@ -31,6 +34,26 @@ final class Versions {
 
     static String name(String subject, int version) {
         return subject + ":" + version;
+    }
+
+    static String name(SchemaVersion one) {
+        return name(one.subject, one.version);
+    }
+
+    static SchemaValidity validity(Session session, SchemaVersion one) {
+        return session.call(GetSchema.Request.ofVersion(
+                        one.subject, one.version, SchemaOption.DELETED, SchemaOption.WITH_VIOLATIONS))
+                .validity;
+    }
+
+    /** Empty for a valid schema. */
+    static Optional<String> describe(SchemaVersion one, SchemaValidity validity) {
+        return validity.unusable
+                .map(reason -> one + " is unusable, so its records cannot be decoded, written or validated: " + reason)
+                .or(() -> validity.violations.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(
+                                one + " would be refused as a new schema: " + String.join("; ", validity.violations)));
     }
 
     /** Parses a number or {@code latest}. */

@@ -89,7 +89,8 @@ public enum ApiMethod {
     ALTER_MIRROR("alterMirror"),
     MIRROR_OFFSETS("mirrorOffsets"),
     RESERVE_WORKER("reserveWorker"),
-    WRITE_DEAD_LETTER("writeDeadLetter");
+    WRITE_DEAD_LETTER("writeDeadLetter"),
+    CHECK_SCHEMA_IMPORT("checkSchemaImport");
 
     private static final Map<String, ApiMethod> BY_NAME = new HashMap<>(); // complete when the class is loaded
 

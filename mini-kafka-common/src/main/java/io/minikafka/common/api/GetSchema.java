@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** {@code getSchema}: one schema, by its id, by its guid, or by subject and version. Options: DELETED, SERIALIZED, RESOLVED, WITH_REFERENCES. An id or guid also finds a soft-deleted version. */
+/** {@code getSchema}: one schema, by its id, by its guid, or by subject and version. Options: DELETED, SERIALIZED, RESOLVED, WITH_REFERENCES, WITH_VIOLATIONS. An id or guid also finds a soft-deleted version. */
 public final class GetSchema {
     private GetSchema() {}
 
@@ -80,6 +80,8 @@ public final class GetSchema {
          * the record name of any of their versions. Empty from a registry that lets every user read such subjects.
          */
         public final Map<String, List<String>> topics;
+        /** Without WITH_VIOLATIONS it is always {@link SchemaValidity#VALID}. */
+        public final SchemaValidity validity;
 
         public Result(SchemaVersion found, List<SchemaVersion> referenced, List<String> subjects) {
             this(found, referenced, subjects, Map.of());
@@ -90,10 +92,20 @@ public final class GetSchema {
                 List<SchemaVersion> referenced,
                 List<String> subjects,
                 Map<String, List<String>> topics) {
+            this(found, referenced, subjects, topics, SchemaValidity.VALID);
+        }
+
+        public Result(
+                SchemaVersion found,
+                List<SchemaVersion> referenced,
+                List<String> subjects,
+                Map<String, List<String>> topics,
+                SchemaValidity validity) {
             this.found = found;
             this.referenced = List.copyOf(referenced);
             this.subjects = List.copyOf(subjects);
             this.topics = Map.copyOf(topics);
+            this.validity = validity;
         }
 
         static Result read(JsonObject in) {
@@ -104,7 +116,8 @@ public final class GetSchema {
                     SchemaVersion.read(in),
                     in.listOrEmpty("referenced", SchemaVersion::read),
                     in.stringsOrEmpty("subjects"),
-                    topics);
+                    topics,
+                    SchemaValidity.read(in));
         }
 
         @Override
@@ -112,6 +125,7 @@ public final class GetSchema {
             found.writeFields(out);
             Lists.write(out, "referenced", referenced);
             Lists.writeStrings(out, "subjects", subjects);
+            validity.writeFields(out);
             if (!topics.isEmpty()) {
                 out.writeObjectFieldStart("topics");
                 for (Map.Entry<String, List<String>> subject : topics.entrySet()) {

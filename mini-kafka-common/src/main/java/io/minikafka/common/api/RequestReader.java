@@ -146,6 +146,8 @@ final class RequestReader {
                 return FindSchema.Request.read(params);
             case CHECK_SCHEMA:
                 return CheckSchema.Request.read(params);
+            case CHECK_SCHEMA_IMPORT:
+                return CheckSchemaImport.Request.read(params);
             case GET_SCHEMA:
                 return GetSchema.Request.read(params);
             case LIST_SCHEMAS:

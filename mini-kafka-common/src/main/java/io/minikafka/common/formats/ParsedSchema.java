@@ -109,6 +109,11 @@ public abstract class ParsedSchema {
         return List.of();
     }
 
+    /** The violation because of which none of its records can be decoded, written or validated. */
+    public Optional<String> whyUnusable() {
+        return Optional.empty();
+    }
+
     /** Those of its {@link #violations} that it may not keep from {@code previous}, the version that it follows. */
     public List<String> newViolations(ParsedSchema previous) {
         Set<String> kept = new HashSet<>(previous.violations());

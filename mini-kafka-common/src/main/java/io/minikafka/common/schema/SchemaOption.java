@@ -38,7 +38,10 @@ public enum SchemaOption {
     RESET_NORMALIZE("resetNormalize"),
 
     /** The text of an Avro schema has the types of its references inlined. */
-    RESOLVED("resolved");
+    RESOLVED("resolved"),
+
+    /** The result of {@code getSchema} says why the schema would be refused as a new one, and whether its records can be used. */
+    WITH_VIOLATIONS("withViolations");
 
     private final String wireName;
 

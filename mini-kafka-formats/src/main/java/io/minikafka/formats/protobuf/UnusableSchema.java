@@ -8,6 +8,7 @@ import io.minikafka.common.formats.Steps;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A {@code .proto} file that does not say what its records mean, for example because two fields have one number. It can be imported,
@@ -50,6 +51,11 @@ final class UnusableSchema extends ParsedSchema {
     @Override
     public List<String> violations() {
         return List.of(invalid.violation());
+    }
+
+    @Override
+    public Optional<String> whyUnusable() {
+        return Optional.of(reason);
     }
 
     @Override

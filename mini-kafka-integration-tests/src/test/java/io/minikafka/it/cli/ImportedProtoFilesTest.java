@@ -21,7 +21,9 @@ final class ImportedProtoFilesTest extends CliTestBase {
         String export = line.formatted("kinds", 901, KINDS, "") + line.formatted("dues-value", 902, BILL, reference);
         String bill = "{\"kind\":\"CARD\",\"due\":\"5s\"}\n";
 
-        ok(run(export, Terminals.NONE, "schemas", "import", "-"));
+        Ran imported = run(export, Terminals.NONE, "schemas", "import", "-");
+        assertThat(imported.status()).isZero();
+        assertThat(imported.err()).contains("kinds:1", "dues-value:1").hasLineCount(2);
         create("dues", 1);
         produce("dues", bill, "--schema");
 

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.minikafka.broker.Broker;
 import io.minikafka.cli.terminal.Terminals;
+import io.minikafka.doubles.RawClient;
 import io.minikafka.it.TestBroker;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -52,6 +54,111 @@ final class SchemasImportTest extends CliTestBase {
 
             assertThat(ok(schemas(target, "", "export")).out())
                     .isEqualTo(ok(schemas(source, "", "export")).out());
+        }
+    }
+
+    private static String proto(String subject, int id, String fields) {
+        return ("{\"subject\":\"%s\",\"version\":1,\"id\":%d,\"schemaType\":\"PROTOBUF\","
+                        + "\"schema\":\"syntax = 'proto3'; message M { %s }\"}\n")
+                .formatted(subject, id, fields);
+    }
+
+    private static String with(String version, String field) {
+        return version.replace("}\n", "," + field + "}\n");
+    }
+
+    private static String referring(String version, String subject) {
+        return with(version, "\"references\":[{\"name\":\"n\",\"subject\":\"" + subject + "\",\"version\":1}]");
+    }
+
+    @Test
+    void invalidFilesAreListedAndShownWithTheirReasons() {
+        String export = proto("twice", 11, "int32 a = 1; int32 b = 1;")
+                + proto("option", 12, "int32 a = 1 [(gogo.x) = 1];")
+                + proto("valid", 13, "int32 a = 1;");
+
+        Ran dry = run(export, Terminals.NONE, "schemas", "import", "-", "--dry-run");
+        Ran real = run(export, Terminals.NONE, "schemas", "import", "-");
+
+        assertThat(real.status()).isZero();
+        assertThat(real.err().lines())
+                .satisfiesExactly(
+                        line -> assertThat(line)
+                                .contains("twice:1", "cannot be decoded, written or validated", "number"),
+                        line -> assertThat(line).contains("option:1", "gogo.x").doesNotContain("cannot be decoded"));
+        assertThat(dry.err()).isEqualTo(real.err());
+        assertThat(run("schemas", "show", "twice").err()
+                        + run("schemas", "show", "--id", "12").err())
+                .isEqualTo(real.err());
+        assertThat(ok(run("schemas", "show", "twice", "--json")).json().get(0).has("unusable"))
+                .isTrue();
+        ok(run("schemas", "show", "valid"));
+    }
+
+    @Test
+    void aDryRunNamesTheRefusalsThatTheImportMeets(@TempDir Path directory) throws IOException {
+        String large =
+                "{\"subject\":\"%s\",\"version\":1,\"id\":%d,\"schemaType\":\"JSON\",\"schema\":\"{\\\"title\\\":\\\""
+                        + "x".repeat(600_000) + "\\\"}\"}\n";
+        try (Broker target = TestBroker.start(directory, "schema.registry.max.bytes=1048576")) {
+            String used = version("used", 2, "long");
+            ok(schemas(
+                    target,
+                    version("gone", 1, "int") + used + referring(version("user", 3, "int"), "used"),
+                    "import",
+                    "-"));
+            ok(schemas(target, "", "delete", "gone", "--yes"));
+            ok(schemas(target, "", "delete", "gone", "--permanent", "--yes"));
+            ok(schemas(target, "", "set", "closed", "--mode", "readonly"));
+            String before = ok(schemas(target, "", "export")).out();
+            String export = version("reused", 1, "float")
+                    + with(used, "\"deleted\":true")
+                    + version("invalid", 4, "nothing")
+                    + referring(version("dependent", 5, "int"), "invalid")
+                    + version("valid", 6, "double")
+                    + referring(version("outer", 7, "int"), "valid")
+                    + version("high", 2_000_000_001, "bytes")
+                    + large.formatted("large", 8)
+                    + large.formatted("same-id", 8)
+                    + large.formatted("no-room", 9)
+                    + "{\"subject\":\"closed\",\"compatibility\":\"NONE\"}\n";
+
+            Ran dry = schemas(target, export, "import", "-", "--dry-run");
+            assertThat(ok(schemas(target, "", "export")).out()).isEqualTo(before);
+            Ran real = schemas(target, export, "import", "-");
+
+            for (Ran ran : List.of(dry, real)) {
+                assertThat(ran.status()).isEqualTo(1);
+                assertThat(ran.err().lines().map(line -> line.split(":", 2)[0]))
+                        .containsExactlyInAnyOrder(
+                                "reused",
+                                "used",
+                                "invalid",
+                                "dependent",
+                                "high",
+                                "no-room",
+                                "the settings of closed",
+                                "mini-kafka schemas import");
+            }
+        }
+    }
+
+    @Test
+    void anotherErrorDoesNotHideTheRefusalsBeforeIt(@TempDir Path directory) throws IOException {
+        try (Broker target = TestBroker.start(
+                        directory,
+                        "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                        "allow.everyone.if.no.acl.found=true");
+                RawClient client = new RawClient(target.address())) {
+            client.call("createAcls", "{acls:[{type:'TOPIC',name:'secret',principal:'User:ann',operation:'ALL'}]}")
+                    .result();
+            String export = version("invalid", 1, "nothing") + version("secret-value", 2, "int");
+
+            for (Ran ran : List.of(
+                    schemas(target, export, "import", "-", "--dry-run"), schemas(target, export, "import", "-"))) {
+                assertThat(ran.status()).isNotZero();
+                assertThat(ran.err()).contains("invalid:1 (id 1): ", "secret", "permission");
+            }
         }
     }
 

@@ -102,6 +102,19 @@ final class ConsoleSchemasTest extends ConsoleTestBase {
     }
 
     @Test
+    void anImportedFileThatCannotDescribeRecordsSaysWhy() {
+        String text = "syntax = \"proto3\"; message M { int32 a = 1; int32 b = 1; }";
+        rpc.call(
+                "registerSchema",
+                Map.of("subject", "twice", "schemaType", "PROTOBUF", "schema", text, "id", 900, "import", true));
+
+        open("schemas/twice");
+
+        browser.awaitText("#schema .error", "cannot be decoded, written or validated");
+        assertThat(browser.textOf("#schema .error")).contains("number");
+    }
+
+    @Test
     void aRecordIsProducedWithTheLatestSchemaOrRefused() {
         register("written-value", "AVRO", ORDER.formatted(""));
         rpc.createTopic("written", 1);

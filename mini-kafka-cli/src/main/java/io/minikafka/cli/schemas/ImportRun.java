@@ -1,0 +1,124 @@
+package io.minikafka.cli.schemas;
+
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.Progress;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.schema.SchemaReference;
+import io.minikafka.common.schema.SchemaVersion;
+import io.minikafka.common.schema.SubjectSettings;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Takes the steps of a plan. It goes on after a step that the registry refuses. Any other failure ends it, and its lists remain. */
+final class ImportRun {
+    final List<String> refusedVersions = new ArrayList<>();
+    final List<String> refusedSettings = new ArrayList<>();
+    /** What is wrong with versions that are imported all the same. */
+    final List<String> notices = new ArrayList<>();
+
+    private final ImportTarget target;
+    private final Progress progress;
+    private final String afterFailure;
+    private final Set<String> missing = new HashSet<>(); // the names of the versions that were not added
+
+    /** @param afterFailure tells the user what state a failure leaves */
+    ImportRun(ImportTarget target, Progress progress, String afterFailure) {
+        this.target = target;
+        this.progress = progress;
+        this.afterFailure = afterFailure;
+    }
+
+    /** A failure like those of the registry. */
+    static CliException refusal(ErrorCode code, String message) {
+        return new CliException(ExitCode.FAILED, message, "", BrokerException.ofElement(code, message));
+    }
+
+    void run(ImportPlan plan) {
+        plan.settingsBefore().forEach(this::alter);
+        try {
+            takeAll(plan.steps());
+        } catch (RuntimeException e) {
+            try {
+                target.restoreModes();
+            } catch (CliException second) {
+                notices.add("subjects may be left in the mode IMPORT: " + second.getMessage());
+            }
+            throw e;
+        }
+        target.restoreModes();
+        plan.settingsAfter().forEach(this::alter);
+    }
+
+    private void alter(String subject, SubjectSettings settings) {
+        attempt(
+                        subject.isEmpty() ? "the global settings" : "the settings of " + subject,
+                        () -> target.alter(subject, settings))
+                .filter(refusal -> !refusedSettings.contains(refusal))
+                .ifPresent(refusedSettings::add);
+    }
+
+    private void takeAll(List<ImportPlan.Step> steps) {
+        try {
+            for (int i = 0; i < steps.size(); i++) {
+                take(steps.get(i));
+                int done = i + 1;
+                progress.show(() -> Progress.bar(done, steps.size()));
+            }
+        } finally {
+            progress.clear();
+        }
+    }
+
+    private void take(ImportPlan.Step step) {
+        SchemaVersion one = step.version();
+        if (!step.isDelete()) {
+            attempt(one.toString(), () -> add(one)).ifPresent(refusal -> {
+                missing.add(Versions.name(one));
+                refusedVersions.add(refusal);
+            });
+        } else if (!missing.contains(Versions.name(one))) {
+            attempt(one.toString(), () -> target.softDelete(one)).ifPresent(refusedVersions::add);
+        }
+    }
+
+    private void add(SchemaVersion one) {
+        for (SchemaReference to : one.schema.references) {
+            if (missing.contains(Versions.name(to.subject, to.version))) {
+                throw refusal(ErrorCode.INVALID_SCHEMA, "its reference " + to + " cannot be imported");
+            }
+        }
+        ImportTarget.Added added = target.add(one);
+        if (!one.guid.isEmpty() && !one.guid.equals(added.guid())) {
+            notices.add(one + " had the guid " + one.guid + " and has " + added.guid()
+                    + " here; records that name the old one cannot be decoded");
+        }
+        Versions.describe(one, added.validity()).ifPresent(notices::add);
+    }
+
+    /** Returns why the registry has refused the step. */
+    private Optional<String> attempt(String what, Runnable step) {
+        try {
+            step.run();
+            return Optional.empty();
+        } catch (CliException e) {
+            // The registry's own errors have the numbers of its REST API.
+            if (codeOf(e)
+                    .filter(code -> code.number() >= ErrorCode.SUBJECT_NOT_FOUND.number())
+                    .isPresent()) {
+                return Optional.of(what + ": " + e.getMessage());
+            }
+            throw new CliException(e.exitCode(), what + ": " + e.getMessage(), afterFailure, e);
+        }
+    }
+
+    static Optional<ErrorCode> codeOf(Throwable failure) {
+        return failure instanceof BrokerException broker
+                ? Optional.of(broker.code())
+                : Optional.ofNullable(failure.getCause()).flatMap(ImportRun::codeOf);
+    }
+}

@@ -1,0 +1,117 @@
+package io.minikafka.cli.schemas;
+
+import io.minikafka.cli.connection.Session;
+import io.minikafka.common.api.CheckSchemaImport;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.schema.SchemaMode;
+import io.minikafka.common.schema.SchemaOption;
+import io.minikafka.common.schema.SchemaReference;
+import io.minikafka.common.schema.SchemaVersion;
+import io.minikafka.common.schema.SubjectSettings;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** A dry run. The registry checks each step against what it holds, and this class keeps what the earlier steps would have added. */
+final class ImportTrial implements ImportTarget {
+    private static final SubjectSettings IMPORT = SubjectSettings.of(SchemaMode.IMPORT);
+
+    private final Session session;
+    private final SchemaOption[] options;
+    private final Map<String, SchemaVersion> versions = new HashMap<>(); // by name
+    private final Map<String, List<String>> referrers = new HashMap<>(); // names, by the name of their reference
+    private final Set<String> live = new HashSet<>();
+    private final Set<String> withSettings = new HashSet<>();
+    private final Set<String> withOnlyImportMode = new HashSet<>();
+    private final Map<Integer, Long> bytesById = new HashMap<>();
+    private int addedEntries;
+    private long addedBytes;
+
+    /** @param options for each registration */
+    ImportTrial(Session session, Export present, List<SchemaOption> options) {
+        this.session = session;
+        this.options = options.toArray(SchemaOption[]::new);
+        present.versions().forEach(one -> remember(one, !one.deleted));
+        withSettings.addAll(present.settings().keySet());
+        withSettings.add(""); // the global ones take no room
+    }
+
+    @Override
+    public void alter(String subject, SubjectSettings settings) {
+        boolean isNew = !withSettings.contains(subject);
+        session.call(
+                new CheckSchemaImport.Request(subject, settings, List.of(), isNew ? addedEntries + 1 : 0, addedBytes));
+        if (withSettings.add(subject)) {
+            addedEntries++;
+        }
+    }
+
+    @Override
+    public Added add(SchemaVersion one) {
+        setImportMode(one.subject);
+        long otherBytes = addedBytes - bytesById.getOrDefault(one.id, 0L);
+        CheckSchemaImport.Result result = check(one, addedEntries + 1, otherBytes);
+        addedEntries++;
+        addedBytes = otherBytes + result.bytes;
+        bytesById.put(one.id, result.bytes);
+        remember(one, true);
+        return new Added(result.guid, result.validity);
+    }
+
+    @Override
+    public void softDelete(SchemaVersion one) {
+        setImportMode(one.subject);
+        check(one, 0, 0);
+        for (String referrer : referrers.getOrDefault(Versions.name(one), List.of())) {
+            if (live.contains(referrer)) {
+                throw ImportRun.refusal(ErrorCode.SCHEMA_REFERENCED, referrer + " refers to it; delete that first");
+            }
+        }
+        live.remove(Versions.name(one));
+    }
+
+    @Override
+    public void restoreModes() {
+        withSettings.removeAll(withOnlyImportMode);
+        addedEntries -= withOnlyImportMode.size();
+    }
+
+    private void setImportMode(String subject) {
+        if (!withSettings.contains(subject)) {
+            alter(subject, IMPORT);
+            withOnlyImportMode.add(subject);
+        }
+    }
+
+    private CheckSchemaImport.Result check(SchemaVersion one, int entries, long bytes) {
+        Map<String, SchemaVersion> needed = new LinkedHashMap<>();
+        addWithReferences(one, needed);
+        return session.call(new CheckSchemaImport.Request(
+                one.subject, IMPORT, List.copyOf(needed.values()), entries, bytes, options));
+    }
+
+    private void addWithReferences(SchemaVersion one, Map<String, SchemaVersion> needed) {
+        for (SchemaReference to : one.schema.references) {
+            String name = Versions.name(to.subject, to.version);
+            if (!needed.containsKey(name) && versions.containsKey(name)) {
+                addWithReferences(versions.get(name), needed);
+            }
+        }
+        needed.put(Versions.name(one), one);
+    }
+
+    private void remember(SchemaVersion one, boolean isLive) {
+        String name = Versions.name(one);
+        versions.put(name, one);
+        one.schema.references.forEach(to -> referrers
+                .computeIfAbsent(Versions.name(to.subject, to.version), first -> new ArrayList<>())
+                .add(name));
+        if (isLive) {
+            live.add(name);
+        }
+    }
+}
