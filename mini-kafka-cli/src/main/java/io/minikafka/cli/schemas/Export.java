@@ -17,7 +17,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * All that a registry holds. As text it has one JSON object on each line: a version, or settings.
@@ -86,6 +88,10 @@ record Export(List<SchemaVersion> versions, Map<String, SubjectSettings> setting
                         in.bool("deleted", false),
                         Schema.read(in))
                 .withDeclaredIndexes(in.bool("declaredIndexes", false)); // the exports of release 8d47a080 lack it
+    }
+
+    Set<String> subjectsWithVersions() {
+        return versions.stream().map(one -> one.subject).collect(Collectors.toSet());
     }
 
     void printTo(Output out) {

@@ -11,8 +11,13 @@ import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.schema.SchemaOption;
+import io.minikafka.common.schema.SubjectSettings;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -63,7 +68,8 @@ public final class SchemasImport implements Callable<Integer> {
                 ? other.read(common, streams.err(), this::topics)
                 : Export.parse(InputFile.name(file), InputFile.read(streams, file, Export.MAX_BYTES));
         try (Session session = new Session(common)) {
-            ImportPlan plan = ImportPlan.of(export, Export.of(session));
+            Export present = Export.of(session);
+            ImportPlan plan = ImportPlan.of(file == null ? sparingOwnSubjects(export, present) : export, present);
             List<SchemaOption> options = force ? List.of(SchemaOption.FORCE) : List.of();
             ImportRun run = new ImportRun(
                     dryRun ? new ImportTrial(session, plan.present(), options) : new ImportWriter(session, options),
@@ -75,6 +81,23 @@ public final class SchemasImport implements Callable<Integer> {
         }
         other.requireWholeConfigs();
         return ExitCode.OK;
+    }
+
+    /** As for a mirror, the settings of another registry do not apply to a subject that has versions only here. */
+    private Export sparingOwnSubjects(Export source, Export present) {
+        Set<String> own = new TreeSet<>(source.settings().keySet());
+        own.retainAll(present.subjectsWithVersions());
+        own.removeAll(source.subjectsWithVersions());
+        Map<String, SubjectSettings> settings = new TreeMap<>(source.settings());
+        for (String subject : own) {
+            SubjectSettings theirs = settings.remove(subject);
+            SubjectSettings ours = present.settings().getOrDefault(subject, SubjectSettings.NONE);
+            if (!theirs.or(ours).equals(ours)) {
+                print(List.of(Export.describe(subject, theirs)
+                        + " is not copied, because the subject has versions here and none there"));
+            }
+        }
+        return new Export(source.versions(), settings);
     }
 
     private List<String> topics() {

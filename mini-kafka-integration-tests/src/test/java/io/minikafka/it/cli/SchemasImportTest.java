@@ -57,6 +57,27 @@ final class SchemasImportTest extends CliTestBase {
         }
     }
 
+    @Test
+    void aSubjectKeepsItsSettingsIfItHasVersionsOnlyHere(@TempDir Path directory) throws IOException {
+        try (Broker source = TestBroker.start(directory.resolve("source"));
+                Broker target = TestBroker.start(directory.resolve("target"))) {
+            ok(schemas(target, version("ours", 1, "int") + version("agreed", 2, "long"), "import", "-"));
+            ok(schemas(target, "", "set", "ours", "--compatibility", "full"));
+            ok(schemas(target, "", "set", "agreed", "--compatibility", "full"));
+            ok(schemas(source, "", "set", "ours", "--compatibility", "none", "--mode", "readonly"));
+            ok(schemas(source, "", "set", "agreed", "--compatibility", "full"));
+            String before = ok(schemas(target, "", "export")).out();
+
+            Ran ran = schemas(target, "", "import", "--from", "http://" + TestBroker.addressOf(source));
+
+            assertThat(ok(schemas(target, "", "export")).out()).isEqualTo(before);
+            assertThat(ran.status()).isZero();
+            assertThat(ran.err())
+                    .contains("ours: compatibility=NONE", "has versions here and none there")
+                    .hasLineCount(1);
+        }
+    }
+
     private static String proto(String subject, int id, String fields) {
         return ("{\"subject\":\"%s\",\"version\":1,\"id\":%d,\"schemaType\":\"PROTOBUF\","
                         + "\"schema\":\"syntax = 'proto3'; message M { %s }\"}\n")
