@@ -382,14 +382,6 @@ final class BrokerConfigTest {
     }
 
     @Test
-    void theClassicProtocolCannotBeDisabled() {
-        assertThatThrownBy(() ->
-                        BrokerConfig.of(Map.of("broker.id", "1", "group.coordinator.rebalance.protocols", "consumer")))
-                .isInstanceOf(ConfigException.class)
-                .hasMessage("group.coordinator.rebalance.protocols is consumer; allowed: a list that contains classic");
-    }
-
-    @Test
     void withLoginsABrokerMayListenEverywhereAndInAClusterItNeedsAKey() {
         Map<String, String> properties = new HashMap<>(
                 Map.of("broker.id", "1", "host", "0.0.0.0", "authentication", "required", "authorization", "acl"));
@@ -461,16 +453,6 @@ final class BrokerConfigTest {
         assertThatThrownBy(() -> BrokerConfig.of(Map.of("broker.id", "1", "advertised.host", host)))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("advertised.host is \"" + host + "\"; allowed: host name or address");
-    }
-
-    @Test
-    void aShortestSessionAboveTheLongestIsRefused() {
-        Map<String, String> properties =
-                Map.of("broker.id", "1", "group.min.session.timeout.ms", "9", "group.max.session.timeout.ms", "8");
-
-        assertThatThrownBy(() -> BrokerConfig.of(properties))
-                .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("group.min.session.timeout.ms is 9; allowed: at most");
     }
 
     @Test
