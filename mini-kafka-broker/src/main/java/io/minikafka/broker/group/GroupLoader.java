@@ -140,7 +140,8 @@ final class GroupLoader {
     private SortedMap<TopicPartition, Ownership> owned(JsonObject in) {
         String topic = in.string("topic");
         String topicId = in.string("topicId", topicIdAt(-1, topic));
-        Ownership ownership = new Ownership(topicId, in.int32("sinceEpoch"), in.bool("assigned", true), nowNanos);
+        boolean assigned = in.bool("assigned", true) && !in.bool("revoking", false);
+        Ownership ownership = new Ownership(topicId, in.int32("sinceEpoch"), assigned, nowNanos);
         SortedMap<TopicPartition, Ownership> owned = new TreeMap<>();
         in.int32s("partitions").forEach(p -> owned.put(new TopicPartition(topic, p), ownership));
         return owned;

@@ -212,13 +212,14 @@ final class GroupRecords {
             if (!member.subscription().protocols().isEmpty()) {
                 writeProtocols(out, member.subscription().protocols());
             }
-            writeOwned(out, member.owned());
+            writeOwned(out, member);
             out.writeEndObject();
         })));
     }
 
     /** One element for all partitions of a topic that were assigned by the same answer: thousands stay small. */
-    private static void writeOwned(JsonGenerator out, SortedMap<TopicPartition, Ownership> owned) throws IOException {
+    private static void writeOwned(JsonGenerator out, Member member) throws IOException {
+        SortedMap<TopicPartition, Ownership> owned = member.owned();
         SortedMap<String, Map<SameOwnership, List<Integer>>> byTopic = new TreeMap<>();
         owned.forEach((partition, ownership) -> byTopic.computeIfAbsent(partition.topic(), topic -> new TreeMap<>())
                 .computeIfAbsent(
@@ -233,7 +234,7 @@ final class GroupRecords {
                 out.writeStringField("topic", topic.getKey());
                 writeTopicId(out, alike.getKey().topicId());
                 out.writeNumberField("sinceEpoch", alike.getKey().sinceEpoch());
-                out.writeBooleanField("assigned", alike.getKey().assigned());
+                writeAssigned(out, alike.getKey(), member.epoch());
                 out.writeArrayFieldStart("partitions");
                 for (int partition : alike.getValue()) {
                     out.writeNumber(partition);
@@ -243,6 +244,18 @@ final class GroupRecords {
             }
         }
         out.writeEndArray();
+    }
+
+    /**
+     * Older versions expect a new epoch with each revocation, and would take a late heartbeat for the confirmation of one that
+     * has none. They read such partitions as assigned, and revoke them again.
+     */
+    private static void writeAssigned(JsonGenerator out, SameOwnership ownership, int epoch) throws IOException {
+        boolean revoking = !ownership.assigned() && ownership.sinceEpoch() == epoch;
+        out.writeBooleanField("assigned", ownership.assigned() || revoking);
+        if (revoking) {
+            out.writeBooleanField("revoking", true);
+        }
     }
 
     /** Records of older versions have no topic id. */

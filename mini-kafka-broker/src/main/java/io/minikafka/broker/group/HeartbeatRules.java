@@ -214,18 +214,23 @@ final class HeartbeatRules {
                 if (!nowOwned.containsAll(member.witnessedBy(member.assigned()))) {
                     yield next.answered(updated, assignment, nowNanos()); // the next owners catch up with this epoch
                 }
-                boolean needsEpoch = gets || !(member.isAssigned(assignable) || hasWitnesses(inSameEpoch));
+                boolean needsEpoch = gets || !(member.isAssigned(assignable) || canConfirmInItsEpoch(inSameEpoch));
                 yield needsEpoch ? next.caughtUp(updated, assignment, nowNanos()) : next.with(inSameEpoch);
             }
         };
         return new Outcome(member.id(), answered, Cause.revoked(member), "");
     }
 
-    /** Whether each partition that the member has to revoke has a witness. */
-    private static boolean hasWitnesses(Member member) {
-        Set<TopicPartition> assigned = member.assigned();
-        return assigned.size() + member.witnessedBy(assigned).size()
-                == member.owned().size();
+    /**
+     * Whether each partition that the member has to revoke has a witness, and came with its current epoch. An older one may have
+     * been revoked and assigned again: then a late heartbeat that omits it confirms only the first revocation.
+     */
+    private static boolean canConfirmInItsEpoch(Member member) {
+        Set<TopicPartition> witnessed = member.witnessedBy(member.assigned());
+        return member.owned().entrySet().stream()
+                .filter(one -> !one.getValue().assigned())
+                .allMatch(one ->
+                        witnessed.contains(one.getKey()) && one.getValue().sinceEpoch() == member.epoch());
     }
 
     /** Kafka's clients do not name a new partition before they have prepared it: it is theirs all the same. */

@@ -158,6 +158,20 @@ final class KafkaHeartbeatTest {
     }
 
     @Test
+    void aRevocationWithoutANewEpochIsStoredSoThatOlderReleasesRepeatIt() {
+        join("a", topics("orders"));
+        join("b", topics("orders"));
+        assertThat(beat("a", 2).memberEpoch).isEqualTo(2);
+
+        assertThat(String.join("\n", harness.store.lines()))
+                .contains("\"assigned\":true,\"revoking\":true,\"partitions\":[2,3]")
+                .doesNotContain("\"assigned\":false");
+        harness.restart();
+        owning("a", 2, 0, 1);
+        assertThat(harness.owners()).containsOnlyKeys(order(0), order(1));
+    }
+
+    @Test
     void aRevocationOfTheLatestPartitionsHasANewEpochBecauseALateHeartbeatWouldLookLikeItsConfirmation() {
         harness.setTopic("refunds", 1);
         join("a", topics("refunds"));
@@ -172,6 +186,25 @@ final class KafkaHeartbeatTest {
         assertThat(revoke.assignment).contains(first);
         assertThat(revoke.memberEpoch).isGreaterThan(epoch);
         assertThat(harness.owners().values()).containsExactly("a", "a");
+    }
+
+    @Test
+    void aLateHeartbeatReleasesNoPartitionThatWasRevokedAndAssignedAgain() {
+        join("a", topics("orders"));
+        join("b", topics("orders"));
+        assertThat(beat("a", 2).assignment).contains(orders(0, 1));
+        beat("b", -1);
+        ConsumerGroupHeartbeat.Result again = beat("a", 2);
+        assertThat(again.assignment).contains(orders(0, 1, 2, 3));
+        join("c", topics("orders"));
+        ConsumerGroupHeartbeat.Result revoke = beat("a", again.memberEpoch);
+        assertThat(revoke.assignment).contains(orders(0, 1));
+
+        owning("a", again.memberEpoch, 0, 1); // confirms the first revocation
+
+        assertThat(harness.owners().values()).hasSize(4).containsOnly("a");
+        owning("a", revoke.memberEpoch, 0, 1);
+        assertThat(harness.owners()).containsOnlyKeys(order(0), order(1));
     }
 
     @Test
