@@ -14,7 +14,6 @@ import io.minikafka.common.schema.SchemaOption;
 import io.minikafka.common.schema.SubjectSettings;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -113,7 +112,12 @@ public final class SchemasImport implements Callable<Integer> {
         try {
             run.run(plan);
         } catch (RuntimeException e) {
-            if (dryRun && ImportRun.codeOf(e).equals(Optional.of(ErrorCode.METHOD_NOT_FOUND))) {
+            ErrorCode code = ImportRun.codeOf(e).orElse(null);
+            boolean isDenied =
+                    code == ErrorCode.TOPIC_AUTHORIZATION_FAILED || code == ErrorCode.CLUSTER_AUTHORIZATION_FAILED;
+            if (dryRun && isDenied) { // whoever may read the schemas may see the plan
+                print(List.of(e.getMessage() + "; so the dry run cannot tell what else the registry would refuse"));
+            } else if (dryRun && code == ErrorCode.METHOD_NOT_FOUND) {
                 print(List.of("a broker is of an earlier release, so the dry run cannot tell what it would refuse"));
             } else {
                 print(run.refusedVersions);
@@ -129,9 +133,7 @@ public final class SchemasImport implements Callable<Integer> {
     private void requireComplete(ImportRun run, int versions) {
         List<String> refusals = Stream.concat(run.refusedVersions.stream(), run.refusedSettings.stream())
                 .toList();
-        String next = dryRun
-                ? "all else would be imported; nothing was changed"
-                : "all other versions are imported, and another import skips them";
+        String next = dryRun ? "nothing was changed" : "all other versions are imported, and another import skips them";
         if (refusals.size() == 1) {
             throw new CliException(ExitCode.FAILED, refusals.get(0), next);
         }

@@ -180,6 +180,10 @@ final class SchemasImportTest extends CliTestBase {
                 assertThat(ran.status()).isNotZero();
                 assertThat(ran.err()).contains("invalid:1 (id 1): ", "secret", "permission");
             }
+
+            Ran withoutPermission = schemas(target, version("secret-value", 2, "int"), "import", "-", "--dry-run");
+            assertThat(withoutPermission.err()).contains("cannot tell what else the registry would refuse", "secret");
+            assertThat(withoutPermission.status()).isZero();
         }
     }
 
