@@ -170,18 +170,15 @@ final class SecurityStart {
         return String.join("", hints);
     }
 
-    /** A user admin of a listener overrides the stored one there. */
+    /** A user admin of a listener does not replace the stored one, whose password may still be valid there with SCRAM. */
     private static String adminHint(BrokerConfig config) {
         Path file = FirstUser.passwordFile(config.dataDir());
         ConfiguredUser admin = configuredUsers(config).get(FirstUser.NAME);
         if (admin == null) {
             return Files.exists(file) ? "; user admin, password in " + file : "";
         }
-        boolean hasOtherListeners = config.listeners().all().stream()
-                .anyMatch(listener -> listener.protocol().hasLogins()
-                        && !admin.listeners.contains(listener.sasl().listener()));
-        return "; user admin has the password from " + admin.origin()
-                + (hasOtherListeners && Files.exists(file) ? "; at other listeners, password in " + file : "");
+        return "; user admin has a password in " + admin.origin()
+                + (Files.exists(file) ? ", and another one, for SCRAM and other listeners, in " + file : "");
     }
 
     /** The users of all listeners, in the order of their names. */

@@ -29,7 +29,7 @@ final class SecurityHintTest {
     }
 
     @Test
-    void thePasswordFileIsNotNamedForAListenerThatHasItsOwnAdmin() throws IOException {
+    void bothPasswordsAreNamedIfAListenerHasItsOwnAdmin() throws IOException {
         Path file =
                 Files.createFile(Files.createDirectory(folder.resolve("data")).resolve("admin-password"));
         String line = "org.apache.kafka.common.security.plain.PlainLoginModule required user_%s=\"secret\";";
@@ -44,12 +44,15 @@ final class SecurityHintTest {
 
         settings.put("listener.name.a.plain.sasl.jaas.config", line.formatted("admin"));
         assertThat(SecurityStart.hint(BrokerConfig.of(settings)))
-                .isEqualTo("; user admin has the password from the configuration of listener A;"
-                        + " at other listeners, password in " + file);
+                .isEqualTo("; user admin has a password in the configuration of listener A,"
+                        + " and another one, for SCRAM and other listeners, in " + file);
 
         settings.put("listener.name.b.user.admin", "secret");
+        assertThat(SecurityStart.hint(BrokerConfig.of(settings))).endsWith(file.toString());
+
+        Files.delete(file);
         assertThat(SecurityStart.hint(BrokerConfig.of(settings)))
-                .isEqualTo("; user admin has the password from the configuration of listeners A, B");
+                .isEqualTo("; user admin has a password in the configuration of listeners A, B");
     }
 
     @Test

@@ -148,7 +148,7 @@ public final class Login implements Callable<Integer> {
         if (!Files.isReadable(file)) {
             throw CliException.usage(
                     "--data-dir: there is no file " + file + " that this user can read",
-                    "the ready line of the broker names its folder; without --data-dir, the password can be typed");
+                    "the ready line of the broker names it, and only one broker of a cluster has it; without --data-dir, the password can be typed");
         }
         return Optional.of(UserText.read(file).strip());
     }
