@@ -369,6 +369,10 @@
                                 <include>io/minikafka/it/kafka/RawShareWorker*</include>
                                 <include>org/apache/kafka/tools/**</include>
                             </includes>
+                            <excludes>
+                                <!-- Apache Kafka has no schema registry. -->
+                                <exclude>**/RegistryClientsTest*</exclude>
+                            </excludes>
                         </configuration>
                     </execution>
                 </executions>
