@@ -43,6 +43,12 @@ record MetadataGroupSettings(MetadataStore metadata, GroupSettings settings, int
     }
 
     @Override
+    public boolean allowsRevocationsInSameEpoch() {
+        return metadata.brokers().values().stream()
+                .allMatch(broker -> broker.format() >= MetadataFormat.REVOCATIONS_IN_SAME_EPOCH);
+    }
+
+    @Override
     public void requireShareGroups() {
         NotYetException.unless(
                 metadata.useFormat(MetadataFormat.QUEUES), "the cluster has stored that it has share groups");

@@ -34,6 +34,11 @@ public interface LiveSettings {
         return Optional.empty();
     }
 
+    /** Whether each broker that could become the coordinator keeps a revocation that has no new member epoch. */
+    default boolean allowsRevocationsInSameEpoch() {
+        return true;
+    }
+
     /** Throws UNSUPPORTED_VERSION while a broker that knows no share groups could become their coordinator */
     default void requireShareGroups() {}
 }

@@ -62,6 +62,9 @@ public final class MetadataFormat {
     /** A group can have a {@link GroupConfigs#DEAD_LETTER_USER}. */
     static final int DEAD_LETTER_USERS = 9;
 
+    /** Group coordinators keep a revocation that has no new member epoch. */
+    public static final int REVOCATIONS_IN_SAME_EPOCH = 9;
+
     public static final int NEWEST = STORED_FORMAT;
 
     /** For each format of a data folder, from 1 on: the format that a broker needs for whatever such a folder may have. */

@@ -24,7 +24,7 @@ final class KafkaHeartbeatTest {
     private static final Subscription AS_BEFORE =
             new Subscription(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
-    private final GroupHarness harness = new GroupHarness();
+    private GroupHarness harness = new GroupHarness();
     private TestConnection connection = new TestConnection();
 
     private ConsumerGroupHeartbeat.Result send(
@@ -155,6 +155,26 @@ final class KafkaHeartbeatTest {
         owning("a", 2);
 
         assertThat(harness.owners().values()).hasSize(4).containsOnly("a");
+    }
+
+    @Test
+    void eachRevocationHasANewEpochWhileABrokerOfAnEarlierReleaseCouldBecomeTheCoordinator() {
+        harness = new GroupHarness(harness.config.with(new LiveSettings() {
+            @Override
+            public boolean allowsRevocationsInSameEpoch() {
+                return false;
+            }
+        }));
+        join("a", topics("orders"));
+        join("b", topics("orders"));
+
+        ConsumerGroupHeartbeat.Result revoke = beat("a", 2);
+        owning("a", 2, 0, 1); // a late one
+
+        assertThat(revoke.memberEpoch).isGreaterThan(2);
+        assertThat(harness.owners().values()).hasSize(4).containsOnly("a");
+        owning("a", revoke.memberEpoch, 0, 1);
+        assertThat(harness.owners()).containsOnlyKeys(order(0), order(1));
     }
 
     @Test
