@@ -105,7 +105,7 @@ final class MiniCluster implements ClusterInstance {
 
     @Override
     public void shutdownBroker(int id) {
-        node(id).stop();
+        node(id).stopSlowly();
     }
 
     @Override

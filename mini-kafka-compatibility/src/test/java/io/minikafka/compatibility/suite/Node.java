@@ -18,6 +18,8 @@ import org.junit.jupiter.api.condition.OS;
 
 /** A broker or a controller of a {@link MiniCluster}, in this process. It keeps its ports and its data when it is stopped. */
 final class Node {
+    private static final long STOP_TIME_MS = 200;
+
     final int id;
     final boolean isBroker;
     final boolean isController;
@@ -70,6 +72,19 @@ final class Node {
         if (running != null) {
             running.close();
             running = null;
+        }
+    }
+
+    /**
+     * Stops the node in the middle of a test. Tests rely on the time that Kafka's broker needs for that: the other brokers learn
+     * of it meanwhile, and the reconnect backoff of the clients ends before a restart.
+     */
+    void stopSlowly() {
+        stop();
+        try {
+            Thread.sleep(STOP_TIME_MS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 

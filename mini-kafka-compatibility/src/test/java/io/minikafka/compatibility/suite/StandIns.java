@@ -54,7 +54,7 @@ final class StandIns {
                 BrokerServer.class,
                 Map.ofEntries(
                         method("startup", call -> run(node::start)),
-                        method("shutdown", call -> run(node::stop)),
+                        method("shutdown", call -> run(node::stopSlowly)),
                         method("awaitShutdown", call -> null), // the shutdown has waited
                         method("isShutdown", call -> node.running().isEmpty()),
                         method("brokerState", call -> node.running().isEmpty() ? SHUTTING_DOWN : RUNNING),
