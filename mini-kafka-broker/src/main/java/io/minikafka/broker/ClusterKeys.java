@@ -74,6 +74,12 @@ final class ClusterKeys {
             Parser.bool(),
             "In a cluster: whether the first replica of a partition leads again once it has been in sync for 10 s. The"
                     + " controller's value counts");
+    static final Key<Boolean> CONTROLLED_SHUTDOWN = new Key<>(
+            "controlled.shutdown.enable",
+            "true",
+            Parser.bool(),
+            "In a cluster: whether this broker hands its partitions over before it stops. With false, the controller elects"
+                    + " new leaders after it has stopped");
     static final Key<String> RACK = new Key<>(
             "broker.rack",
             "",
@@ -93,6 +99,7 @@ final class ClusterKeys {
             FETCHERS,
             MOVE_BYTES,
             REBALANCE,
+            CONTROLLED_SHUTDOWN,
             RACK);
 
     private ClusterKeys() {}
@@ -133,7 +140,8 @@ final class ClusterKeys {
                 Math.min(s.get(FETCHERS), MOST_FETCHERS),
                 s.get(MOVE_BYTES),
                 new ElectionConfig(
-                        Boolean.parseBoolean(topicDefaults.get("unclean.leader.election.enable")), s.get(REBALANCE))));
+                        Boolean.parseBoolean(topicDefaults.get("unclean.leader.election.enable")), s.get(REBALANCE)),
+                s.get(CONTROLLED_SHUTDOWN)));
     }
 
     private static void requireBothRoles(Settings s) {

@@ -251,6 +251,7 @@ final class BrokerConfigTest {
                 "admin.password",
                 "secret"));
         properties.put("cluster.keystore.location", "/cluster.p12");
+        properties.put("controlled.shutdown.enable", "false");
         properties.put("ssl.key.password", "secret");
         properties.putAll(Map.of(
                 "log.format", "json",
@@ -295,7 +296,7 @@ final class BrokerConfigTest {
                 .isEqualTo(
                         "ClusterConfig[name=orders, tag=green, rack=here, role=BROKER, brokers=[a/<unresolved>:1, b/<unresolved>:2], "
                                 + "sessionTimeout=PT1.043S, partitions=4, replicationFactor=2, replicaLagMax=PT1.044S, replicaFetchers=3, moveBytesPerSecond=1045, "
-                                + "elections=ElectionConfig[unclean=true, preferred=false]]");
+                                + "elections=ElectionConfig[unclean=true, preferred=false], controlledShutdown=false]");
         assertThat(config.network().toString())
                 .isEqualTo("NetworkConfig[host=::1, port=0, threads=5, maxRequestBytes=2048, maxQueuedBytes=4096, "
                         + "maxConnections=9, maxConnectionsPerIp=8, maxIdle=PT0.077S]");

@@ -20,6 +20,7 @@ import java.util.List;
  * @param replicaLagMax after which a replica that is behind leaves the ISR
  * @param replicaFetchers how many threads copy from other brokers
  * @param moveBytesPerSecond limits copying for partitions that move to this broker
+ * @param controlledShutdown whether this broker hands its partitions over before it stops
  */
 public record ClusterConfig(
         String name,
@@ -33,7 +34,8 @@ public record ClusterConfig(
         Duration replicaLagMax,
         int replicaFetchers,
         long moveBytesPerSecond,
-        ElectionConfig elections) {
+        ElectionConfig elections,
+        boolean controlledShutdown) {
     public ClusterConfig {
         brokers = List.copyOf(brokers);
     }

@@ -305,13 +305,13 @@ public final class ClusterMode implements AutoCloseable {
     }
 
     /**
-     * Has other brokers take over what this one leads. Returns when it may stop: at once if it is the only one that runs, and
-     * after 30 s at the latest.
+     * Has other brokers take over what this one leads. Returns when it may stop: at once if it is the only one that runs or has
+     * no controlled shutdown, and after 30 s at the latest.
      */
     public void leave() {
         boolean isLast = metadata.newest().brokers().values().stream()
                 .noneMatch(broker -> broker.id() != context.brokerId() && broker.state() == BrokerImage.State.ACTIVE);
-        if (isLast) {
+        if (isLast || !context.config().controlledShutdown()) {
             return;
         }
         voter.resign()

@@ -76,7 +76,8 @@ final class ClusterModeTest {
                 SESSION,
                 1,
                 Long.MAX_VALUE,
-                ElectionConfig.DEFAULT);
+                ElectionConfig.DEFAULT,
+                true);
         Member member = new Member(id, ports.get(id - 1), folder.resolve("broker-" + id), config, quorum);
         members.put(id, member);
         return member;
@@ -223,7 +224,8 @@ final class ClusterModeTest {
                 SESSION,
                 1,
                 Long.MAX_VALUE,
-                ElectionConfig.DEFAULT);
+                ElectionConfig.DEFAULT,
+                true);
         Member twin = new Member(3, ports.get(3), folder.resolve("twin"), config, quorum);
 
         assertThatThrownBy(twin.joined::join)

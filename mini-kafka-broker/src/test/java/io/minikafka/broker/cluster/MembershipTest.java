@@ -49,7 +49,8 @@ final class MembershipTest {
                     SESSION,
                     1,
                     Long.MAX_VALUE,
-                    ElectionConfig.DEFAULT);
+                    ElectionConfig.DEFAULT,
+                    true);
             ClusterContext context = new ClusterContext(
                     2, config, BrokerClock.system(), thread.loop(), thread.loop(), Optional.empty(), true);
             CompletableFuture<Void> noticed = new CompletableFuture<>();

@@ -7,6 +7,7 @@ import io.minikafka.admin.MiniKafkaAdmin;
 import io.minikafka.admin.NewTopic;
 import io.minikafka.broker.TestCluster;
 import io.minikafka.broker.disk.FaultyDisk;
+import io.minikafka.broker.log.CapturedLog;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.it.clients.Clients;
 import io.minikafka.producer.MiniKafkaProducer;
@@ -20,6 +21,8 @@ import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A leader stops cleanly and starts again, while clients write. {@link FailoverPauseTest} measures how long they wait. */
 @Timeout(120)
@@ -58,6 +61,38 @@ final class CleanStopTest {
                     .untilAsserted(() -> assertThat(
                                     cluster.quorum().image().existing("orders").replicas())
                             .allSatisfy(partition -> assertThat(partition.isr()).hasSize(3)));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyAControlledShutdownHandsThePartitionsOverAndNeitherLosesRecords(boolean isControlled) throws Exception {
+        Map<String, String> settings = Map.of("controlled.shutdown.enable", Boolean.toString(isControlled));
+        try (CapturedLog log = new CapturedLog();
+                TestCluster cluster = new TestCluster(folder, 3, settings)) {
+            cluster.start(1, 2, 3);
+            create(cluster.bootstrap());
+            try (MiniKafkaProducer<String, String> producer = new Clients(cluster.bootstrap()).producer()) {
+                for (int partition = 0; partition < PARTITIONS; partition++) {
+                    write(producer, partition);
+                }
+
+                cluster.stop(3);
+
+                for (int partition = 0; partition < PARTITIONS; partition++) {
+                    assertThat(producer.send(new ProducerRecord<>("orders", partition, null, "value"))
+                                    .get()
+                                    .offset())
+                            .isEqualTo(10);
+                }
+            }
+            cluster.start(3);
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(() -> assertThat(
+                                    cluster.quorum().image().existing("orders").replicas())
+                            .allSatisfy(partition -> assertThat(partition.isr()).hasSize(3)));
+            assertThat(log.messages().stream().anyMatch(line -> line.startsWith("Broker 3 stops.")))
+                    .isEqualTo(isControlled);
         }
     }
 
