@@ -110,7 +110,7 @@ final class MiniCluster implements ClusterInstance {
 
     @Override
     public void startBroker(int id) {
-        node(id).start();
+        node(id).startSlowly();
     }
 
     @Override

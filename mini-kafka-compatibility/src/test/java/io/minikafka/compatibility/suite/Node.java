@@ -18,7 +18,8 @@ import org.junit.jupiter.api.condition.OS;
 
 /** A broker or a controller of a {@link MiniCluster}, in this process. It keeps its ports and its data when it is stopped. */
 final class Node {
-    private static final long STOP_TIME_MS = 200;
+    private static final long STOP_TIME_MS = 100;
+    private static final long START_TIME_MS = 500;
 
     final int id;
     final boolean isBroker;
@@ -75,14 +76,21 @@ final class Node {
         }
     }
 
-    /**
-     * Stops the node in the middle of a test. Tests rely on the time that Kafka's broker needs for that: the other brokers learn
-     * of it meanwhile, and the reconnect backoff of the clients ends before a restart.
-     */
+    /** For the middle of a test. While Kafka's broker stops, the other brokers learn of it, and tests rely on that. */
     void stopSlowly() {
         stop();
+        pause(STOP_TIME_MS);
+    }
+
+    /** For the middle of a test. While Kafka's broker starts, the reconnect backoff of the clients ends, and tests rely on that. */
+    void startSlowly() {
+        start();
+        pause(START_TIME_MS);
+    }
+
+    private static void pause(long ms) {
         try {
-            Thread.sleep(STOP_TIME_MS);
+            Thread.sleep(ms);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -53,7 +53,7 @@ final class StandIns {
         return of(
                 BrokerServer.class,
                 Map.ofEntries(
-                        method("startup", call -> run(node::start)),
+                        method("startup", call -> run(node::startSlowly)),
                         method("shutdown", call -> run(node::stopSlowly)),
                         method("awaitShutdown", call -> null), // the shutdown has waited
                         method("isShutdown", call -> node.running().isEmpty()),
