@@ -13,6 +13,7 @@ import io.minikafka.common.record.RecordCursor;
 import io.minikafka.common.record.TimestampType;
 import io.minikafka.common.serialization.ByteArrayDeserializer;
 import io.minikafka.common.serialization.Deserializer;
+import io.minikafka.common.serialization.KafkaSerializers;
 import io.minikafka.consumer.RecordDeserializationException.DeserializationExceptionOrigin;
 import java.util.HashMap;
 import java.util.List;
@@ -51,7 +52,8 @@ final class RecordParser<K, V> implements AutoCloseable {
         if (className.isEmpty()) {
             throw new ConfigException(key.name() + " is missing; allowed: the name of a class that is a Deserializer");
         }
-        Deserializer<T> deserializer = Plugin.create(key.name(), className, Deserializer.class);
+        String ownName = KafkaSerializers.ownName(key.name(), className, properties);
+        Deserializer<T> deserializer = Plugin.create(key.name(), ownName, Deserializer.class);
         deserializer.configure(properties, key == ConsumerConfig.KEY_DESERIALIZER);
         return deserializer;
     }

@@ -3,6 +3,7 @@ package io.minikafka.producer;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Plugin;
+import io.minikafka.common.serialization.KafkaSerializers;
 import io.minikafka.common.serialization.Serializer;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -77,7 +78,8 @@ final class Plugins<K, V> implements AutoCloseable {
             throw new ConfigException(key.name() + " is missing; allowed: name of a class that is a "
                     + Serializer.class.getName() + " (" + key.meaning() + ")");
         }
-        Serializer<T> serializer = given(Plugin.create(key.name(), className, Serializer.class));
+        String ownName = KafkaSerializers.ownName(key.name(), className, config.originals);
+        Serializer<T> serializer = given(Plugin.create(key.name(), ownName, Serializer.class));
         serializer.configure(config.originals, isKey);
         return serializer;
     }
