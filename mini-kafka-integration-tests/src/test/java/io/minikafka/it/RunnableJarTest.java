@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minikafka.broker.Main;
+import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.doubles.BrokerProcess;
 import io.minikafka.doubles.RawClient;
 import java.io.IOException;
@@ -44,6 +45,25 @@ final class RunnableJarTest {
                 RawClient client = broker.connect()) {
             BrokerTestBase.assertServes(client);
             assertThat(broker.terminate()).isEqualTo(143);
+        }
+    }
+
+    @Test
+    void inTheBuildItFindsTheJarsForSchemasAndClusters(@TempDir Path folder) throws IOException {
+        String port = Integer.toString(FreePorts.choose(1).get(0));
+        try (BrokerProcess broker = BrokerProcess.start(
+                        List.of("-jar", jar.toString()),
+                        folder.resolve("data"),
+                        "--port",
+                        port,
+                        "--cluster",
+                        "127.0.0.1:" + port);
+                RawClient client = broker.connect()) {
+            String schema = "{\"subject\":\"names-value\",\"schema\":\"\\\"string\\\"\"}";
+
+            assertThat(client.call("registerSchema", schema).result().get("id").asInt())
+                    .isEqualTo(1);
+            assertThat(folder.resolve("data/quorum")).isDirectory();
         }
     }
 

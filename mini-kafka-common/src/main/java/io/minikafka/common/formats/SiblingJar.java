@@ -51,7 +51,7 @@ public final class SiblingJar {
         }
         try {
             URL program = service.getProtectionDomain().getCodeSource().getLocation();
-            Path jar = Path.of(program.toURI()).resolveSibling(jarName);
+            Path jar = find(Path.of(program.toURI()), jarName);
             if (Files.exists(jar)) {
                 ServiceLoader.load(service, new Loader(jar.toUri().toURL(), own))
                         .forEach(found::add);
@@ -63,5 +63,18 @@ public final class SiblingJar {
         } catch (URISyntaxException | MalformedURLException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    /** After {@code mvn package}, each jar is in the directory {@code target} of the module of its name. */
+    private static Path find(Path program, String jarName) {
+        Path beside = program.resolveSibling(jarName);
+        if (Files.exists(beside) || !program.endsWith(inBuild(String.valueOf(program.getFileName())))) {
+            return beside;
+        }
+        return program.getParent().getParent().resolveSibling(inBuild(jarName));
+    }
+
+    private static Path inBuild(String jarName) {
+        return Path.of(jarName.replaceFirst("\\.jar$", ""), "target", jarName);
     }
 }
