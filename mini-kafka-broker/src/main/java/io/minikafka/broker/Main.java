@@ -3,9 +3,11 @@ package io.minikafka.broker;
 import io.minikafka.broker.cluster.QuorumJar;
 import io.minikafka.broker.dump.DumpLog;
 import io.minikafka.broker.log.LogRepair;
+import io.minikafka.broker.tls.TlsConfig;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.SettingText;
 import io.minikafka.common.rpc.NameCache;
+import io.minikafka.common.text.StandardStreams;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -121,7 +123,7 @@ public final class Main {
         System.out.println("mini-kafka ready: broker " + config.brokerId() + " at "
                 + shown(broker.address(), config) + ":" + broker.address().getPort() + ", cluster " + broker.clusterId()
                 + ", data in " + config.dataDir() + ", " + ProcessAge.millis(STARTED_NANOS) + " ms"
-                + SecurityStart.hint(config));
+                + SecurityStart.hint(config) + consoleHint(broker.address(), config));
         System.out.flush();
         if (CommandLineOptions.isInImage()) {
             LoggerFactory.getLogger(Main.class)
@@ -143,6 +145,17 @@ public final class Main {
             Thread.currentThread().interrupt();
         }
         Runtime.getRuntime().halt(status);
+    }
+
+    /** Only for a person: scripts read this line, too. */
+    private static String consoleHint(InetSocketAddress address, BrokerConfig config) {
+        if (!StandardStreams.isTerminal(1)) {
+            return "";
+        }
+        TlsConfig tls = config.listeners().first().tls();
+        String host = address.getAddress().isAnyLocalAddress() ? "localhost" : shown(address, config);
+        return "; console at " + (tls.mode() == TlsConfig.Mode.OFF ? "http://" : "https://")
+                + (host.contains(":") ? "[" + host + "]" : host) + ":" + address.getPort() + "/";
     }
 
     /** The address; for a broker that listens on all addresses, the host setting as the user wrote it. */

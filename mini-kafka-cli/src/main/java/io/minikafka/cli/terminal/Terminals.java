@@ -1,8 +1,6 @@
 package io.minikafka.cli.terminal;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import static io.minikafka.common.text.StandardStreams.isTerminal;
 
 /** Which of the standard streams are terminals. Java cannot tell, but the launcher or Linux can. */
 public record Terminals(boolean in, boolean out, boolean err) {
@@ -18,18 +16,5 @@ public record Terminals(boolean in, boolean out, boolean err) {
         return told == null
                 ? new Terminals(isTerminal(0), isTerminal(1), isTerminal(2))
                 : new Terminals(told.contains("0"), told.contains("1"), told.contains("2"));
-    }
-
-    @SuppressWarnings(
-            "SystemConsoleNull") // only a guess for other systems; from Java 22 on it may escape too much, which is
-    // safe
-    private static boolean isTerminal(int descriptor) {
-        try {
-            String target = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor))
-                    .toString();
-            return target.startsWith("/dev/pts/") || target.startsWith("/dev/tty") || target.equals("/dev/console");
-        } catch (IOException | UnsupportedOperationException e) {
-            return System.console() != null;
-        }
     }
 }
