@@ -52,6 +52,7 @@ final class CliDocTest {
 
             `topics delete`, `topics trim`, `groups delete`, `groups reset-offsets`, `queues delete`, `queues reset`, `schemas delete`, `mirror delete` and `users remove` ask for confirmation.
             `--yes` does not ask, and `--dry-run` only shows the effect. A script has to use one of them.
+            `tokens remove`, `acls remove` and `context remove` have both options, too, but ask only on a terminal.
 
             ## Decoded records
 
@@ -115,18 +116,11 @@ final class CliDocTest {
 
     @Test
     void theFileSaysWhatTheHelpSays() throws IOException {
-        Streams streams = new Streams(
-                InputStream.nullInputStream(),
-                new Output(OutputStream.nullOutputStream(), false),
-                System.err,
-                Terminals.NONE,
-                new Interrupts());
         CommandLine common = new CommandLine(new CommonOptions());
         StringBuilder text = new StringBuilder(HEAD);
         appendLines(common.getHelp().optionList(), text);
 
-        CommandLine root = new Program(streams, new JavaProgram(Path.of("java"), "mini-kafka-cli.jar")).all();
-        root.getSubcommands()
+        root().getSubcommands()
                 .values()
                 .forEach(command -> append(command, common.getCommandSpec().options(), "##", text));
 
@@ -134,6 +128,31 @@ final class CliDocTest {
             Files.writeString(Papers.file(FILE), text);
         }
         assertThat(Papers.read(FILE)).isEqualTo(text.toString());
+    }
+
+    @Test
+    void eachCommandThatDestroysSomethingHasYesAndDryRun() {
+        List<CommandSpec> destroying = root().getSubcommands().values().stream()
+                .flatMap(group -> group.getSubcommands().values().stream())
+                .map(CommandLine::getCommandSpec)
+                .filter(command -> command.name().matches("delete|remove|trim|reset.*|abort|discard|purge"))
+                .toList();
+
+        assertThat(destroying)
+                .isNotEmpty()
+                .allSatisfy(command -> assertThat(command.optionsMap())
+                        .as(command.qualifiedName())
+                        .containsKeys("--yes", "--dry-run"));
+    }
+
+    private static CommandLine root() {
+        Streams streams = new Streams(
+                InputStream.nullInputStream(),
+                new Output(OutputStream.nullOutputStream(), false),
+                System.err,
+                Terminals.NONE,
+                new Interrupts());
+        return new Program(streams, new JavaProgram(Path.of("java"), "mini-kafka-cli.jar")).all();
     }
 
     /** @param common options that are not shown again */

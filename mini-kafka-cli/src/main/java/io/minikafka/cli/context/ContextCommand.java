@@ -3,6 +3,7 @@ package io.minikafka.cli.context;
 import io.minikafka.cli.connection.Contexts;
 import io.minikafka.cli.connection.Contexts.Context;
 import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
@@ -120,8 +122,15 @@ public final class ContextCommand {
     }
 
     @Command(name = "remove", description = "Deletes a context and its settings.")
-    void remove(@Parameters(paramLabel = "CONTEXT", description = "The name of the context.") String name)
+    void remove(
+            @Parameters(paramLabel = "CONTEXT", description = "The name of the context.") String name,
+            @Mixin Confirmation confirmation)
             throws IOException {
+        if (confirmation.isDryRun()) {
+            say("context " + name + " for " + contexts.get(name).bootstrap() + " would be removed");
+            return;
+        }
+        confirmation.askIfTerminal(streams, "Remove context " + name + " with its settings and passwords?");
         contexts.remove(name);
         say("context " + name + " removed");
     }

@@ -38,6 +38,13 @@ public final class Confirmation {
         askOnTerminal(streams, question);
     }
 
+    /** For a command that scripts have always run without {@code --yes}: it asks only on a terminal. */
+    public void askIfTerminal(Streams streams, String question) {
+        if (!yes) {
+            askOnTerminal(streams, question);
+        }
+    }
+
     /** The same question for a command that scripts may run without {@code --yes}: only a person is asked. */
     public static void askOnTerminal(Streams streams, String question) {
         if (!streams.terminals().in()) {

@@ -2,22 +2,28 @@ package io.minikafka.cli.tokens;
 
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.api.DeleteToken;
+import io.minikafka.common.api.DescribeUsers;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code tokens remove}. Does not ask, because the token may be in the wrong hands. */
+/** {@code tokens remove}. */
 @Command(name = "remove", description = "Removes a token: nobody can log in with it any more.")
 public final class TokensRemove implements Callable<Integer> {
     private final Streams streams;
 
     @Mixin
     private CommonOptions common;
+
+    @Mixin
+    private Confirmation confirmation;
 
     @Parameters(paramLabel = "TOKEN", description = "Its id, which tokens list shows.")
     private String id;
@@ -29,11 +35,29 @@ public final class TokensRemove implements Callable<Integer> {
     @Override
     public Integer call() {
         try (Session session = new Session(common)) {
-            session.call(new DeleteToken.Request(id));
-            if (!common.json()) {
-                streams.out().line(SafeText.of("token " + id + " was removed"));
+            if (confirmation.isDryRun()) {
+                say("token " + id + " of user " + owner(session) + " would be removed");
+            } else {
+                confirmation.askIfTerminal(streams, "Remove token " + id + "?");
+                session.call(new DeleteToken.Request(id));
+                say("token " + id + " was removed");
             }
         }
         return ExitCode.OK;
+    }
+
+    private String owner(Session session) {
+        return session.call(new DescribeUsers.Request()).users.stream()
+                .filter(user -> user.tokens.stream().anyMatch(token -> token.id.equals(id)))
+                .map(user -> user.name)
+                .findFirst()
+                .orElseThrow(() -> new CliException(
+                        ExitCode.NOT_FOUND, "there is no token " + id, "mini-kafka tokens list shows all of them"));
+    }
+
+    private void say(String line) {
+        if (!common.json()) {
+            streams.out().line(SafeText.of(line));
+        }
     }
 }

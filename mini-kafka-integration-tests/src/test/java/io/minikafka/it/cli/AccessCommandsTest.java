@@ -60,6 +60,9 @@ final class AccessCommandsTest extends CliTestBase {
                 .isEqualTo("{\"type\":\"TOPIC\",\"pattern\":\"PREFIXED\",\"name\":\"ord\",\"principal\":\"User:ann\","
                         + "\"host\":\"*\",\"operation\":\"READ\",\"permission\":\"ALLOW\"}\n");
 
+        assertThat(ok(call("acls", "remove", "ann", "read", "ord*", "--dry-run"))
+                        .out())
+                .contains("ord*", "this would be removed");
         ok(call("acls", "remove", "ann", "read", "ord*"));
         assertThat(call("acls", "remove", "ann", "read", "ord*").status()).isEqualTo(ExitCode.NOT_FOUND);
         assertThat(ok(call("acls", "list", "--user", "ann")).out().lines()).hasSize(1);

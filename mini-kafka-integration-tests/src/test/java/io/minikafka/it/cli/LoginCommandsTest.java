@@ -80,6 +80,10 @@ password=${file:data/broker-1/admin-password}
         assertThat(run(elsewhere, "", "context", "list").output)
                 .contains("prod", "password")
                 .doesNotContain("admin");
+
+        assertThat(run(elsewhere, "", "context", "remove", "prod", "--dry-run").output)
+                .contains("would be removed");
+        assertThat(run(elsewhere, "", "context", "remove", "prod").output).contains("context prod removed");
     }
 
     @Test
