@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -101,21 +102,54 @@ public final class ShareGroups implements QueueStore {
         return change(access, groupId, moves.size(), group -> move(group, access.host(), dryRun, moves));
     }
 
+    /**
+     * Drops the unfinished records of a share group, which may have members. Leaders lose their locks, as after any reset.
+     *
+     * @param ends moves to the ends of the partitions
+     */
+    public CompletableFuture<List<AlterOffsets.Moved>> purge(
+            Access access, String groupId, boolean dryRun, List<OffsetMove> ends) {
+        RequestChecks.membership(access, groupId);
+        return change(access, groupId, ends.size(), group -> {
+            if (!group.isShareGroup()) {
+                throw notFound(groupId);
+            }
+            return reset(group, access.host(), dryRun, ends, ShareGroups::purged);
+        });
+    }
+
+    /** Workers may have finished further records since the end was looked up. Those must not be delivered again. */
+    static Position purged(Position old, OffsetMove end) {
+        return old.next() > end.logEnd()
+                ? Position.at(old.next(), old.epoch())
+                : Position.at(end.logEnd(), end.leaderEpoch());
+    }
+
     List<AlterOffsets.Moved> move(Group group, String host, boolean dryRun, List<OffsetMove> moves) {
         group.requireShareGroupOrNew();
         group.checkEmpty("its offsets can be moved when all of them have left");
+        return reset(
+                group, host, dryRun, moves, (old, move) -> Position.at(move.from(old.start()), move.leaderEpoch()));
+    }
+
+    private List<AlterOffsets.Moved> reset(
+            Group group,
+            String host,
+            boolean dryRun,
+            List<OffsetMove> moves,
+            BiFunction<Position, OffsetMove, Position> target) {
         Map<TopicIdPartition, Position> offsets = new LinkedHashMap<>();
         List<AlterOffsets.Moved> moved = new ArrayList<>();
         for (OffsetMove move : moves) {
             TopicIdPartition id = new TopicIdPartition(move.partition(), move.topicId());
-            long start = group.isShareGroup() ? group.queues().position(id).start() : -1;
+            Position old = group.isShareGroup() ? group.queues().position(id) : Position.NOT_BEGUN;
             try {
                 GroupQueues.requireTopic(groups.topics(), id);
-                long offset = move.from(start);
-                offsets.put(id, Position.at(offset, move.leaderEpoch()));
-                moved.add(new AlterOffsets.Moved(id.partition, start, offset, Optional.empty()));
+                Position position = target.apply(old, move);
+                offsets.put(id, position);
+                moved.add(new AlterOffsets.Moved(id.partition, old.start(), position.start(), Optional.empty()));
             } catch (BrokerException e) {
-                moved.add(new AlterOffsets.Moved(id.partition, start, -1, Optional.of(RpcError.of(e))));
+                moved.add(new AlterOffsets.Moved(id.partition, old.start(), -1, Optional.of(RpcError.of(e))));
             }
         }
         if (!dryRun && !offsets.isEmpty()) {

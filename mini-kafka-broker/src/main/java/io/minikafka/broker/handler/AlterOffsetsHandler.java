@@ -89,10 +89,17 @@ public final class AlterOffsetsHandler implements Handler<AlterOffsets.Request, 
                 refused.add(Optional.of(new Moved(request.partitions.get(i).partition, -1, -1, error)));
             }
         }
-        CompletableFuture<List<Moved>> altered = request.share
+        return commit(access, request, moves)
+                .thenApply(moved -> new AlterOffsets.Result(inOrder(refused, moved.iterator())));
+    }
+
+    private CompletableFuture<List<Moved>> commit(Access access, AlterOffsets.Request request, List<OffsetMove> moves) {
+        if (request.purge) {
+            return new ShareGroups(groups).purge(access, request.groupId, request.dryRun, moves);
+        }
+        return request.share
                 ? new ShareGroups(groups).alterOffsets(access, request.groupId, request.dryRun, moves)
                 : groups.alterOffsets(access, request.groupId, request.dryRun, moves);
-        return altered.thenApply(moved -> new AlterOffsets.Result(inOrder(refused, moved.iterator())));
     }
 
     private OffsetMove move(Access access, AlterOffsets.Partition asked, OffsetSearch search) {

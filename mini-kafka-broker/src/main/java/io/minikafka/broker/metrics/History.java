@@ -3,6 +3,7 @@ package io.minikafka.broker.metrics;
 import io.minikafka.broker.group.GroupObservation;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.api.DescribeHistory;
+import io.minikafka.common.api.DescribeQueues;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -10,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the last minutes looked like: a bounded number of points, each with a bounded number of groups.
+ * What the last minutes looked like: a bounded number of points, each with a bounded number of groups and queues.
  *
  * <p>Threads: one.
  */
@@ -23,8 +24,13 @@ final class History {
 
     private final Deque<DescribeHistory.Point> points = new ArrayDeque<>();
     private Totals before; // null until the first sample
+    private QueueHistory queueHistory; // null until there is a share group
 
-    void add(long timeMs, List<Partition> partitions, List<GroupObservation> groups) {
+    void add(
+            long timeMs, List<Partition> partitions, List<GroupObservation> groups, List<DescribeQueues.Group> queues) {
+        if (queueHistory == null && !queues.isEmpty()) {
+            queueHistory = new QueueHistory();
+        }
         Totals now = totals(partitions, groups);
         Totals last = before == null ? now : before;
         before = now;
@@ -36,7 +42,8 @@ final class History {
                 Math.max(0, now.records - last.records),
                 Math.max(0, now.bytes - last.bytes),
                 Math.max(0, now.committed - last.committed),
-                lags(groups)));
+                lags(groups),
+                queueHistory == null ? List.of() : queueHistory.next(queues)));
     }
 
     List<DescribeHistory.Point> points() {

@@ -119,7 +119,7 @@ public final class Sampler {
         assert view.inEventLoop();
         if (failure == null) {
             latest = observed;
-            history.add(clock.millis(), partitions.get(), observed);
+            history.add(clock.millis(), partitions.get(), observed, latestQueues);
         } else {
             LOG.debug("The groups could not be read", failure);
         }

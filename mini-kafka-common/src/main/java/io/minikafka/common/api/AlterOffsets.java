@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** {@code alterOffsets}: changes the committed offsets of a group without members. */
+/** {@code alterOffsets}: changes the committed offsets of a group without members, or purges a queue. */
 public final class AlterOffsets {
     private AlterOffsets() {}
 
@@ -128,23 +128,36 @@ public final class AlterOffsets {
         /** Whether the group has to be a share group, and is created as one. Otherwise a new group is a consumer group. */
         public final boolean share;
 
+        /** Whether the unfinished records of an existing share group are dropped. That group may have members. */
+        public final boolean purge;
+
         public Request(String groupId, boolean dryRun, List<Partition> partitions) {
             this(groupId, dryRun, partitions, false);
         }
 
         public Request(String groupId, boolean dryRun, List<Partition> partitions, boolean share) {
+            this(groupId, dryRun, partitions, share, false);
+        }
+
+        private Request(String groupId, boolean dryRun, List<Partition> partitions, boolean share, boolean purge) {
             this.share = share;
+            this.purge = purge;
             this.groupId = groupId;
             this.dryRun = dryRun;
             this.partitions = List.copyOf(partitions);
         }
 
         static Request read(JsonObject in) {
-            return new Request(
+            Request request = new Request(
                     in.string("groupId"),
                     in.bool("dryRun", false),
                     Lists.checkPartitions(in.list("partitions", Partition::read), element -> element.partition),
-                    in.bool("share", false));
+                    in.bool("share", false),
+                    in.bool("purge", false));
+            if (request.purge && request.partitions.stream().anyMatch(one -> one.to.kind != To.Kind.LATEST)) {
+                throw in.wrong("purge", "false, unless each partition has \"to\":\"latest\"");
+            }
+            return request;
         }
 
         @Override
@@ -163,6 +176,9 @@ public final class AlterOffsets {
             out.writeBooleanField("dryRun", dryRun);
             if (share) {
                 out.writeBooleanField("share", true);
+            }
+            if (purge) {
+                out.writeBooleanField("purge", true);
             }
             Lists.write(out, "partitions", partitions);
         }

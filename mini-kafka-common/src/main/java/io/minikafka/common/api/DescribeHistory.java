@@ -43,8 +43,15 @@ public final class DescribeHistory {
         public final long consumed;
         /** The lag of each group at this time, in records. */
         public final Map<String, Long> lags;
+        /** The share groups that this broker coordinated at this time. */
+        public final List<Queue> queues;
 
         public Point(long timeMs, long records, long bytes, long consumed, Map<String, Long> lags) {
+            this(timeMs, records, bytes, consumed, lags, List.of());
+        }
+
+        public Point(long timeMs, long records, long bytes, long consumed, Map<String, Long> lags, List<Queue> queues) {
+            this.queues = List.copyOf(queues);
             this.timeMs = timeMs;
             this.records = records;
             this.bytes = bytes;
@@ -57,7 +64,13 @@ public final class DescribeHistory {
             for (GroupLag group : in.list("groups", GroupLag::new)) {
                 lags.put(group.groupId, group.lag);
             }
-            return new Point(in.int64("timeMs"), in.int64("records"), in.int64("bytes"), in.int64("consumed"), lags);
+            return new Point(
+                    in.int64("timeMs"),
+                    in.int64("records"),
+                    in.int64("bytes"),
+                    in.int64("consumed"),
+                    lags,
+                    in.listOrEmpty("queues", Queue::read));
         }
 
         @Override
@@ -74,6 +87,37 @@ public final class DescribeHistory {
                 out.writeEndObject();
             }
             out.writeEndArray();
+            Lists.write(out, "queues", queues);
+        }
+    }
+
+    /** A share group at one point in time, in all its partitions. The counts cover the time since the previous point. */
+    public static final class Queue implements ApiMessage {
+        public final String groupId;
+        /** The number of unfinished records at this time. */
+        public final long lag;
+        /** Records that were written to its partitions. */
+        public final long added;
+        /** Records that have left the queue: accepted, dead, expired or purged ones. */
+        public final long finished;
+
+        public Queue(String groupId, long lag, long added, long finished) {
+            this.groupId = groupId;
+            this.lag = lag;
+            this.added = added;
+            this.finished = finished;
+        }
+
+        static Queue read(JsonObject in) {
+            return new Queue(in.string("groupId"), in.int64("lag"), in.int64("added"), in.int64("finished"));
+        }
+
+        @Override
+        public void writeFields(JsonGenerator out) throws IOException {
+            out.writeStringField("groupId", groupId);
+            out.writeNumberField("lag", lag);
+            out.writeNumberField("added", added);
+            out.writeNumberField("finished", finished);
         }
     }
 

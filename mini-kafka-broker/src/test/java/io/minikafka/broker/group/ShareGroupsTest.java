@@ -1,0 +1,23 @@
+package io.minikafka.broker.group;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minikafka.broker.queue.core.Position;
+import io.minikafka.common.TopicPartition;
+import org.junit.jupiter.api.Test;
+
+final class ShareGroupsTest {
+    private static final OffsetMove END =
+            new OffsetMove(new TopicPartition("jobs", 0), "id", 7, 0, 100, OffsetMove.How.TO, 100);
+
+    @Test
+    void aPurgeMovesToTheEnd() {
+        assertThat(ShareGroups.purged(new Position(10, 40, 6, 3), END)).isEqualTo(Position.at(100, 7));
+        assertThat(ShareGroups.purged(Position.NOT_BEGUN, END)).isEqualTo(Position.at(100, 7));
+    }
+
+    @Test
+    void aPurgeDoesNotRepeatWhatWorkersHaveFinishedSinceTheEndWasLookedUp() {
+        assertThat(ShareGroups.purged(new Position(10, 104, 8, 3), END)).isEqualTo(Position.at(104, 8));
+    }
+}

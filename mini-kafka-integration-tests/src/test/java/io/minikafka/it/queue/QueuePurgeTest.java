@@ -1,0 +1,74 @@
+package io.minikafka.it.queue;
+
+import static io.minikafka.it.queue.TestQueue.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.minikafka.it.queue.TestQueue.Job;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One broker leads the queue, and another coordinates its group. */
+@Tag("slow")
+@Timeout(120)
+final class QueuePurgeTest {
+    @Test
+    void aPurgeDropsTheJobsOfOneGroupWhileItsWorkersRun(@TempDir Path folder) throws IOException {
+        try (QueueCluster cluster = new QueueCluster(folder)) {
+            cluster.start();
+            try (TestQueue queue = cluster.queue("jobs")) {
+                queue.create(
+                        QueueCluster.ledBy(cluster.leader, 1),
+                        "'retention.consumed.by':'jobs,audit'",
+                        "'share.session.timeout.ms':'1800000'");
+                queue.produce("held", "ready", "ready");
+                List<Job> held = queue.receive(1);
+                queue.call(
+                        "shareGroupHeartbeat",
+                        "{forward:true,groupId:'$',memberId:'m',memberEpoch:0,subscribedTopics:['$']}");
+
+                assertThat(alter(queue, "groupId:'jobs'", "latest")
+                                .at("/error/code")
+                                .asInt())
+                        .isEqualTo(68);
+                assertThat(alter(queue, "groupId:'jobs',purge:true", "earliest")
+                                .at("/error/message")
+                                .asText())
+                        .contains("purge", "latest");
+                assertThat(alter(queue, "groupId:'typo',purge:true", "latest")
+                                .at("/error/code")
+                                .asInt())
+                        .isEqualTo(69);
+                assertThat(alter(queue, "groupId:'jobs',purge:true,dryRun:true", "latest")
+                                .at("/result/partitions/0/offset")
+                                .asInt())
+                        .isEqualTo(3);
+                queue.awaitDescribed("lag:3");
+
+                assertThat(alter(queue, "groupId:'jobs',purge:true", "latest").findValue("error"))
+                        .isNull();
+
+                queue.awaitDescribed("startOffset:3", "lag:0", "held:0");
+                eventually(() -> assertThat(queue.tryTo("release", held, "")).isZero());
+                queue.produce("new");
+                assertThat(queue.receive(9)).hasToString("[new#1]");
+                eventually(() -> assertThat(
+                                TestQueue.jobs(queue.call("receive", "{group:'audit',topics:['$'],maxRecords:9}")))
+                        .hasSize(4));
+            }
+        }
+    }
+
+    private static JsonNode alter(TestQueue queue, String params, String to) throws IOException {
+        return queue.client()
+                .call(
+                        "alterOffsets",
+                        "{forward:true," + params + ",partitions:[{topic:'jobs',partition:0,to:'" + to + "'}]}")
+                .envelope();
+    }
+}
