@@ -4,6 +4,7 @@ import io.minikafka.broker.metadata.BrokerIdentity;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicImage;
+import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.request.BrokerAddresses;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Dispatcher;
@@ -130,7 +131,13 @@ public final class MetadataHandler implements HandlerSet {
                 identity.clusterId(),
                 metadata.isCluster() ? controller(brokers, client) : identity.brokerId(),
                 brokers,
-                answers);
+                answers,
+                hasSchemas());
+    }
+
+    private boolean hasSchemas() {
+        Optional<TopicImage> topic = metadata.image().topic(TopicNames.SCHEMAS);
+        return topic.isPresent() && topic.get().topicId().equals(TopicNames.SCHEMAS_ID);
     }
 
     /** Clients send changes to the controller, and any broker takes them. So one stands in if they are not told of it. */
@@ -167,7 +174,8 @@ public final class MetadataHandler implements HandlerSet {
                 topic.isInternal(),
                 replicationFactor(topic),
                 IntStream.range(0, topic.partitionCount()).mapToObj(description).toList(),
-                Optional.empty());
+                Optional.empty(),
+                topic.mirror().map(copy -> copy.mirror()));
     }
 
     private Metadata.Partition single(Access access, TopicImage topic, int partition) {

@@ -215,6 +215,8 @@ public final class Metadata {
 
         public final List<Partition> partitions;
         public final Optional<RpcError> error;
+        /** The mirror that copies the topic. Clients cannot write to it meanwhile. */
+        public final Optional<String> mirror;
 
         public Topic(
                 String name,
@@ -223,12 +225,24 @@ public final class Metadata {
                 int replicationFactor,
                 List<Partition> partitions,
                 Optional<RpcError> error) {
+            this(name, topicId, internal, replicationFactor, partitions, error, Optional.empty());
+        }
+
+        public Topic(
+                String name,
+                Optional<String> topicId,
+                boolean internal,
+                int replicationFactor,
+                List<Partition> partitions,
+                Optional<RpcError> error,
+                Optional<String> mirror) {
             this.name = name;
             this.topicId = topicId;
             this.internal = internal;
             this.replicationFactor = replicationFactor;
             this.partitions = List.copyOf(partitions);
             this.error = error;
+            this.mirror = mirror;
         }
 
         static Topic read(JsonObject in) {
@@ -238,7 +252,8 @@ public final class Metadata {
                     in.bool("internal", false),
                     in.int32("replicationFactor", 1, Integer.MAX_VALUE, 1),
                     in.listOrEmpty("partitions", Partition::read),
-                    RpcError.readFrom(in));
+                    RpcError.readFrom(in),
+                    Optional.ofNullable(in.string("mirror", null)));
         }
 
         @Override
@@ -247,6 +262,9 @@ public final class Metadata {
             out.writeStringField("topicId", topicId.orElse(null));
             out.writeBooleanField("internal", internal);
             out.writeNumberField("replicationFactor", replicationFactor);
+            if (mirror.isPresent()) {
+                out.writeStringField("mirror", mirror.get());
+            }
             Lists.write(out, "partitions", partitions);
             RpcError.writeInto(out, error);
         }
@@ -260,12 +278,20 @@ public final class Metadata {
 
         public final List<Broker> brokers;
         public final List<Topic> topics;
+        /** Whether the schema registry has stored anything. If not, a client need not ask it. */
+        public final boolean hasSchemas;
 
         public Result(String clusterId, int controllerId, List<Broker> brokers, List<Topic> topics) {
+            this(clusterId, controllerId, brokers, topics, false);
+        }
+
+        public Result(
+                String clusterId, int controllerId, List<Broker> brokers, List<Topic> topics, boolean hasSchemas) {
             this.clusterId = clusterId;
             this.controllerId = controllerId;
             this.brokers = List.copyOf(brokers);
             this.topics = List.copyOf(topics);
+            this.hasSchemas = hasSchemas;
         }
 
         static Result read(JsonObject in) {
@@ -273,7 +299,8 @@ public final class Metadata {
                     in.string("clusterId"),
                     in.int32("controllerId"),
                     in.list("brokers", Broker::read),
-                    in.list("topics", Topic::read));
+                    in.list("topics", Topic::read),
+                    in.bool("hasSchemas", false));
         }
 
         @Override
@@ -287,6 +314,9 @@ public final class Metadata {
             out.writeNumberField("controllerId", controllerId);
             Lists.write(out, "brokers", brokers);
             Lists.write(out, "topics", topics);
+            if (hasSchemas) {
+                out.writeBooleanField("hasSchemas", true);
+            }
         }
     }
 }
