@@ -1,7 +1,8 @@
 // @ts-check
 /**
  * Elements, built by function. A string is only ever a text node: what a record holds cannot become markup, whatever it
- * looks like, since nothing here parses HTML.
+ * looks like, since nothing here parses HTML. Characters that are invisible or change the writing direction are shown escaped, in
+ * texts and in labels. Form fields keep the exact text.
  *
  * @typedef {Node | string | number | null | undefined | false} Piece
  * @typedef {Piece | Child[]} Child
@@ -9,6 +10,44 @@
 
 /** These are properties of form fields whose attribute only sets what they begin with. */
 const PROPERTIES = new Set(['value', 'checked', 'selected', 'disabled', 'hidden', 'open', 'htmlFor', 'indeterminate']);
+
+/** The attributes that people read or hear. */
+const LABELS = new Set(['title', 'aria-label', 'placeholder', 'alt', 'data-title']);
+
+/** The elements that show names and other texts of one line. In all others, line breaks and tabs stay as they are. */
+const ONE_LINE = new Set(['A', 'BUTTON', 'CODE', 'H1', 'H2', 'H3', 'OPTION', 'STRONG', 'TD', 'TH']);
+
+const UNSAFE = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu;
+const UNSAFE_IN_LINES = /(?![\t\n]|\r\n)[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu;
+
+/** @type {Record<string, string>} */
+const SHORT_ESCAPES = { '\n': '\\n', '\r': '\\r', '\t': '\\t' };
+
+/**
+ * Escapes control and format characters as the command line does: `\n`, `\x1b`, `\u202e`.
+ *
+ * @param {string} text
+ */
+export function escaped(text) {
+    return text.replace(UNSAFE, escapeOf);
+}
+
+/** @param {string} character */
+function escapeOf(character) {
+    return SHORT_ESCAPES[character] ?? character.split('').map((unit) => {
+        const hex = unit.charCodeAt(0).toString(16);
+        return hex.length <= 2 ? `\\x${hex.padStart(2, '0')}` : `\\u${hex.padStart(4, '0')}`;
+    }).join('');
+}
+
+/**
+ * @param {Node} parent
+ * @param {string} text
+ */
+function shownIn(parent, text) {
+    if (parent.nodeName === 'TEXTAREA') return text;
+    return ONE_LINE.has(parent.nodeName) ? escaped(text) : text.replace(UNSAFE_IN_LINES, escapeOf);
+}
 
 /**
  * @param {string} tag
@@ -24,6 +63,8 @@ export function h(tag, props, ...children) {
             element.addEventListener(name.slice(2), value);
         } else if (PROPERTIES.has(name)) {
             /** @type {any} */ (element)[name] = value;
+        } else if (LABELS.has(name)) {
+            setLabel(element, name, String(value));
         } else {
             element.setAttribute(name, value === true ? '' : String(value));
         }
@@ -43,7 +84,7 @@ function append(parent, children) {
         } else if (child instanceof Node) {
             parent.appendChild(child);
         } else if (child !== null && child !== undefined && child !== false) {
-            parent.appendChild(document.createTextNode(String(child)));
+            parent.appendChild(document.createTextNode(shownIn(parent, String(child))));
         }
     }
 }
@@ -66,5 +107,20 @@ export function fill(element, ...children) {
  * @param {string} text
  */
 export function setText(node, text) {
-    if (node.textContent !== text) node.textContent = text;
+    const shown = shownIn(node, text);
+    if (node.textContent !== shown) node.textContent = shown;
+}
+
+/**
+ * @param {Element} element
+ * @param {string} name of an attribute that people read or hear, such as `title`
+ * @param {string} text
+ */
+export function setLabel(element, name, text) {
+    element.setAttribute(name, escaped(text));
+}
+
+/** @param {string} text the title of the browser's tab */
+export function setPageTitle(text) {
+    document.title = escaped(text);
 }

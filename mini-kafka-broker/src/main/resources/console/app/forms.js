@@ -90,7 +90,7 @@ export function preview(value, most, decoded, form) {
  * @param {number} most characters
  */
 export function oneLine(text, most) {
-    return text.slice(0, most).replace(/\s+/g, ' ') + (text.length > most ? '…' : '');
+    return text.slice(0, most).replace(/(?:[ \t\n]|\r\n)+/g, ' ') + (text.length > most ? '…' : '');
 }
 
 /**

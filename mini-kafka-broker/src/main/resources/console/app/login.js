@@ -1,4 +1,6 @@
 // @ts-check
+import { setText } from './dom.js';
+
 /** The page on which users log in. It keeps the part of the address after #, and so leads to the page that they wanted. */
 
 const form = /** @type {HTMLFormElement} */ (document.getElementById('login'));
@@ -15,9 +17,9 @@ form.addEventListener('submit', async (event) => {
             location.replace(`/${location.hash}`);
             return;
         }
-        failure.textContent = refusal;
+        setText(failure, refusal);
     } catch {
-        failure.textContent = 'The broker does not answer.';
+        setText(failure, 'The broker does not answer.');
     }
     failure.hidden = false;
     button.disabled = false;

@@ -1,7 +1,7 @@
 // @ts-check
 import { banner } from './components/banner.js';
 import { connection } from './connection.js';
-import { fill, h } from './dom.js';
+import { fill, h, setText } from './dom.js';
 import { accessPage } from './pages/access.js';
 import { brokerPage } from './pages/broker.js';
 import { groupsPages } from './pages/groups.js';
@@ -58,7 +58,7 @@ startRouter(main, PAGES, (name) => {
 /** Without logins there is no user, and no page about what users may do. */
 async function showUser() {
     const session = await loadSession().catch(() => ({ user: '', canLogOut: false }));
-    user.textContent = session.user;
+    setText(user, session.user);
     leave.hidden = !session.canLogOut;
     for (const a of links) a.hidden = a.dataset.page === 'access' && session.user === '';
 }

@@ -1,5 +1,5 @@
 // @ts-check
-import { fill, h } from './dom.js';
+import { fill, h, setPageTitle } from './dom.js';
 import { errorBox } from './components/errors.js';
 
 /**
@@ -41,7 +41,7 @@ export function startRouter(main, pages, onVisit) {
                 path: rest,
                 query: new URLSearchParams(query ?? ''),
                 signal: current.signal,
-                title: (title) => (document.title = `${title} · Mini Kafka`),
+                title: (title) => setPageTitle(`${title} · Mini Kafka`),
             });
         } catch (e) {
             fill(root, errorBox(/** @type {Error} */ (e)));

@@ -1,5 +1,5 @@
 // @ts-check
-import { fill, h } from '../dom.js';
+import { escaped, fill, h } from '../dom.js';
 import { curlButton } from './curl.js';
 import { showDialog } from './dialog.js';
 import { errorBox } from './errors.js';
@@ -76,6 +76,6 @@ export function confirmByName({ title, warning, name, submit, call, run }) {
         danger: true,
         calls: () => call,
         run,
-        ready: () => typed.value === name,
+        ready: () => typed.value === name || typed.value === escaped(name), // the dialog shows the latter
     });
 }

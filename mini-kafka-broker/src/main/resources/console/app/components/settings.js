@@ -1,6 +1,6 @@
 // @ts-check
 import { callForOne } from '../api.js';
-import { h, setText } from '../dom.js';
+import { h, setLabel, setText } from '../dom.js';
 import { poll } from '../poll.js';
 import { field } from './fields.js';
 import { formDialog } from './form-dialog.js';
@@ -45,7 +45,7 @@ export function settingsPanel(title, calls, action) {
                 title: 'Value',
                 update: (cell, e) => {
                     setText(cell, e.sensitive ? '(hidden)' : e.value === '' ? '(empty)' : e.value);
-                    cell.title = e.source === 'default' ? '' : `else ${e.default || 'empty'}`;
+                    setLabel(cell, 'title', e.source === 'default' ? '' : `else ${e.default || 'empty'}`);
                 },
             },
             {

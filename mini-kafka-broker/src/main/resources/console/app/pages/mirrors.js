@@ -2,6 +2,9 @@
 import { call } from '../api.js';
 import { errorBox } from '../components/errors.js';
 import { formDialog } from '../components/form-dialog.js';
+import {
+    DESCRIBE, describe, errorsOf, mirrorBadge, mirrorLink, remark, showBadge, topicBadge, warningRemarks,
+} from '../components/mirrors.js';
 import { notify } from '../components/notices.js';
 import { heading, panel } from '../components/panel.js';
 import { table } from '../components/table.js';
@@ -18,40 +21,10 @@ import { link } from '../router.js';
  *   obstacles?: string[], missing?: string[], lastContactMs?: number, offsetsCopiedMs?: number, topics?: Topic[]}} Mirror
  */
 
-const DESCRIBE = { method: 'describeMirrors', params: {} };
-
-/** @type {Record<string, string>} */
-const KINDS = {
-    RUNNING: 'good', COPYING: 'good', PAUSED: 'warn', DELETED_AT_SOURCE: 'warn', STOPPED: 'bad', PROMOTING: 'set', SEALING: 'set',
-};
-
-/** @type {import('../components/table.js').Column<{state: string}>} */
-const STATE = {
-    title: 'State', sort: (row) => row.state, create: () => h('span', { class: 'badge' }),
-    update: (cell, row) => showState(/** @type {HTMLElement} */ (cell.firstElementChild), row.state),
-};
-
 /** @type {import('../router.js').Page} */
 export function mirrorsPages(visit) {
     if (visit.path.length > 0) mirrorPage(visit);
     else mirrorsPage(visit);
-}
-
-/**
- * For the page of a topic: says which mirror copies it. Stays hidden for other topics, and for who may not describe mirrors.
- *
- * @param {string} topic
- * @param {AbortSignal} signal
- */
-export function mirrorNote(topic, signal) {
-    const note = h('p', { id: 'mirrored', class: 'note', hidden: true });
-    describe(signal).then((mirrors) => {
-        const mirror = mirrors.find((m) => m.topics?.some((t) => t.name === topic));
-        if (!mirror) return;
-        fill(note, 'Read-only until the mirror ', mirrorLink(mirror), ` is promoted: it copies this topic from ${mirror.source}.`);
-        note.hidden = false;
-    }, () => {});
-    return note;
 }
 
 /** @param {import('../router.js').Visit} visit */
@@ -61,11 +34,11 @@ function mirrorsPage({ root, signal, title }) {
         caption: 'Mirrors',
         columns: /** @type {import('../components/table.js').Column<Mirror>[]} */ ([
             { title: 'Mirror', create: mirrorLink, sort: (m) => m.name },
-            STATE,
+            stateColumn(mirrorBadge),
             { title: 'Source', text: (m) => m.source },
             { title: 'Topics', numeric: true, text: (m) => count(m.topics?.length ?? 0) },
             ...lagColumns((/** @type {Mirror} */ m) => m.topics ?? []),
-            { title: 'Problem', wide: true, text: problemOf },
+            { title: 'Problem', wide: true, text: (m) => errorsOf(m)[0] ?? m.warnings?.[0] ?? '–' },
         ]),
         key: (m) => m.name,
         empty: 'No mirror here. mini-kafka mirror create copies the topics of another cluster, with the same offsets.',
@@ -86,7 +59,7 @@ function mirrorPage({ root, path: [name], signal, title }) {
         caption: 'Mirrored topics',
         columns: /** @type {import('../components/table.js').Column<Topic>[]} */ ([
             { title: 'Topic', create: (t) => h('a', { href: link(['topics', t.name]) }, t.name), sort: (t) => t.name },
-            STATE,
+            stateColumn(topicBadge),
             { title: 'Partitions', numeric: true, text: (t) => count(t.partitions) },
             ...lagColumns((/** @type {Topic} */ t) => [t]),
             { title: 'Last error', wide: true, text: (t) => t.lastError || '–' },
@@ -118,7 +91,7 @@ function mirrorPage({ root, path: [name], signal, title }) {
     const again = poll(async () => {
         const mirror = (await describe(signal)).find((m) => m.name === name);
         const is = mirror?.state ?? '';
-        showState(state, is);
+        showBadge(state, mirror ? mirrorBadge(mirror) : ['', 'plain']);
         pause.hidden = is !== 'RUNNING' && is !== 'PROMOTING';
         resume.hidden = is !== 'PAUSED' && is !== 'PROMOTING';
         promote.hidden = is !== 'RUNNING' && is !== 'PAUSED' && is !== 'PROMOTING';
@@ -136,7 +109,7 @@ function mirrorPage({ root, path: [name], signal, title }) {
         shown = now;
         fill(problems, Boolean(lastError) && h('p', { class: 'error' }, lastError),
             Boolean(waitingFor) && remark('set', 'waits for', waitingFor ?? ''),
-            warnings.map((text) => obstacles.includes(text) ? remark('bad', 'obstacle', text) : remark('warn', 'warning', text)),
+            warningRemarks(mirror),
             left.map((text) => remark('warn', 'left behind', text)));
     }, { everyMs: 1000, signal, onError: all.fail });
 }
@@ -169,11 +142,15 @@ function promoteDialog(name, missing, done) {
 }
 
 /**
- * @param {AbortSignal} signal
- * @returns {Promise<Mirror[]>}
+ * @template Row
+ * @param {(row: Row) => import('../components/mirrors.js').Badge} badgeOf
+ * @returns {import('../components/table.js').Column<Row>}
  */
-async function describe(signal) {
-    return (await call(DESCRIBE.method, DESCRIBE.params, signal)).mirrors ?? [];
+function stateColumn(badgeOf) {
+    return {
+        title: 'State', sort: (row) => badgeOf(row)[0], create: () => h('span', { class: 'badge' }),
+        update: (cell, row) => showBadge(/** @type {HTMLElement} */ (cell.firstElementChild), badgeOf(row)),
+    };
 }
 
 /**
@@ -196,38 +173,8 @@ function lagColumns(topicsOf) {
 }
 
 /** @param {Mirror} mirror */
-function mirrorLink({ name }) {
-    return h('a', { href: link(['mirrors', name]) }, name);
-}
-
-/** @param {Mirror} mirror */
-function problemOf({ lastError, topics, warnings }) {
-    const failing = topics?.find((t) => t.lastError);
-    return lastError || (failing && `${failing.name}: ${failing.lastError}`) || warnings?.[0] || '–';
-}
-
-/** @param {Mirror} mirror */
 function factsOf({ state, source, lastContactMs = -1, offsetsCopiedMs = -1 }) {
     if (state === 'PROMOTED') return `It has copied from ${source}. Its topics are ordinary ones now.`;
     const at = (/** @type {number} */ ms) => ms < 0 ? 'not yet' : clock(ms);
     return `Source: ${source} · last contact: ${at(lastContactMs)} · offsets of groups copied: ${at(offsetsCopiedMs)}`;
-}
-
-/**
- * @param {string} kind
- * @param {string} label
- * @param {string} text
- */
-function remark(kind, label, text) {
-    return h('p', { class: 'note' }, h('span', { class: 'badge', 'data-kind': kind }, label), ' ', text);
-}
-
-/**
- * @param {HTMLElement} badge
- * @param {string} state
- */
-function showState(badge, state) {
-    setText(badge, state.toLowerCase().replaceAll('_', ' '));
-    badge.hidden = state === '';
-    badge.dataset.kind = KINDS[state] ?? 'plain';
 }

@@ -4,6 +4,7 @@ import { brokersPanel, lackingPanel } from '../components/brokers.js';
 import { chart } from '../components/chart.js';
 import { errorBox } from '../components/errors.js';
 import { ageOf, groupLink } from '../components/groups.js';
+import { mirrorsPanel } from '../components/mirrors-panel.js';
 import { figure, heading, panel } from '../components/panel.js';
 import { describeQueues, queuesTable, total } from '../components/queues.js';
 import { table } from '../components/table.js';
@@ -83,10 +84,19 @@ export function overviewPage({ root, signal, title }) {
     const brokers = brokersPanel();
     const lacking = lackingPanel();
 
+    /** @type {{isReady: boolean, broker: string} | null} null until the broker has answered */
+    let answer = null;
+    let troubled = 0;
+    const mirrors = mirrorsPanel(signal, (now) => {
+        troubled = now;
+        showHealth();
+    });
+
     fill(root,
         heading('Overview'),
         problems,
         h('div', { class: 'figures' }, health.root, rate.root, topics.root, groups.root, disk.root),
+        mirrors,
         brokers.root,
         lacking.root,
         h('div', { class: 'columns' },
@@ -127,6 +137,7 @@ export function overviewPage({ root, signal, title }) {
 
     const showAway = () => {
         if (connection.awaySince === 0) return; // the next answer says how it is
+        answer = null;
         setText(health.value, 'No answer');
         health.root.dataset.state = 'away';
         setText(health.note, `since ${clock(connection.awaySince)}`);
@@ -136,11 +147,18 @@ export function overviewPage({ root, signal, title }) {
     showAway();
     poll(async () => {
         const [ready, version] = await Promise.all([readiness(), call('apiVersions', {}, signal)]);
-        setText(health.value, ready.status === 'ready' ? 'Ready' : 'Not ready');
-        health.root.dataset.state = ready.status === 'ready' ? 'good' : 'bad';
-        setText(health.note, `broker ${version.brokerId}, version ${version.software.version}`);
+        answer = { isReady: ready.status === 'ready', broker: `broker ${version.brokerId}, version ${version.software.version}` };
+        showHealth();
         fill(problems, (ready.problems ?? []).map((problem) => errorBox(new Error(problem))));
     }, { everyMs: 3000, signal });
+
+    function showHealth() {
+        if (answer === null) return;
+        const [text, state] = !answer.isReady ? ['Not ready', 'bad'] : troubled > 0 ? ['Needs attention', 'warn'] : ['Ready', 'good'];
+        setText(health.value, text);
+        health.root.dataset.state = state;
+        setText(health.note, troubled > 0 ? `${counted(troubled, 'mirror')} in trouble\n${answer.broker}` : answer.broker);
+    }
 }
 
 /**

@@ -2,14 +2,17 @@
 import { call } from '../api.js';
 import { heading, panel } from '../components/panel.js';
 import { table } from '../components/table.js';
+import { loadSubjects, marksByTopic, showMarks } from '../components/topic-marks.js';
 import { deleteTopic, isInternal, replicasOf } from '../components/topics.js';
 import { fill, h } from '../dom.js';
 import { bytes, count, short } from '../format.js';
 import { poll } from '../poll.js';
 import { link, remember } from '../router.js';
-import { onSamples, refresh } from '../samples.js';
+import { onSamples, refresh, samples } from '../samples.js';
 import { createTopicDialog } from './create-topic.js';
 import { topicPage } from './topic/topic.js';
+
+const MOST_MARKS = 4;
 
 /**
  * `#/topics` and what is below it.
@@ -36,9 +39,10 @@ function topicsPage({ root, query, signal, title }) {
         caption: 'Topics',
         columns: [
             {
-                title: 'Topic', wide: true, sort: (t) => t.name,
+                title: 'Topic', sort: (t) => t.name,
                 create: (t) => h('a', { href: link(['topics', t.name]) }, t.name),
             },
+            { title: 'Related', update: (cell, t) => showMarks(cell, marks.get(t.name) ?? [], MOST_MARKS) },
             { title: 'Partitions', numeric: true, text: (t) => count(t.partitions), sort: (t) => t.partitions },
             { title: 'Replicas', numeric: true, text: (t) => replicas.get(t.name) ?? '' },
             { title: 'Records', numeric: true, text: (t) => count(t.records), sort: (t) => t.records },
@@ -56,7 +60,7 @@ function topicsPage({ root, query, signal, title }) {
         empty: 'No topic here. One is created by the button above, or by the first record that is sent to it.',
         cards: true,
     });
-    const all = panel('All topics', { calls: () => ({ method: 'describeLogDirs', params: {} }) },
+    const all = panel('All topics', { id: 'topics', calls: () => ({ method: 'describeLogDirs', params: {} }) },
         h('div', { class: 'bar' }, filter, h('label', { class: 'check' }, internal, 'internal ones too')),
         topics.root);
     fill(root,
@@ -69,7 +73,14 @@ function topicsPage({ root, query, signal, title }) {
     let known = [];
     /** @type {Map<string, string>} */
     let replicas = new Map();
+    /** @type {import('../components/topic-marks.js').Metadata} */
+    let metadata = { topics: [] };
+    /** @type {string[]} */
+    let subjects = [];
+    /** @type {ReturnType<typeof marksByTopic>} */
+    let marks = new Map();
     function show() {
+        marks = marksByTopic(metadata.topics, subjects, samples.last?.queues ?? []);
         const wanted = filter.value.trim().toLowerCase();
         topics.update(known.filter((t) => (internal.checked || !isInternal(t.name)) && t.name.toLowerCase().includes(wanted)));
     }
@@ -79,8 +90,10 @@ function topicsPage({ root, query, signal, title }) {
         show();
     }, all.fail);
     poll(async () => {
-        const { topics: described } = await call('metadata', {}, signal);
-        replicas = new Map(described.map((/** @type {any} */ t) => [t.name, replicasOf(t).text]));
+        metadata = await call('metadata', {}, signal);
+        replicas = new Map(metadata.topics.map((/** @type {any} */ t) => [t.name, replicasOf(t).text]));
+        show();
+        subjects = await loadSubjects(metadata, signal);
         show();
     }, { everyMs: 2000, signal });
 }

@@ -6,7 +6,7 @@ import { notify } from '../components/notices.js';
 import { heading, panel } from '../components/panel.js';
 import { table } from '../components/table.js';
 import { isInternal } from '../components/topics.js';
-import { fill, h, setText } from '../dom.js';
+import { fill, h, setLabel, setText } from '../dom.js';
 import { count, duration } from '../format.js';
 import { poll } from '../poll.js';
 import { link } from '../router.js';
@@ -109,7 +109,7 @@ function ageOf(t) {
 function stateBadge(cell, t, markerFailure) {
     const badge = /** @type {HTMLElement} */ (cell.firstElementChild);
     setText(badge, t.state);
-    badge.title = markerFailure ?? '';
+    setLabel(badge, 'title', markerFailure ?? '');
     badge.dataset.kind = markerFailure ? 'warn' : isOpen(t) ? 'set' : 'plain';
 }
 

@@ -1,5 +1,5 @@
 // @ts-check
-import { h, setText } from '../../dom.js';
+import { h, setLabel, setText } from '../../dom.js';
 import { counted, short } from '../../format.js';
 import { waitsForTransaction } from '../../samples.js';
 
@@ -60,7 +60,7 @@ export function board() {
             setText(l.note, member
                 ? `${counted(own.length, 'partition')} · ${member.host} · epoch ${member.memberEpoch}`
                 : `${counted(own.length, 'partition')}`);
-            l.root.title = id;
+            setLabel(l.root, 'title', id);
         });
         keep(tiles, partitions.map(tileKey), () => h('li', { class: 'tile' }), (t) => t.remove());
         for (const p of partitions) {

@@ -29,7 +29,7 @@ const MOST_ROWS = 500;
 const SEARCH_LIMIT = 200;
 
 /** @param {import('./topic.js').Tab} tab */
-export function recordsTab({ root, topic, partitions, query, signal }) {
+export function recordsTab({ root, topic, partitions, mirror, query, signal }) {
     const partition = select(
         [['', 'all'], .../** @type {[string, string][]} */ (Array.from({ length: partitions }, (_, i) => [String(i), String(i)]))],
         { name: 'partition', value: query.get('partition') ?? '' });
@@ -42,13 +42,17 @@ export function recordsTab({ root, topic, partitions, query, signal }) {
     const atField = field('Time', at);
     const show = h('button', { type: 'submit', id: 'show' }, 'Show');
     const follow = h('button', { type: 'button', id: 'follow', 'aria-pressed': 'false', onclick: toggleFollow }, 'Follow live');
+    // Only a phone shows this button, and hides the fields until it is pressed.
+    const unfold = h('button', { type: 'button', id: 'unfold', 'aria-expanded': 'false', onclick: () => showForm(!isUnfolded()) });
     const status = h('span', { role: 'status', id: 'record-status' });
     const progress = h('progress', { max: 1, 'aria-label': 'How much has been searched', hidden: true });
     const stop = h('button', { type: 'button', class: 'quiet', hidden: true, id: 'stop', onclick: () => stopped(`Stopped${searched}`) }, 'Stop');
     const failure = h('div', {});
     const more = h('button', { type: 'button', id: 'more', hidden: true });
     const records = recordTable(`Records of ${topic}`, MOST_ROWS,
-        (record) => !isInternal(topic) && h('button', { type: 'button', onclick: () => sendAgain(record) }, 'Send again'));
+        (record) => mirror
+            ? h('small', {}, 'It cannot be sent again while the topic is mirrored.')
+            : !isInternal(topic) && h('button', { type: 'button', onclick: () => sendAgain(record) }, 'Send again'));
     const view = viewFields(query, records, rememberFields);
     const download = h('button', {
         type: 'button', class: 'quiet', id: 'download',
@@ -64,9 +68,9 @@ export function recordsTab({ root, topic, partitions, query, signal }) {
     let work = new AbortController();
     signal.addEventListener('abort', () => work.abort());
 
-    const all = panel('Records', { calls: () => curl(), actions: download },
+    const all = panel('Records', { id: 'records', calls: () => curl(), actions: download },
         h('form', { class: 'bar records-bar', onsubmit: submitted },
-            field('Partition', partition), field('From', from), offsetField, atField, filter.fields, show, follow),
+            unfold, field('Partition', partition), field('From', from), offsetField, atField, filter.fields, show, follow),
         view.root,
         h('div', { class: 'bar status' }, progress, status, stop),
         failure,
@@ -80,6 +84,15 @@ export function recordsTab({ root, topic, partitions, query, signal }) {
     function showFields() {
         offsetField.hidden = from.value !== 'offset';
         atField.hidden = from.value !== 'time';
+    }
+
+    function isUnfolded() {
+        return unfold.getAttribute('aria-expanded') === 'true';
+    }
+
+    /** @param {boolean} unfolded */
+    function showForm(unfolded) {
+        unfold.setAttribute('aria-expanded', String(unfolded));
     }
 
     /** @param {Event} event */
@@ -103,6 +116,8 @@ export function recordsTab({ root, topic, partitions, query, signal }) {
     }
 
     function rememberFields() {
+        const isNarrowed = partition.value !== '' || from.value !== 'latest' || !filter.isEmpty();
+        setText(unfold, isNarrowed ? 'Search and view: in use' : 'Search and view');
         remember(link(['topics', topic, 'records'], {
             partition: partition.value,
             from: from.value === 'latest' ? '' : from.value,
@@ -298,6 +313,7 @@ export function recordsTab({ root, topic, partitions, query, signal }) {
     function failed(error) {
         idle();
         setText(status, '');
+        showForm(true);
         fill(failure, filter.explain(error));
     }
 

@@ -1,12 +1,14 @@
 // @ts-check
 import { call } from '../../api.js';
 import { errorBox } from '../../components/errors.js';
+import { mirrorLink } from '../../components/mirrors.js';
 import { heading } from '../../components/panel.js';
+import { loadSubjects, marksByTopic, showMarks } from '../../components/topic-marks.js';
 import { deleteTopic, isInternal, replicasOf } from '../../components/topics.js';
 import { fill, h } from '../../dom.js';
+import { poll } from '../../poll.js';
 import { link } from '../../router.js';
-import { refresh } from '../../samples.js';
-import { mirrorNote } from '../mirrors.js';
+import { onSamples, refresh, samples } from '../../samples.js';
 import { groupsTab } from './groups.js';
 import { partitionsTab } from './partitions.js';
 import { produceDialog } from './produce.js';
@@ -16,7 +18,8 @@ import { settingsTab } from './settings.js';
 /**
  * One topic: `#/topics/NAME/TAB`.
  *
- * @typedef {{root: HTMLElement, topic: string, partitions: number, query: URLSearchParams, signal: AbortSignal}} Tab
+ * @typedef {{root: HTMLElement, topic: string, partitions: number, mirror?: string, query: URLSearchParams,
+ *   signal: AbortSignal}} Tab `mirror` copies the topic, which is read-only then
  */
 
 /** @type {Record<string, {text: string, show: (tab: Tab) => void}>} */
@@ -38,9 +41,10 @@ export async function topicPage({ root, path, query, signal, title }) {
         const { topics: [found] } = await call('metadata', { topics: [topic] }, signal);
         if (found.error) throw new Error(found.error.message);
         const partitions = found.partitions.length;
-        fill(heads, heading(topic, !isInternal(topic) && actions(topic, partitions, signal)));
-        heads.after(replicasNote(found), mirrorNote(topic, signal), tabs(topic, tab));
-        (TABS[tab] ?? TABS.records).show({ root: content, topic, partitions, query, signal });
+        const { mirror } = found;
+        fill(heads, heading(topic, !isInternal(topic) && [!mirror && produceButton(topic, partitions, signal), deleteButton(topic)]));
+        heads.after(replicasNote(found), mirrorNote(mirror), related(topic, signal), tabs(topic, tab));
+        (TABS[tab] ?? TABS.records).show({ root: content, topic, partitions, mirror, query, signal });
     } catch (e) {
         if (!signal.aborted) fill(content, errorBox(/** @type {Error} */ (e)));
     }
@@ -51,19 +55,46 @@ export async function topicPage({ root, path, query, signal, title }) {
  * @param {number} partitions
  * @param {AbortSignal} signal
  */
-function actions(topic, partitions, signal) {
-    return [
-        h('button', {
-            type: 'button', class: 'primary', id: 'produce', onclick: () => produceDialog(topic, partitions, signal),
-        }, 'Produce a record'),
-        h('button', {
-            type: 'button', id: 'delete-topic',
-            onclick: () => deleteTopic(topic, () => {
-                refresh();
-                location.replace('#/topics'); // in place of the dialog, see dialog.js
-            }),
-        }, 'Delete'),
-    ];
+function produceButton(topic, partitions, signal) {
+    return h('button', {
+        type: 'button', class: 'primary', id: 'produce', onclick: () => produceDialog(topic, partitions, signal),
+    }, 'Produce a record');
+}
+
+/** @param {string} topic */
+function deleteButton(topic) {
+    return h('button', {
+        type: 'button', id: 'delete-topic',
+        onclick: () => deleteTopic(topic, () => {
+            refresh();
+            location.replace('#/topics'); // in place of the dialog, see dialog.js
+        }),
+    }, 'Delete');
+}
+
+/** @param {string} [mirror] */
+function mirrorNote(mirror) {
+    return h('p', { id: 'mirrored', class: 'note', hidden: !mirror },
+        mirror && ['Read-only until the mirror ', mirrorLink({ name: mirror }), ' is promoted. Produce records at its source.']);
+}
+
+/**
+ * The links to the topic's subjects and queues.
+ *
+ * @param {string} name
+ * @param {AbortSignal} signal
+ */
+function related(name, signal) {
+    const root = h('div', { id: 'related' });
+    /** @type {string[]} */
+    let subjects = [];
+    const show = () => showMarks(root, marksByTopic([{ name }], subjects, samples.last?.queues ?? []).get(name) ?? []);
+    onSamples(signal, show);
+    poll(async () => {
+        subjects = await loadSubjects(await call('metadata', { topics: [] }, signal), signal);
+        show();
+    }, { everyMs: 5000, signal });
+    return root;
 }
 
 /** @param {Parameters<typeof replicasOf>[0]} metadata */
