@@ -21,6 +21,7 @@ export class BrokerError extends Error {
         super(error.message);
         this.code = error.code;
         this.error = error.data?.error ?? '';
+        this.retriable = error.data?.retriable === true;
     }
 }
 
@@ -110,6 +111,6 @@ function asUser() {
 }
 
 /** @param {string} text in single quotes, which take everything but themselves */
-function quoted(text) {
+export function quoted(text) {
     return `'${text.replaceAll("'", "'\\''")}'`;
 }

@@ -2,6 +2,7 @@
 import { call } from './api.js';
 import { addBacklogs } from './backlog.js';
 import { loadCluster } from './cluster.js';
+import { redriveId } from './letters/position.js';
 import { describeLogs } from './logs.js';
 import { poll } from './poll.js';
 
@@ -78,7 +79,7 @@ async function sample() {
     const [logs, { groups, queues }] = await Promise.all([describeLogs(call, {}), allGroups()]);
     const cluster = logs.dirs ? await loadCluster(logs.dirs) : null;
     const timeMs = Date.now();
-    await addBacklogs(queues, groups, logs.partitions);
+    await addBacklogs(queues, logs.partitions);
     const before = samples.last;
     const hasHistory = logs.totalBytes >= 0; // who may not see the disks may not see it either
     if (hasHistory && (!before || timeMs - before.timeMs > GAP_MS)) await loadHistory(timeMs);
@@ -140,13 +141,16 @@ async function loadHistory(untilMs) {
     }
 }
 
-/** @returns {Promise<Pick<Sample, 'groups' | 'queues'>>} consumer groups, and share groups */
+/** @returns {Promise<Pick<Sample, 'groups' | 'queues'>>} consumer groups, except for those of redrives, and share groups */
 async function allGroups() {
     /** @type {{groups: Group[]}} */
     const listed = await call('listGroups', {});
+    const shareGroups = listed.groups.filter((group) => group.type === 'share');
+    const redrives = new Set(shareGroups.map((group) => redriveId(group.groupId)));
+    const isRedrive = (/** @type {Group} */ group) => group.state === 'empty' && redrives.has(group.groupId);
     const [groups, queues] = await Promise.all([
-        described('describeGroups', listed.groups.filter((group) => group.type !== 'share')),
-        described('describeQueues', listed.groups.filter((group) => group.type === 'share')),
+        described('describeGroups', listed.groups.filter((group) => group.type !== 'share' && !isRedrive(group))),
+        described('describeQueues', shareGroups),
     ]);
     return { groups, queues: queues.filter((queue) => !queue.error) }; // deleted meanwhile
 }

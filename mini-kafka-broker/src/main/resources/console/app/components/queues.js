@@ -37,7 +37,7 @@ export function oldestUnfinished(partitions) {
 /** @param {Queue | undefined} queue how many of its dead letters wait for a redrive, as text */
 export function waitingLetters(queue) {
     const waiting = queue?.backlog?.waiting ?? null;
-    return waiting === null ? '–' : count(waiting);
+    return waiting === null ? '–' : `${queue?.backlog?.isUpperLimit ? '≤ ' : ''}${count(waiting)}`;
 }
 
 /**

@@ -1,18 +1,23 @@
 // @ts-check
+import { watchBacklog } from '../../backlog.js';
 import { panel } from '../../components/panel.js';
 import { table } from '../../components/table.js';
 import { decode } from '../../decode.js';
-import { h, setText } from '../../dom.js';
+import { fill, h, setText } from '../../dom.js';
 import { clock } from '../../format.js';
 import { preview } from '../../forms.js';
+import { isSettled } from '../../letters/position.js';
+import { header, readLetters } from '../../letters/read.js';
 import { poll } from '../../poll.js';
 import { link } from '../../router.js';
-import { samples } from '../../samples.js';
+import { onSamples, samples } from '../../samples.js';
 import { Browser } from '../topic/browse.js';
 import { recordLink } from './problems.js';
+import { settleDialog } from './settle-dialog.js';
 
 /**
- * The newest dead letters of a group. Other groups may use the same topic.
+ * The newest dead letters of a group and the oldest ones that wait, with buttons to retry or discard them.
+ * Other groups may use the same topic.
  *
  * @typedef {import('../../stream.js').StreamRecord} StreamRecord
  */
@@ -29,27 +34,49 @@ export function deadLetters(groupId, signal) {
     let topic = null;
     let readAt = '';
     const backlog = () => samples.last?.queues.find((q) => q.groupId === groupId)?.backlog;
+    /** @type {StreamRecord[]} */
+    let shown = [];
+    const stateOf = (/** @type {StreamRecord} */ r) => {
+        const position = backlog()?.positions.find((p) => p.partition === r.partition);
+        return !position ? 'unknown' : isSettled(position, r.offset) ? 'settled' : 'waiting';
+    };
     /** @type {import('../../api.js').Call[]} */
     let calls = [];
     /** @type {import('../../components/table.js').Column<StreamRecord>[]} */
     const columns = [
         { title: 'Died', create: (r) => recordLink(topic ?? '', r.partition, r.offset, clock(r.timestamp)) },
         { title: 'From', text: (r) => `${header(r, 'topic')}-${header(r, 'partition')}, offset ${header(r, 'offset')}` },
-        { title: 'Redriven', text: (r) => r.offset < (backlog()?.redriven.get(r.partition) ?? 0) ? 'yes' : 'no' },
+        { title: 'State', create: () => h('span', { class: 'badge' }), update: (cell, r) => stateBadge(cell, stateOf(r)) },
         { title: 'Deliveries', numeric: true, text: (r) => header(r, 'delivery.count') },
         { title: 'Reason', text: (r) => header(r, 'message') },
         { title: 'Key', text: (r) => preview(r.key, 60, r.decodedKey) },
         { title: 'Value', text: (r) => preview(r.value, 120, r.decodedValue) },
+        {
+            title: '',
+            update: (cell, r) => {
+                if (stateOf(r) === 'settled') fill(cell);
+                else if (!cell.firstChild) fill(cell, buttons(groupId, r));
+            },
+        },
     ];
-    const letters = table({ caption: 'Dead letters', columns, key: (r) => `${r.partition}:${r.offset}`, empty: '', cards: true });
+    const letters = table({ caption: 'Dead letters', columns, key, empty: '', cards: true });
     letters.root.hidden = true;
     const note = h('p', { class: 'note' });
     const all = h('a', { class: 'button quiet', hidden: true }, 'All of them');
-    const box = panel('Dead letters', { id: 'dead-letters', actions: all, calls: () => calls }, letters.root, note);
+    const redrive = h('button', { type: 'button', id: 'redrive', hidden: true, onclick: () => settleDialog(groupId, 'Redrive', null) }, 'Redrive');
+    const uncounted = h('p', { class: 'note' });
+    const box = panel('Dead letters', { id: 'dead-letters', actions: [redrive, all], calls: () => calls }, letters.root, note, uncounted);
     const again = poll(read, { everyMs: 2000, signal, onError: box.fail });
+    watchBacklog(groupId, signal);
+    onSamples(signal, () => {
+        const { waiting, isUpperLimit, error } = backlog() ?? {};
+        redrive.hidden = !waiting;
+        setText(uncounted, isUpperLimit && error ? `The number of dead letters is an upper limit: ${error.message}` : '');
+        letters.update(shown);
+    });
 
     async function read() {
-        const now = `${topic} ${samples.last?.topics.get(topic ?? '')?.endOffsets} ${[...backlog()?.redriven ?? []]}`;
+        const now = `${topic} ${samples.last?.topics.get(topic ?? '')?.endOffsets} ${JSON.stringify([backlog()?.positions, backlog()?.firstWaiting])}`;
         if (topic === null && backlog()?.error) throw backlog()?.error;
         if (topic === null || now === readAt) return;
         all.hidden = topic === '';
@@ -59,17 +86,26 @@ export function deadLetters(groupId, signal) {
         } else {
             all.href = link(['topics', topic, 'records']);
             const browser = new Browser(topic, null, READ, signal);
-            const own = (await browser.first({ kind: 'latest' })).filter((r) => header(r, 'group') === groupId);
-            await decode(own.slice(0, SHOWN), signal).catch(() => {}); // without their schemas they are shown as bytes
+            const newest = (await browser.first({ kind: 'latest' })).filter((r) => header(r, 'group') === groupId).slice(0, SHOWN);
+            const older = (await oldestWaiting(topic)).filter((r) => !newest.some((other) => key(other) === key(r)));
+            const own = [...newest, ...older.reverse()];
+            await decode(own, signal).catch(() => {}); // without their schemas they are shown as bytes
             calls = browser.calls;
             letters.root.hidden = own.length === 0;
-            letters.update(own.slice(0, SHOWN));
+            letters.update(shown = own);
             setText(note, own.length > 0
-                ? `The newest in ${topic}. The command mini-kafka queues redrive puts the new ones back into the queue.`
-                : `There are none in ${browser.hasMore ? `the last ${READ} records of ` : ''}${topic}.`);
+                ? `The newest in ${topic}${older.length > 0 ? ', and the oldest that wait' : ''}. A settled one has been retried or discarded.`
+                : `This queue has none in ${browser.hasMore ? `the last ${READ} records of ` : ''}${topic}.`);
         }
         box.works();
         readAt = now;
+    }
+
+    /** @param {string} name of the topic */
+    async function oldestWaiting(name) {
+        const cursors = (backlog()?.firstWaiting ?? []).map((cursor) => ({ ...cursor }));
+        const found = cursors.length > 0 && await readLetters(groupId, name, cursors, signal);
+        return (found || []).filter((r) => stateOf(r) === 'waiting').slice(0, SHOWN);
     }
 
     return {
@@ -78,17 +114,34 @@ export function deadLetters(groupId, signal) {
         use: (name) => {
             if (name === topic) return;
             topic = name;
-            letters.update([]);
+            letters.update(shown = []);
             again();
         },
     };
 }
 
+/** @param {StreamRecord} letter */
+function key({ partition, offset }) {
+    return `${partition}:${offset}`;
+}
+
 /**
- * @param {StreamRecord} record
- * @param {string} name without the prefix that all headers of dead letters have
+ * @param {HTMLElement} cell
+ * @param {string} state
  */
-function header(record, name) {
-    const value = record.headers?.findLast((each) => each.key === `__dlq.errors.${name}`)?.value;
-    return typeof value === 'string' ? value.slice(0, 1024) : '';
+function stateBadge(cell, state) {
+    const badge = /** @type {HTMLElement} */ (cell.firstElementChild);
+    setText(badge, state);
+    badge.dataset.kind = state === 'waiting' ? 'warn' : 'plain';
+}
+
+/**
+ * @param {string} groupId
+ * @param {StreamRecord} letter
+ */
+function buttons(groupId, letter) {
+    return h('span', { class: 'row-actions' }, /** @type {const} */ (['Retry', 'Discard']).map((action) => h('button', {
+        type: 'button', class: 'quiet', 'aria-label': `${action} the dead letter ${key(letter)}`,
+        onclick: () => settleDialog(groupId, action, letter),
+    }, action)));
 }

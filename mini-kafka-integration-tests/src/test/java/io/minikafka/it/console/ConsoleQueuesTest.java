@@ -98,7 +98,7 @@ final class ConsoleQueuesTest extends ConsoleTestBase {
                 "2",
                 "1",
                 "3",
-                "2"); // with that of another group, as on the command line
+                "1"); // without that of another group
 
         browser.clickText("main", "mailers");
 
@@ -123,19 +123,19 @@ final class ConsoleQueuesTest extends ConsoleTestBase {
                 "eve",
                 "welcome eve");
         assertThat(browser.all("#dead-letters tbody tr")).hasSize(1);
-        browser.awaitText("#dead", "2");
-        awaitCells("#dead-letters tbody tr", List.of("Redriven"), "no");
+        browser.awaitText("#dead", "1");
+        awaitCells("#dead-letters tbody tr", List.of("State"), "waiting");
 
         rpc.call(
                 "offsetCommit",
                 "{'groupId':'mailers.redrive','partitions':[{'topic':'dlq.mails','partition':0,'offset':2}]}");
 
-        awaitCells("#dead-letters tbody tr", List.of("Redriven"), "yes");
+        awaitCells("#dead-letters tbody tr", List.of("State"), "settled");
         browser.awaitText("#dead", "0");
         rpc.call(
                 "offsetCommit",
                 "{'groupId':'mailers.redrive','partitions':[{'topic':'dlq.mails','partition':0,'offset':0}]}");
-        browser.awaitText("#dead", "2");
+        browser.awaitText("#dead", "1");
         browser.assertNoComplaints();
     }
 
