@@ -165,6 +165,11 @@ public abstract class ParsedSchema {
         return Optional.empty();
     }
 
+    /** The full names of the Protobuf messages that {@link #encode} can write. Other types have none. */
+    public List<String> messageNames() {
+        return List.of();
+    }
+
     /**
      * The index of each Protobuf message among its neighbours, without the entries of maps themselves. Two schemas with the same normalized
      * fingerprint can share an id only if these are equal. Other types have none.

@@ -3,6 +3,7 @@ package io.minikafka.formats.avro;
 import static io.minikafka.formats.avro.LogicalValues.require;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.minikafka.common.formats.FormatException;
 import io.minikafka.common.formats.ParsedSchema;
 import io.minikafka.common.formats.Steps;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
+import java.util.Base64;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.apache.avro.Schema;
@@ -20,7 +22,12 @@ import org.apache.avro.io.BinaryEncoder;
 import org.apache.avro.io.EncoderFactory;
 import org.apache.avro.util.internal.Accessor;
 
-/** Turns plain JSON into Avro's binary encoding. {@link Unions} chooses the branch of a union, and a missing field takes its default. */
+/**
+ * Turns plain JSON into Avro's binary encoding. {@link Unions} chooses the branch of a union, and a missing field takes its default.
+ *
+ * <p>A value that does not fit in the form that the decoder writes is tried again with the <i>other forms</i>: the wrappers of Avro's own JSON,
+ * and the timestamps of other programs. So those forms never change the meaning of a value that fits without them.
+ */
 final class AvroEncoder {
     private static final class Output extends ByteArrayOutputStream {
         void remove(int from, int to) {
@@ -45,11 +52,15 @@ final class AvroEncoder {
         }
     }
 
+    private interface Attempt {
+        void write() throws IOException, Misfit;
+    }
+
     /** Describes a type only when a message is read. */
-    private record Expected(Schema schema) {
+    private record Expected(Schema schema, String text) {
         @Override
         public String toString() {
-            return LogicalValues.expected(schema);
+            return LogicalValues.expected(schema) + LogicalValues.adviceForTime(schema, text);
         }
     }
 
@@ -59,16 +70,22 @@ final class AvroEncoder {
     /** In a default, each character of a text stands for one byte. */
     private int defaultsEntered;
 
-    private AvroEncoder() {}
+    private boolean takesOtherForms;
+    private boolean hasWrapper;
+    /** The place of a text that was read as base64, and would be other bytes in Avro's own JSON; null if there is none. */
+    private DataPath base64At;
+
+    private AvroEncoder(boolean takesOtherForms) {
+        this.takesOtherForms = takesOtherForms;
+    }
 
     static byte[] encode(Schema schema, JsonNode value) {
         try {
-            AvroEncoder encoder = new AvroEncoder();
-            encoder.value(schema, value, DataPath.ROOT, 1);
-            // Serializers write no length for the schema "bytes".
-            return schema.getType() == Schema.Type.BYTES
-                    ? LogicalValues.toBytes(schema, value)
-                    : encoder.bytes.toByteArray();
+            try {
+                return new AvroEncoder(false).root(schema, value);
+            } catch (Misfit e) {
+                return new AvroEncoder(true).root(schema, value);
+            }
         } catch (Misfit e) {
             throw new FormatException(e.message.get());
         } catch (IOException e) {
@@ -76,9 +93,23 @@ final class AvroEncoder {
         }
     }
 
+    private byte[] root(Schema schema, JsonNode value) throws IOException, Misfit {
+        value(schema, value, DataPath.ROOT, 1);
+        if (hasWrapper && base64At != null) {
+            throw new Misfit(
+                    base64At,
+                    "the text may be base64, or have a character for each byte as in Avro's own JSON, whose unions this record has; write {\"%s\":\"...\"}",
+                    LogicalValues.BASE64);
+        }
+        // Serializers write no length for the schema "bytes".
+        return schema.getType() == Schema.Type.BYTES ? LogicalValues.toBytes(schema, value) : bytes.toByteArray();
+    }
+
     private void value(Schema schema, JsonNode value, DataPath at, int depth) throws IOException, Misfit {
         steps.take(value.isTextual() ? 1 + value.textValue().length() / 256 : 1);
-        if (schema.isUnion()) {
+        if (schema.isUnion() && takesOtherForms && defaultsEntered == 0) {
+            unionInAnyForm(schema, value, at, depth);
+        } else if (schema.isUnion()) {
             union(schema, value, at, depth);
         } else if (schema.getType() == Schema.Type.RECORD && value.isObject()) {
             record(schema, value, at, depth);
@@ -101,9 +132,85 @@ final class AvroEncoder {
             } catch (IllegalArgumentException | ArithmeticException | DateTimeException e) {
                 throw misfit(schema, value, at);
             }
+            if (schema.getType() == Schema.Type.BYTES
+                    && defaultsEntered == 0
+                    && value.isTextual()
+                    && !value.textValue().isEmpty()) {
+                base64At = at;
+            }
         }
         if (bytes.size() > ParsedSchema.MAX_JSON_BYTES) {
             throw new FormatException("the record has more than " + ParsedSchema.MAX_JSON_BYTES + " bytes");
+        }
+    }
+
+    /** Refuses an object that fits both as a wrapper and as a map or a record. */
+    private void unionInAnyForm(Schema union, JsonNode value, DataPath at, int depth) throws IOException, Misfit {
+        Integer index = Unions.wrappedBranch(union, value);
+        if (index == null) {
+            unwrapped(union, value, at, depth);
+            return;
+        }
+        boolean fitsUnwrapped = fits(() -> unwrapped(union, value, at, depth));
+        Schema branch = union.getTypes().get(index);
+        String name = branch.getFullName();
+        Attempt wrapped = () -> {
+            out.writeLong(index);
+            insideWrapper(branch, value.get(name), at.child(name), depth);
+            hasWrapper = true;
+        };
+        if (!fitsUnwrapped) {
+            wrapped.write();
+        } else if (fits(wrapped)) {
+            throw new FormatException(at.says(
+                            "the member %s may name a branch of the union, or belong to a map or a record; write this record without the wrappers of Avro's own JSON, and with times in ISO 8601",
+                            name)
+                    .get());
+        }
+    }
+
+    /** A branch that takes the value as it is comes first: a text that looks like a time stays a string if the union has one. */
+    private void unwrapped(Schema union, JsonNode value, DataPath at, int depth) throws IOException, Misfit {
+        takesOtherForms = false;
+        boolean fitsAsItIs = fits(() -> union(union, value, at, depth));
+        takesOtherForms = true;
+        if (!fitsAsItIs) {
+            union(union, value, at, depth);
+        }
+    }
+
+    /** In Avro's own JSON, each character of a text stands for one byte. */
+    private void insideWrapper(Schema branch, JsonNode value, DataPath at, int depth) throws IOException, Misfit {
+        if (!LogicalValues.isBase64(branch) || !value.isTextual()) {
+            value(branch, value, at, depth);
+        } else if (!fits(() -> value(branch, value, at, depth))) {
+            byte[] content = value.textValue().getBytes(StandardCharsets.ISO_8859_1);
+            if (!StandardCharsets.ISO_8859_1.newEncoder().canEncode(value.textValue())) {
+                throw misfit(branch, value, at);
+            }
+            value(
+                    branch,
+                    JsonNodeFactory.instance
+                            .objectNode()
+                            .put(LogicalValues.BASE64, Base64.getEncoder().encodeToString(content)),
+                    at,
+                    depth);
+        }
+    }
+
+    /** An attempt that fails leaves nothing behind. */
+    private boolean fits(Attempt attempt) throws IOException {
+        int start = bytes.size();
+        boolean hadWrapper = hasWrapper;
+        DataPath base64Before = base64At;
+        try {
+            attempt.write();
+            return true;
+        } catch (Misfit e) {
+            bytes.remove(start, bytes.size());
+            hasWrapper = hadWrapper;
+            base64At = base64Before;
+            return false;
         }
     }
 
@@ -168,7 +275,9 @@ final class AvroEncoder {
                 value(field.schema(), value.get(field.name()), inside, depth + 1);
             } else if (!field.hasDefaultValue()) {
                 throw new Misfit(
-                        inside, "the field is missing and has no default; expected: %s", new Expected(field.schema()));
+                        inside,
+                        "the field is missing and has no default; expected: %s",
+                        new Expected(field.schema(), ""));
             } else {
                 defaultsEntered++;
                 try {
@@ -216,9 +325,10 @@ final class AvroEncoder {
         }
     }
 
-    private static long whole(Schema schema, JsonNode value) {
+    private long whole(Schema schema, JsonNode value) {
         if (value.isTextual() && schema.getLogicalType() != null) {
-            return LogicalValues.toNumber(schema, value.textValue());
+            String text = value.textValue();
+            return LogicalValues.toNumber(schema, takesOtherForms ? LogicalValues.inIsoForm(schema, text) : text);
         }
         require(value.isIntegralNumber() && value.canConvertToLong());
         return value.longValue();
@@ -247,6 +357,6 @@ final class AvroEncoder {
                 "the %s is %s; expected: %s",
                 defaultsEntered > 0 ? "default" : "value",
                 found,
-                new Expected(schema));
+                new Expected(schema, value.asText()));
     }
 }

@@ -3,6 +3,7 @@ package io.minikafka.formats.avro;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.formats.JsonText;
+import io.minikafka.formats.TimeText;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -20,6 +21,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.apache.avro.LogicalType;
@@ -122,6 +124,43 @@ final class LogicalValues {
         Duration unit = unit(type).getDuration();
         require(since.toNanosPart() % unit.toNanos() == 0);
         return since.dividedBy(unit);
+    }
+
+    /** Returns a timestamp that has another form, such as that of a database, in the one that {@link #toNumber} reads. Other texts stay. */
+    static String inIsoForm(Schema schema, String text) {
+        Optional<TimeText> time = name(schema).contains("timestamp-") ? TimeText.parse(text) : Optional.empty();
+        return (name(schema).startsWith("local")
+                        ? time.filter(one -> one.zone().isEmpty())
+                                .map(one -> one.local().toString())
+                        : time.flatMap(TimeText::instant).map(Instant::toString))
+                .orElse(text);
+    }
+
+    /** Says why a text that is a time does not fit a timestamp, after a semicolon. It is empty for other texts and types. */
+    static String adviceForTime(Schema schema, String text) {
+        if (schema.isUnion()) {
+            return schema.getTypes().stream()
+                    .map(branch -> adviceForTime(branch, text))
+                    .filter(advice -> !advice.isEmpty())
+                    .findFirst()
+                    .orElse("");
+        }
+        String type = name(schema);
+        TimeText time = type.contains("timestamp-") ? TimeText.parse(text).orElse(null) : null;
+        if (time == null) {
+            return "";
+        }
+        if (type.startsWith("local") && !time.zone().isEmpty()) {
+            return "; the type has no time zone, so write the local time without " + time.zone();
+        }
+        if (!type.startsWith("local") && time.instant().isEmpty()) {
+            return time.adviceForInstant();
+        }
+        return time.local().toLocalTime().toNanoOfDay()
+                                % unit(type).getDuration().toNanos()
+                        == 0
+                ? ""
+                : "; write at most " + (type.endsWith("millis") ? 3 : 6) + " digits after the seconds";
     }
 
     /** Returns the content of a bytes or fixed. Throws an unchecked exception if the value is none. */

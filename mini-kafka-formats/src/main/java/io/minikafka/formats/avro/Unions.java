@@ -8,7 +8,7 @@ import java.util.Set;
 import org.apache.avro.Schema;
 
 /**
- * Decides which branch of a union a JSON value means. Our JSON has no wrapper that names the branch. So the decoder marks a record that would
+ * Decides which branch of a union a JSON value means. Our JSON, unlike that of Avro's specification, has no wrapper that names the branch. So the decoder marks a record that would
  * be taken for an earlier one, and the encoder prefers the branch that keeps a value as it is.
  */
 final class Unions {
@@ -93,6 +93,13 @@ final class Unions {
             }
         }
         return false;
+    }
+
+    /** The index of the branch that the value names if it is a wrapper of Avro's own JSON, such as {@code {"string":"a"}}. Otherwise null. */
+    static Integer wrappedBranch(Schema union, JsonNode value) {
+        return value.isObject() && value.size() == 1
+                ? union.getIndexNamed(value.fieldNames().next())
+                : null;
     }
 
     /** Whether the branch would store a text as bytes although it may be a word. */

@@ -109,10 +109,11 @@ final class ProtobufCodec {
 
     byte[] encode(String json, String name) {
         Descriptor type = find(name);
-        JsonRules.check(type, new MessageBounds(symbols, new Steps()).read(json), symbols);
+        String standard = JsonRules.check(type, new MessageBounds(symbols, new Steps()).read(json), symbols)
+                .orElse(json);
         try {
             DynamicMessage.Builder builder = DynamicMessage.newBuilder(type);
-            JsonFormat.parser().usingTypeRegistry(symbols.types()).merge(json, builder);
+            JsonFormat.parser().usingTypeRegistry(symbols.types()).merge(standard, builder);
             ByteString message = builder.build().toByteString();
             new MessageBounds(symbols, new Steps()).check(type, message, 1);
             Deque<Integer> path = new ArrayDeque<>();

@@ -100,6 +100,14 @@ final class ProtobufSchema extends ParsedSchema {
     }
 
     @Override
+    public List<String> messageNames() {
+        return Elements.messages(file).stream()
+                .filter(type -> !type.getOptions().getMapEntry())
+                .map(Descriptor::getFullName)
+                .toList();
+    }
+
+    @Override
     public void validate(ByteBuffer payload) {
         codec().read(payload);
     }
