@@ -75,7 +75,8 @@ final class CliDocTest {
             | `produce` | empty records | stays as it is, with one warning | 64 MiB a line |
             | `produce -k` | skipped | stays as it is, with one warning | 64 MiB a line |
             | `produce --json` | skipped | refused | a record: 64 MiB, 1,000 levels, 2,000,000 names, values and brackets |
-            | `produce --schema`, `produce --tombstone` | skipped | refused with a schema, else as `produce` | 64 MiB a line |
+            | [`produce --schema`](schemas.md#writing-records-from-files) | skipped | refused | 64 MiB a line, and a record |
+            | `produce --tombstone` | skipped | stays as it is, with one warning | 64 MiB a line |
             | `produce --whole` | kept, like all bytes | stays as it is | 64 MiB |
             | `schemas add` | kept in `.proto` | refused | 1 MiB |
             | `schemas import` | skipped | refused | 128 MiB |

@@ -124,10 +124,8 @@ public final class Consume implements Callable<Integer> {
                 : StartPlace.parse("--until", until, InstantSource.system(), ZoneId.systemDefault());
         check(place, end);
         Map<String, String> clientSettings = settings.over(common, ownSettings(place), ConsumerConfig.KEYS);
-        Decoder decoder = new Decoder(
-                common,
-                new InputWarnings(streams.err(), "consume"),
-                streams.out().isTerminal());
+        InputWarnings warnings = new InputWarnings(streams.err(), "consume");
+        Decoder decoder = new Decoder(common, warnings, streams.out().isTerminal());
         RecordPrinter printer = print.printer(streams.out(), common.json(), decoder);
         List<TopicPartition> chosen = choosePartitions();
         ByteArrayDeserializer bytes = new ByteArrayDeserializer();
@@ -140,7 +138,14 @@ public final class Consume implements Callable<Integer> {
                             consumer, topics, follow, Duration.ofMillis(common.timeoutMs()), filter.isInBroker());
             boolean isCommitted = "read_committed".equals(clientSettings.get("isolation.level"));
             Source source = isCommitted ? new CommittedSource(streams, common, consumer, all) : all;
-            return new ConsumeLoop(streams, source, filter, printer, max == null ? Long.MAX_VALUE : max, follow).run();
+            ConsumeLoop loop =
+                    new ConsumeLoop(streams, source, filter, printer, max == null ? Long.MAX_VALUE : max, follow);
+            int status = loop.run();
+            String where = clientSettings.get("fetch.where");
+            if (where != null && status == ExitCode.OK && !follow && !loop.hasPrinted()) {
+                new MissingFields(common, where).tell(warnings, clientSettings, chosen);
+            }
+            return status;
         } catch (BrokerException e) {
             throw e.code() == ErrorCode.INVALID_PARAMS && filter.isInBroker()
                     ? new CliException(ExitCode.USAGE, e.getMessage(), "", e)

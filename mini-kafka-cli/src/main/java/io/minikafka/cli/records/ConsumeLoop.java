@@ -55,6 +55,10 @@ final class ConsumeLoop {
         return ExitCode.OK;
     }
 
+    boolean hasPrinted() {
+        return printed > 0;
+    }
+
     private void showProgress() {
         long remaining = source.remaining();
         toSearch = Math.max(toSearch, remaining);

@@ -38,7 +38,7 @@ final class InputFormat {
     private boolean tombstone;
 
     @Mixin
-    private SchemaOptions schemas = new SchemaOptions(this::isWhole);
+    private SchemaOptions schemas = new SchemaOptions();
 
     /** Turns bytes into records. */
     interface Reader {
@@ -84,9 +84,7 @@ final class InputFormat {
             return (name, bytes) ->
                     new OneRecord(schemas.encodesValues() && !raw ? new TextInput(name, bytes) : bytes, template);
         }
-        LineRecords.Kind kind = tombstone
-                ? LineRecords.Kind.KEY_OF_TOMBSTONE
-                : schemas.encodesValues() ? LineRecords.Kind.VALUE_UNLESS_BLANK : LineRecords.Kind.VALUE;
+        LineRecords.Kind kind = tombstone ? LineRecords.Kind.KEY_OF_TOMBSTONE : LineRecords.Kind.VALUE;
         String between = separator == null ? null : Separator.of(separator);
         return (name, bytes) -> {
             if (json) {
@@ -94,7 +92,9 @@ final class InputFormat {
                 return new JsonRecords(in, template, warnings, schemas.decodedFields());
             }
             Lines lines = raw ? new LineReader(bytes, RecordSource.MAX_BYTES) : new TextLines(name, bytes, warnings);
-            return new LineRecords(lines, template, between, kind);
+            return schemas.encodesValues() && between == null && !tombstone
+                    ? new JsonValues(lines, template, warnings, schemas::fitsValue)
+                    : new LineRecords(lines, template, between, kind);
         };
     }
 }

@@ -58,12 +58,7 @@ final class JsonRecords implements RecordSource {
             lastLineOfRecord = parser.currentTokenLocation().getLineNr();
             return Optional.of(record);
         } catch (JsonProcessingException e) {
-            JsonLocation at = e.getLocation() == null ? parser.currentLocation() : e.getLocation();
-            String line = "line " + at.getLineNr();
-            String where = isInRecord ? place.toString() : line;
-            throw JsonFields.wrong(
-                    where + (e instanceof StreamConstraintsException ? " is over a limit: " : ": not JSON: ") + cause(e)
-                            + " (" + line + ", column " + at.getColumnNr() + ")");
+            throw JsonFields.wrong(describe(e, parser, isInRecord ? Optional.of(place) : Optional.empty()));
         }
     }
 
@@ -98,6 +93,15 @@ final class JsonRecords implements RecordSource {
     private boolean beginsOuterArray(JsonToken token) {
         return token == JsonToken.START_ARRAY
                 && parser.getParsingContext().getParent().inRoot();
+    }
+
+    /** Says where and why the input is no JSON. {@code record} is empty if the mistake is between two records. */
+    static String describe(JsonProcessingException e, JsonParser parser, Optional<Place> record) {
+        JsonLocation at = e.getLocation() == null ? parser.currentLocation() : e.getLocation();
+        String line = "line " + at.getLineNr();
+        return record.map(Place::toString).orElse(line)
+                + (e instanceof StreamConstraintsException ? " is over a limit: " : ": not JSON: ") + cause(e)
+                + " (" + line + ", column " + at.getColumnNr() + ")";
     }
 
     /** What Jackson says, without what it says of itself. */

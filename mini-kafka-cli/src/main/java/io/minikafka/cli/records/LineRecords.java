@@ -16,7 +16,6 @@ final class LineRecords implements RecordSource {
     /** What a line without a separator is. */
     enum Kind {
         VALUE,
-        VALUE_UNLESS_BLANK,
         KEY_OF_TOMBSTONE
     }
 

@@ -13,18 +13,21 @@ import io.minikafka.common.text.UserText;
 import io.minikafka.producer.ProducerRecord;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Option;
 
 /** The options with which {@code produce} encodes keys and values that are given as JSON. */
 final class SchemaOptions {
+    /** How many messages of a Protobuf schema are tried for a value that the chosen one refuses. */
+    private static final int MAX_TRIED_MESSAGES = 100;
+
     @Option(
             names = "--schema",
             description =
-                    "Reads each value as JSON, and encodes it with the latest schema of TOPIC-value. Blank lines are skipped.")
+                    "Reads each value as JSON, and encodes it with the latest schema of TOPIC-value. The values may take several lines, or be in an array.")
     private boolean value;
 
     @Option(names = "--key-schema", description = "The same for keys, with TOPIC-key. A string needs its quotes.")
@@ -40,15 +43,10 @@ final class SchemaOptions {
     @Option(names = "--key-message", paramLabel = "NAME", defaultValue = "", description = "The same for keys.")
     private String keyMessage;
 
-    private final BooleanSupplier isWhole;
-
-    SchemaOptions(BooleanSupplier isWhole) {
-        this.isWhole = isWhole;
-    }
+    private Encoder values; // null until the schemas are known
 
     /** @param found null to leave the bytes as they are */
-    private record Encoder(
-            WireFormat part, String subject, ParsedSchemas.Found found, String message, boolean readsLines) {
+    private record Encoder(WireFormat part, String subject, ParsedSchemas.Found found, String message) {
         byte[] encode(byte[] json, RecordSource.Place place) {
             if (found == null || json == null) {
                 return json;
@@ -61,13 +59,34 @@ final class SchemaOptions {
                 return WireFormat.write(
                         found.id(), found.schema().encode(new String(json, StandardCharsets.UTF_8), message));
             } catch (FormatException e) {
-                boolean isCutOff = readsLines && e.getMessage().contains("Unexpected end-of-input");
                 throw CliException.usage(
                         place + " does not fit " + subject + ": " + e.getMessage(),
-                        isCutOff
-                                ? "each line is a record; --whole reads JSON of several lines as one"
-                                : "mini-kafka schemas show " + subject + " prints the schema");
+                        advice(new String(json, StandardCharsets.UTF_8)));
             }
+        }
+
+        boolean fits(String json, String asMessage) {
+            try {
+                found.schema().encode(json, asMessage);
+                return true;
+            } catch (FormatException e) {
+                return false;
+            }
+        }
+
+        private String advice(String json) {
+            String show = "mini-kafka schemas show " + subject + " prints the schema";
+            List<String> messages = found.schema().messageNames();
+            if (messages.size() < (message.isEmpty() ? 2 : 1)) {
+                return show;
+            }
+            String option = part == WireFormat.KEY ? "--key-message" : "--message";
+            return messages.stream()
+                    .limit(MAX_TRIED_MESSAGES)
+                    .filter(other -> fits(json, other))
+                    .findFirst()
+                    .map(other -> "it would fit with " + option + " " + other)
+                    .orElse(option + " chooses the message, and " + show);
         }
 
         /** Readers would believe such a header, and not the new prefix. */
@@ -87,6 +106,11 @@ final class SchemaOptions {
         return value;
     }
 
+    /** Whether the JSON is a value of the schema. Only for a reader that {@link #encoding} has returned. */
+    boolean fitsValue(String json) {
+        return values.fits(json, message);
+    }
+
     /** Gets the schemas from the registry, if any is needed. */
     InputFormat.Reader encoding(InputFormat.Reader reader, CommonOptions common, String topic, InputWarnings warnings) {
         if ((!message.isEmpty() && !value) || (!keyMessage.isEmpty() && !key)) {
@@ -97,25 +121,14 @@ final class SchemaOptions {
         }
         try (Session session = new Session(common, AclOperation.WRITE)) {
             ParsedSchemas schemas = new ParsedSchemas(session);
-            Encoder keys = encoder(WireFormat.KEY, topic + "-key", key ? schemas : null, keyMessage, false, warnings);
-            Encoder values = encoder(
-                    WireFormat.VALUE,
-                    topic + "-value",
-                    value ? schemas : null,
-                    message,
-                    !common.json() && !isWhole.getAsBoolean(),
-                    warnings);
+            Encoder keys = encoder(WireFormat.KEY, topic + "-key", key ? schemas : null, keyMessage, warnings);
+            values = encoder(WireFormat.VALUE, topic + "-value", value ? schemas : null, message, warnings);
             return (name, bytes) -> new Encoded(reader.open(name, bytes), keys, values);
         }
     }
 
     private static Encoder encoder(
-            WireFormat part,
-            String subject,
-            ParsedSchemas schemas,
-            String message,
-            boolean readsLines,
-            InputWarnings warnings) {
+            WireFormat part, String subject, ParsedSchemas schemas, String message, InputWarnings warnings) {
         ParsedSchemas.Found found = schemas == null
                 ? null
                 : schemas.latestFor(subject, message, notice -> warnings.tell(subject, notice, ""));
@@ -125,7 +138,7 @@ final class SchemaOptions {
                             + found.schema().type(),
                     "");
         }
-        return new Encoder(part, subject, found, message, readsLines);
+        return new Encoder(part, subject, found, message);
     }
 
     private record Encoded(RecordSource source, Encoder keys, Encoder values) implements RecordSource {

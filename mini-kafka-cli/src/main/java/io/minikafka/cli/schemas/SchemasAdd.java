@@ -10,12 +10,14 @@ import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.formats.SchemaType;
+import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.schema.Schema;
 import io.minikafka.common.schema.SchemaReference;
 import io.minikafka.common.schema.SchemaVersion;
 import io.minikafka.common.text.UserText;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -30,8 +32,10 @@ import picocli.CommandLine.Parameters;
 /** {@code schemas add}. */
 @Command(
         name = "add",
-        description =
-                "Adds a schema as the next version of a subject, if it is compatible. The subjects of a topic are TOPIC-value and TOPIC-key.",
+        description = {
+            "Adds a schema as the next version of a subject, if it is compatible. The subjects of a topic are TOPIC-value and TOPIC-key.",
+            "An import of a .proto file that no --reference names is a file below a directory of --proto-path, or else the latest version of the subject with its name."
+        },
         footer = "Example: mini-kafka schemas add orders-value order.avsc")
 public final class SchemasAdd implements Callable<Integer> {
     private static final Map<String, SchemaType> ENDINGS =
@@ -66,8 +70,16 @@ public final class SchemasAdd implements Callable<Integer> {
     private List<String> references = List.of();
 
     @Option(
+            names = {"-I", "--proto-path"},
+            paramLabel = "DIRECTORY",
+            description =
+                    "Where the imports of a .proto file are, as for protoc. Each file is added to the subject with the name in its import, unless that has it. May be repeated.")
+    private List<Path> directories = List.of();
+
+    @Option(
             names = "--check",
-            description = "Only tests whether the schema is valid and compatible; the exit code is 1 if not.")
+            description =
+                    "Only tests whether the schema and its imports are valid and compatible, and adds nothing; the exit code is 1 if not.")
     private boolean check;
 
     public SchemasAdd(Streams streams) {
@@ -81,6 +93,12 @@ public final class SchemasAdd implements Callable<Integer> {
                 type(),
                 InputFile.read(streams, file, UserText.MAX_BYTES),
                 references.stream().map(SchemasAdd::reference).toList());
+        if (schema.type != SchemaType.PROTOBUF && !directories.isEmpty()) {
+            throw CliException.usage(
+                    "--proto-path is for Protobuf, and the schema is " + schema.type,
+                    "--reference names the schemas that it uses");
+        }
+        ProtoPath path = new ProtoPath(streams, directories);
         try (Session session = new Session(common)) {
             if (schema.type == SchemaType.JSON && looksLikeARecord(schema.text)) {
                 streams.err()
@@ -89,7 +107,13 @@ public final class SchemasAdd implements Callable<Integer> {
                                         "mini-kafka schemas add: " + InputFile.name(file)
                                                 + " has no keyword such as type or properties, so it may be a sample record and no JSON Schema"));
             }
-            return check ? check(session, schema) : add(session, schema);
+            int status = schema.type == SchemaType.PROTOBUF
+                    ? withImports(session, schema, path)
+                    : check
+                            ? report(session.get(session.admin().schemas().checkSchema(subject, schema)), List.of())
+                            : add(session, schema, List.of());
+            warnIfTopic(session);
+            return status;
         } catch (CliException e) {
             if (e.getCause() instanceof BrokerException refusal && refusal.code() == ErrorCode.INVALID_SCHEMA) {
                 throw new CliException(e.exitCode(), e.getMessage(), advice(schema, e.getMessage()), e);
@@ -112,10 +136,69 @@ public final class SchemasAdd implements Callable<Integer> {
         return text.contains(":") && !KEYWORD.matcher(text).find();
     }
 
-    private int add(Session session, Schema schema) {
+    private void warnIfTopic(Session session) {
+        if (subject.endsWith("-value") || subject.endsWith("-key")) {
+            return;
+        }
+        // The list needs no permission, whereas a question about one name may be refused and audited.
+        boolean isTopic = session.admin()
+                .listTopics()
+                .handle((topics, failure) -> failure == null
+                        && topics.stream().anyMatch(topic -> topic.name().equals(subject)))
+                .join();
+        if (isTopic) {
+            streams.err()
+                    .println(SafeText.of("mini-kafka schemas add: the topic " + subject
+                            + " does not use the subject of its own name; did you mean " + subject + "-value?"));
+        }
+    }
+
+    private int withImports(Session session, Schema schema, ProtoPath path) throws IOException {
+        ProtoImports imports = new ProtoImports(session, path);
+        ProtoImports.Import main =
+                imports.resolve(subject, new ProtoFile(InputFile.name(file), schema.text), schema.references);
+        if (check) {
+            List<String> reasons = imports.check(main);
+            imports.found().forEach(this::show);
+            return report(reasons, imports.found());
+        }
+        List<String> reasons = imports.isAllStored() ? List.of() : imports.check(main);
+        if (!reasons.isEmpty()) {
+            throw new CliException(
+                    ExitCode.FAILED,
+                    "the schema is not compatible with " + subject + ", and nothing was added: "
+                            + String.join("; ", reasons),
+                    "");
+        }
+        imports.register(this::show);
+        return add(session, main.schema(), imports.found());
+    }
+
+    /** With --json the result has the imports, but a failure would hide those that were added before it. */
+    private void show(ProtoImports.Import one) {
+        if (!common.json()) {
+            streams.out().line(SafeText.of(one.describe()));
+        } else if (!check && one.isNew()) {
+            streams.err().println(SafeText.of("mini-kafka schemas add: " + one.describe()));
+        }
+    }
+
+    private void printJson(JsonObject result, List<ProtoImports.Import> imports) {
+        streams.out()
+                .json(
+                        imports.isEmpty()
+                                ? result
+                                : result.with(
+                                        "imports",
+                                        imports.stream()
+                                                .map(ProtoImports.Import::json)
+                                                .toList()));
+    }
+
+    private int add(Session session, Schema schema, List<ProtoImports.Import> imports) {
         SchemaVersion added = session.get(session.admin().schemas().registerSchema(subject, schema));
         if (common.json()) {
-            streams.out().json(added);
+            printJson(Session.object(Json.text(added)), imports);
         } else {
             streams.out()
                     .line(SafeText.of(
@@ -124,14 +207,14 @@ public final class SchemasAdd implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private int check(Session session, Schema schema) {
-        List<String> reasons = session.get(session.admin().schemas().checkSchema(subject, schema));
+    private int report(List<String> reasons, List<ProtoImports.Import> imports) {
         if (common.json()) {
-            streams.out()
-                    .json(JsonObject.EMPTY
+            printJson(
+                    JsonObject.EMPTY
                             .with("subject", subject)
                             .with("compatible", reasons.isEmpty())
-                            .with("reasons", reasons));
+                            .with("reasons", reasons),
+                    imports);
         } else {
             streams.out()
                     .line(SafeText.of(

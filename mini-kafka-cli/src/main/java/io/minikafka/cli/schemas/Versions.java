@@ -108,6 +108,18 @@ final class Versions {
         }
     }
 
+    /** Empty if the subject, the version or the schema does not exist. */
+    static <T> Optional<T> ifFound(Session session, CompletableFuture<T> future) {
+        try {
+            return Optional.of(session.get(future));
+        } catch (CliException e) {
+            if (e.exitCode() != ExitCode.NOT_FOUND) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
     /** The text for people: JSON is indented. */
     static List<String> lines(Schema schema) {
         return (schema.type == SchemaType.PROTOBUF ? schema.text : indented(schema.text))

@@ -195,9 +195,7 @@ final class SchemasCommandsTest extends CliTestBase {
         ok(run("configs", "set", "strict", "confluent.value.schema.validation=true"));
 
         assertThat(run("plain", Terminals.NONE, "produce", "strict").err()).contains("--schema encodes");
-        assertThat(run("{\n\"customer\":\"a\"}", Terminals.NONE, "produce", "strict", "--schema")
-                        .err())
-                .contains("--whole reads");
+        produce("strict", "{\n\"customer\":\"a\"}", "--schema");
         assertThat(run("{\n", Terminals.NONE, "produce", "strict", "--schema", "--whole")
                         .err())
                 .contains("not JSON")

@@ -1,0 +1,189 @@
+package io.minikafka.cli.records;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.common.text.UserText;
+import io.minikafka.producer.ProducerRecord;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The values of {@code produce --schema}: JSON values that each begin on a line of their own and may take several lines, or the elements of
+ * arrays. The first value decides: if it is an array that the schema does not take as a value, arrays are lists of records.
+ */
+final class JsonValues implements RecordSource {
+    private static final JsonFactory FACTORY = JsonFactory.builder()
+            .streamReadConstraints(
+                    StreamReadConstraints.builder().maxStringLength(MAX_BYTES).build())
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .build();
+
+    private final Text text;
+    private final JsonParser parser;
+    private final RecordTemplate template;
+    private final InputWarnings warnings;
+    private final Predicate<String> fitsSchema;
+
+    private boolean isFirst = true;
+    private boolean hasLists;
+    private long count;
+    private Place place = new Place("line", 0);
+
+    JsonValues(Lines lines, RecordTemplate template, InputWarnings warnings, Predicate<String> fitsSchema)
+            throws IOException {
+        this.text = new Text(lines);
+        this.parser = FACTORY.createParser(text);
+        this.template = template;
+        this.warnings = warnings;
+        this.fitsSchema = fitsSchema;
+    }
+
+    @Override
+    public Optional<ProducerRecord<byte[], byte[]>> next() throws IOException {
+        boolean isInRecord = false;
+        try {
+            if (!toNextValue()) {
+                return Optional.empty();
+            }
+            isInRecord = true;
+            byte[] value = copy(parser);
+            if (parser.getParsingContext().inRoot()) {
+                requireOneRecord(value);
+            }
+            return Optional.of(template.with(null, null, value, List.of()));
+        } catch (JsonProcessingException e) {
+            throw CliException.usage(
+                    JsonRecords.describe(e, parser, isInRecord ? Optional.of(place) : Optional.empty()),
+                    "--schema reads each value as JSON, in which a string needs its quotes");
+        }
+    }
+
+    @Override
+    public Place place() {
+        return place;
+    }
+
+    private boolean toNextValue() throws IOException {
+        JsonToken token = parser.nextToken();
+        if (isFirst) {
+            // A JSON Schema may take arrays although it refuses the empty one.
+            hasLists = token == JsonToken.START_ARRAY && !fitsSchema.test("[]") && !fitsSchema.test(text.line);
+            isFirst = false;
+        }
+        while (hasLists && (token == JsonToken.END_ARRAY || beginsOuterArray(token))) {
+            token = parser.nextToken();
+        }
+        if (token == null) {
+            if (hasLists && count == 0) {
+                warnings.tell("the input", "is an empty array, so it has no records", "");
+            }
+            return false;
+        }
+        count++;
+        place = hasLists ? new Place("record", count) : new Place("line", text.lines.lineNumber());
+        return true;
+    }
+
+    private boolean beginsOuterArray(JsonToken token) {
+        return token == JsonToken.START_ARRAY
+                && parser.getParsingContext().getParent().inRoot();
+    }
+
+    private void requireOneRecord(byte[] value) throws IOException {
+        if (parser.currentLocation().getCharOffset() < text.endOfLine) {
+            throw CliException.usage(
+                    place + " has more text after its JSON value",
+                    "put each record on a line of its own, or all in an array");
+        }
+        boolean hasSeveralLines = !hasLists && place.number() < text.lines.lineNumber();
+        if (hasSeveralLines && value[0] == '[' && firstElementFits(value)) {
+            throw CliException.usage(
+                    place + " begins an array that may be one record or a list of them, because the schema allows both",
+                    "--whole writes it as one record, and jq -c '.[]' puts each element on a line of its own");
+        }
+    }
+
+    private boolean firstElementFits(byte[] array) throws IOException {
+        try (JsonParser elements = FACTORY.createParser(array)) {
+            elements.nextToken();
+            return elements.nextToken() != JsonToken.END_ARRAY
+                    && fitsSchema.test(new String(copy(elements), StandardCharsets.UTF_8));
+        }
+    }
+
+    /** Returns the value that begins at the current token, without white space. Numbers stay as they are written. */
+    private byte[] copy(JsonParser from) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (JsonGenerator out = FACTORY.createGenerator(bytes)) {
+            do {
+                if (from.currentToken().isNumeric()) {
+                    out.writeNumber(from.getText());
+                } else {
+                    out.copyCurrentEvent(from);
+                }
+                if (bytes.size() > MAX_BYTES) {
+                    throw CliException.usage(place + " is longer than " + MAX_BYTES + " bytes", "");
+                }
+            } while (!out.getOutputContext().inRoot() && from.nextToken() != null);
+        }
+        return bytes.toByteArray();
+    }
+
+    /** Gives the parser the next line only when it has used up this one. So a pipe has no delay, and the parser is always in {@link #line}. */
+    private static final class Text extends Reader {
+        private final Lines lines;
+        private String line = "";
+        private int position;
+        private long charsBefore;
+        /** The offset in all of the text after the last character of the line that is no white space. */
+        private long endOfLine;
+
+        Text(Lines lines) {
+            this.lines = lines;
+        }
+
+        @Override
+        public int read(char[] into, int offset, int most) throws IOException {
+            if (position == line.length() && !toNextLine()) {
+                return -1;
+            }
+            int count = Math.min(most, line.length() - position);
+            line.getChars(position, position + count, into, offset);
+            position += count;
+            return count;
+        }
+
+        private boolean toNextLine() throws IOException {
+            byte[] bytes = lines.next();
+            if (bytes == null) {
+                return false;
+            }
+            if (!UserText.isUtf8Text(bytes)) {
+                throw CliException.usage(
+                        "line " + lines.lineNumber() + " is binary data, or text that is not UTF-8",
+                        "--schema reads JSON in UTF-8");
+            }
+            String next = new String(bytes, StandardCharsets.UTF_8);
+            charsBefore += line.length();
+            line = (next.isBlank() ? "" : next) + "\n";
+            position = 0;
+            endOfLine = charsBefore + line.stripTrailing().length();
+            return true;
+        }
+
+        @Override
+        public void close() {
+            // The input belongs to the command.
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package io.minikafka.it.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minikafka.cli.terminal.Terminals;
+import java.io.IOException;
+import java.nio.file.Files;
+import org.junit.jupiter.api.Test;
+
+/** What {@code produce --schema} reads, and the advice for a user who has mixed up an option, a subject or a field. */
+final class SchemaInputTest extends CliTestBase {
+    private static final String ORDER =
+            "{'type':'record','name':'Order','fields':[{'name':'n','type':['null','int']}]}";
+
+    private static String file(String name, String text) throws IOException {
+        return Files.writeString(folder.resolve(name), text.replace('\'', '"')).toString();
+    }
+
+    private static void topic(String name, String ending, String schema) throws IOException {
+        create(name, 1);
+        ok(run("schemas", "add", name + "-value", file(name + "." + ending, schema)));
+    }
+
+    private static Ran encode(String topic, String input) {
+        return run(input.replace('\'', '"'), Terminals.NONE, "produce", topic, "--schema");
+    }
+
+    private static String records(String topic) {
+        return ok(run("consume", topic)).out().replace('"', '\'').replace('\n', ' ');
+    }
+
+    @Test
+    void arraysAndObjectsOfSeveralLinesAreRecords() throws IOException {
+        topic("shapes", "avsc", ORDER);
+
+        ok(encode("shapes", "[{'n':1},{'n':{'int':2}}]\n[\n]\n[{'n':3}]"));
+        ok(encode("shapes", "\uFEFF{\r\n  'n': 4\r\n}\r\n\r\n{\r\n  'n': 5\r\n}  \r\n"));
+        ok(run("produce", "shapes", "--schema", "-F", file("list.json", "[\n {\n  'n': 6\n },\n {'n': 7}\n]\n")));
+        assertThat(encode("shapes", "[]").err()).contains("empty array");
+        assertFails(
+                run("produce", "shapes", "--schema", "-F", file("bad.json", "[{'n':8},\n{'m':9}]")),
+                2,
+                "produce: record 2 does not fit shapes-value");
+        assertFails(
+                run("produce", "shapes", "--schema", "-F", file("cut.json", "[{'n':8},\n")),
+                2,
+                "produce: line 2: not JSON");
+        assertFails(encode("shapes", "\n{'n':8\n{'n':9}\n"), 2, "produce: line 2: not JSON");
+        assertFails(encode("shapes", "{'n':8} {'n':9}"), 2, "produce: line 1 has more text");
+
+        assertThat(records("shapes")).isEqualTo("{'n':1} {'n':2} {'n':3} {'n':4} {'n':5} {'n':6} {'n':7} ");
+    }
+
+    @Test
+    void anArrayThatTheSchemaTakesIsOneRecord() throws IOException {
+        topic("lists", "avsc", "['int',{'type':'array','items':'int'}]");
+        topic("pairs", "json", "{'type':'array','minItems':2}");
+        topic("texts", "avsc", "{'type':'array','items':'string'}");
+
+        ok(encode("lists", "[1,2]\n[]\n3"));
+        assertFails(encode("lists", "4 apples"), 2, "produce: line 1 has more text");
+        assertFails(
+                encode("lists", "[\n1,\n2]"), 2, "produce: line 1 begins an array that may be one record or a list");
+        ok(encode("pairs", "[[1,2],[3.50,4]]"));
+        ok(encode("texts", "[\n'a',\n'b']"));
+
+        assertThat(records("lists")).isEqualTo("[1,2] [] 3 ");
+        assertThat(records("pairs")).isEqualTo("[[1,2],[3.50,4]] ");
+        assertThat(records("texts")).isEqualTo("['a','b'] ");
+    }
+
+    @Test
+    void aWrongMessageOrFieldGetsTheRightName() throws IOException {
+        topic("bills", "proto", "syntax='proto3'; package s; message Line {} message Bill { string bill_id = 1; }");
+
+        assertThat(encode("bills", "{'billId':'b'}").err()).contains("it would fit with --message s.Bill");
+        assertThat(encode("bills", "{'other':1}").err()).contains("--message chooses");
+        produce("bills", "{\"billId\":\"b\"}", "--schema", "--message", "Bill");
+
+        assertThat(run("consume", "bills", "--where", "value.billId == 'b'"))
+                .isEqualTo(new Ran(0, "", "mini-kafka consume: no record has value.billId; did you mean bill_id?\n"));
+        assertThat(ok(run("consume", "bills", "--where", "value.bill_id == 'c'"))
+                        .out())
+                .isEmpty();
+        produce("many", "{\"n\":1}\n".repeat(1001), "--create");
+        assertThat(run("consume", "many", "--where", "value.m == 1", "--group", "g")
+                        .err())
+                .contains("no record in a sample of the last 1,000 has value.m; value has n");
+    }
+
+    @Test
+    void theNameOfATopicAsASubjectGetsAWarning() throws IOException {
+        create("named", 1);
+
+        Ran ran = run("schemas", "add", "named", file("named.avsc", ORDER));
+
+        assertThat(ran.status()).isZero();
+        assertThat(ran.err()).contains("did you mean named-value?");
+        ok(run("schemas", "add", "no-topic", file("named.avsc", ORDER)));
+    }
+}
