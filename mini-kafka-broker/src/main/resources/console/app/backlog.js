@@ -10,7 +10,8 @@ import { isEnough, readLetters, sizeOfLetter } from './letters/read.js';
  * @typedef {import('./letters/position.js').Position} Position
  * @typedef {import('./samples.js').LogDir} LogDir
  * @typedef {import('./letters/read.js').Cursor} Cursor
- * @typedef {{waiting: number | null, isUpperLimit: boolean, firstWaiting: Cursor[], positions: Position[], error: Error | null}} Backlog
+ * @typedef {{topic: string, waiting: number | null, isUpperLimit: boolean, firstWaiting: Cursor[], positions: Position[],
+ *   error: Error | null}} Backlog `topic` is the dead-letter topic, or empty;
  *   `waiting` is null without a topic that the user may see; `firstWaiting` has the oldest waiting letter of each partition; `error`
  *   says why the topic's name, the positions or the letters are unknown
  * @typedef {Cursor & {from: number, letters: {offset: number, size: number}[]}} Scan the queue's letters
@@ -66,7 +67,8 @@ export async function addBacklogs(queues, logs) {
     await Promise.all(due.map(({ queue, tally, partitions }) =>
         update(queue.groupId, tally, partitions.filter((p) => !p.error), FETCHES_PER_REFRESH / due.length)));
     for (const { queue, tally, partitions } of all) {
-        queue.backlog = { ...sum(tally, partitions), positions: tally.positions, error: known.get(queue.groupId)?.error ?? tally.error };
+        const { topic, positions, error } = tally;
+        queue.backlog = { ...sum(tally, partitions), topic, positions, error: known.get(queue.groupId)?.error ?? error };
     }
 }
 

@@ -40,9 +40,10 @@ export function marksByTopic(topics, subjects, queues) {
         marks.get(topic)?.push({ label, name: groupName(id), href: link([page, id]) });
     for (const { name, mirror } of topics) if (mirror) add(name, 'mirrored by', 'mirrors', mirror);
     for (const subject of subjects) add(SUBJECT_OF_TOPIC.exec(subject)?.[1] ?? '', 'schema', 'schemas', subject);
-    for (const { groupId, partitions, members } of queues) {
+    for (const { groupId, partitions, members, backlog } of queues) {
         const own = new Set([...partitions.map((p) => p.topic), ...members.flatMap((member) => member.subscribedTopics)]);
         for (const topic of own) add(topic, 'queue', 'queues', groupId);
+        add(backlog?.topic ?? '', 'dead letters of', 'queues', groupId);
     }
     return marks;
 }

@@ -38,10 +38,10 @@ final class ConsoleTopicsTest extends ConsoleTestBase {
 
         open("topics");
         browser.awaitText("tr[data-key=jobs] .marks", "schema jobs-value");
-        browser.awaitText("tr[data-key=jobs] .marks", "queue runners");
+        browser.awaitText("tr[data-key='dlq.jobs'] .marks", "dead letters of runners");
         assertThat(browser.textsOf("tr[data-key=jobs] .marks a"))
                 .containsExactly("schema jobs-com.acme.Job", "schema jobs-value", "queue runners");
-        browser.clickText("tr[data-key=jobs]", "queue runners");
+        browser.click("tr[data-key='dlq.jobs'] .marks a");
         browser.awaitText("h1", "runners");
         visit("topics/jobs");
         browser.awaitText("#related", "schema jobs-value");
