@@ -159,9 +159,13 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
     }
 
     @Override
+    public void release(ConsumerRecord<K, V> record, String reason) {
+        fail(record, AcknowledgeType.RELEASE, reason);
+    }
+
+    @Override
     public void reject(ConsumerRecord<K, V> record, String reason) {
-        String cut = reason.substring(0, Math.min(reason.length(), MAX_REASON_CHARS));
-        decide(record.topicPartition(), record.offset(), AcknowledgeType.REJECT, Acknowledge.BACKOFF, cut);
+        fail(record, AcknowledgeType.REJECT, reason);
     }
 
     @Override
@@ -260,6 +264,11 @@ public final class MiniKafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
             pollLoop.held().ifPresent(HeldRecords::acceptReturned);
         }
         return pollLoop.held().map(acknowledger::send).orElse(List.of());
+    }
+
+    private void fail(ConsumerRecord<K, V> record, AcknowledgeType type, String reason) {
+        String cut = reason.substring(0, Math.min(reason.length(), MAX_REASON_CHARS));
+        decide(record.topicPartition(), record.offset(), type, Acknowledge.BACKOFF, cut);
     }
 
     private void decide(TopicPartition partition, long offset, AcknowledgeType type, long delayMs, String reason) {

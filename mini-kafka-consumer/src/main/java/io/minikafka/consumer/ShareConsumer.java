@@ -45,6 +45,14 @@ public interface ShareConsumer<K, V> extends AutoCloseable {
     /** Acknowledges with RELEASE. The record waits for {@code delay}, at most 366 days, in place of the group's backoff. */
     void release(ConsumerRecord<K, V> record, Duration delay);
 
+    /**
+     * Acknowledges with RELEASE. If this was the last allowed delivery, the dead letter has the reason, up to 1 KiB of it, in a
+     * header. The default implementation releases the record without the reason.
+     */
+    default void release(ConsumerRecord<K, V> record, String reason) {
+        acknowledge(record, AcknowledgeType.RELEASE);
+    }
+
     /** Acknowledges with REJECT. The dead letter has the reason, up to 1 KiB of it, in a header. */
     void reject(ConsumerRecord<K, V> record, String reason);
 

@@ -85,10 +85,7 @@ record QueueRouting(PartitionLeaders leaders, Brokers brokers) {
                 ? Optional.empty()
                 : Optional.of((client, waits) -> {
                     List<CompletableFuture<Acknowledge.Result>> parts = new ArrayList<>();
-                    byLeader.forEach((leader, own) -> parts.add(ask(
-                            client,
-                            leader,
-                            new Acknowledge.Request(request.group, own, request.delayMs, request.reason, List.of()))));
+                    byLeader.forEach((leader, own) -> parts.add(ask(client, leader, request.part(own))));
                     return CompletableFuture.allOf(parts.toArray(new CompletableFuture<?>[0]))
                             .thenApply(done -> merged(
                                     request,

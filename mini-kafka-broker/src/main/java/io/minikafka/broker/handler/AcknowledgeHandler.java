@@ -85,7 +85,12 @@ final class AcknowledgeHandler implements Handler<Acknowledge.Request, Acknowled
                             () -> topics.partition(client.access(), AclOperation.READ, id.topicId, id.partition),
                             new ArrayList<>()));
             element.ranges.add(new Acknowledgement(
-                    receipt.offset(), receipt.offset(), typeOf(type), receipt.lock(), request.delayMs, reason));
+                    receipt.offset(),
+                    receipt.offset(),
+                    typeOf(type),
+                    receipt.lock(),
+                    request.delayMs,
+                    request.hasReasonFor(type) ? reason : ""));
             byReceipt.put(text, element);
         }));
         elements.values().forEach(element -> element.ranges.sort(Comparator.comparingLong(Acknowledgement::first)));

@@ -50,7 +50,7 @@ public final class Acknowledge {
         public final Type type;
         /** For a release: how long the records wait, or {@link #BACKOFF}. */
         public final long delayMs;
-        /** For a reject: the message of the dead letters. It may be empty. */
+        /** For a reject, or the release of a last allowed delivery: the message of the dead letters. It may be empty. */
         public final String reason;
 
         public Range(long first, long last, Type type, long delayMs, String reason) {
@@ -151,6 +151,17 @@ public final class Acknowledge {
                         "the request has " + count + " receipts or ranges; allowed: " + Receive.MAX_RECORDS);
             }
             return new Request(in.string("group"), receipts, readDelay(in), in.string("reason", ""), partitions);
+        }
+
+        /** Whether {@link #reason} describes the receipts of this type: the rejected ones, or the released ones if none is rejected. */
+        public boolean hasReasonFor(Type type) {
+            return type == (receipts.getOrDefault(Type.REJECT, List.of()).isEmpty() ? Type.RELEASE : Type.REJECT);
+        }
+
+        /** The request for some of its receipts, in which the reason describes the same records as in this one. */
+        public Request part(Map<Type, List<String>> some) {
+            boolean hasReason = some.keySet().stream().anyMatch(this::hasReasonFor);
+            return new Request(group, some, delayMs, hasReason ? reason : "", List.of());
         }
 
         /** The result that has the error of each receipt. */

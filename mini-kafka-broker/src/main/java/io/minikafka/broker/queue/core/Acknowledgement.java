@@ -10,7 +10,8 @@ import java.nio.charset.StandardCharsets;
  *
  * @param holder as in the {@link Claim}
  * @param delayMs of a release: the wait before the next delivery; or {@link #BACKOFF} for that of the group
- * @param reason of a reject; may be empty, and is cut to {@value #MAX_REASON_BYTES} bytes of UTF-8
+ * @param reason of a reject or release, which is kept only if the records die; may be empty, and is cut to {@value
+ *     #MAX_REASON_BYTES} bytes of UTF-8
  */
 public record Acknowledgement(long first, long last, AcknowledgeType type, long holder, long delayMs, String reason) {
     public static final long BACKOFF = -1;

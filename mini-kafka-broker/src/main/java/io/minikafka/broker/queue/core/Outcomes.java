@@ -54,7 +54,8 @@ final class Outcomes {
             }
             case RELEASE -> {
                 released += run.records;
-                fail(run, said.delayMs(), "the last allowed delivery was released", settings, now);
+                String reason = said.reason().isEmpty() ? "the last allowed delivery was released" : said.reason();
+                fail(run, said.delayMs(), reason, settings, now);
             }
             case REJECT -> {
                 rejected += run.records;
