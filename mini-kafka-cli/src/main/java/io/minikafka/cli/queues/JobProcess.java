@@ -9,8 +9,12 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,16 +22,22 @@ import java.util.stream.Stream;
 
 /** The program of {@code queues work}, running for one record. Threads of its own feed it, since it need not read its input. */
 final class JobProcess implements AutoCloseable {
-    private static final long LAST_OUTPUT_MS = 1000; // a child of the program may keep the pipe open
+    private static final Duration TIME_TO_END = Duration.ofSeconds(5); // from SIGTERM to SIGKILL
+    private static final Duration LAST_OUTPUT = Duration.ofSeconds(1); // a child of the program may keep the pipe open
     private static final Pattern INTERPRETER = Pattern.compile("#![ \\t]*(\\S+)[^\\n]*\\n");
     private static final int FIRST_LINE_BYTES = 256; // Linux reads no more
 
     private final Process process;
-    private final Thread output;
+    private final List<Thread> outputs;
+    private final LastLine lastError;
+    private List<ProcessHandle> terminated = List.of(); // have got SIGTERM, and no SIGKILL yet
+    private long terminatedNanos;
+    private OptionalLong endedNanos = OptionalLong.empty();
 
-    private JobProcess(Process process, Thread output) {
+    private JobProcess(Process process, List<Thread> outputs, LastLine lastError) {
         this.process = process;
-        this.output = output;
+        this.outputs = outputs;
+        this.lastError = lastError;
     }
 
     /** Fails before the first record is taken, which would count as a failed delivery. */
@@ -76,14 +86,16 @@ final class JobProcess implements AutoCloseable {
     }
 
     /**
+     * Starts the program. Its standard error is copied to {@code err}.
+     *
      * @param value null for no input
-     * @param diverted whether all output of the program goes to {@code err}; else it shares the streams of this process
+     * @param diverted whether its standard output goes to {@code err}, too; else it shares that of this process
      */
     static JobProcess start(
             List<String> command, JobVariables variables, byte[] value, boolean diverted, PrintStream err) {
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(diverted);
+        ProcessBuilder builder = new ProcessBuilder(command);
         if (!diverted) {
-            builder.redirectOutput(ProcessBuilder.Redirect.INHERIT).redirectError(ProcessBuilder.Redirect.INHERIT);
+            builder.redirectOutput(ProcessBuilder.Redirect.INHERIT);
         }
         variables.putInto(builder.environment());
         Process process;
@@ -92,40 +104,102 @@ final class JobProcess implements AutoCloseable {
         } catch (IOException e) {
             throw new CliException(ExitCode.FAILED, e.getMessage(), "the record is released", e);
         }
+        LastLine lastError = new LastLine(err);
+        CountDownLatch copying = new CountDownLatch(diverted ? 2 : 1);
+        List<Thread> outputs = new ArrayList<>();
+        outputs.add(inBackground("job-error", () -> copy(process.getErrorStream(), lastError, copying)));
+        if (diverted) {
+            outputs.add(inBackground("job-output", () -> copy(process.getInputStream(), err, copying)));
+        }
         inBackground("job-input", () -> {
             try (OutputStream in = process.getOutputStream()) {
+                copying.await();
                 in.write(value == null ? new byte[0] : value);
             }
         });
-        return new JobProcess(process, inBackground("job-output", () -> {
-            try (InputStream out = process.getInputStream()) {
-                out.transferTo(err);
+        return new JobProcess(process, outputs, lastError);
+    }
+
+    /**
+     * When the program ends, Java closes its pipes, and a child in the background would get SIGPIPE at its next write. Java needs
+     * the monitor of the stream for that, so holding it keeps the pipe open until the last child has closed it.
+     */
+    private static void copy(InputStream from, OutputStream to, CountDownLatch copying) throws IOException {
+        synchronized (from) {
+            copying.countDown();
+            try (from) {
+                from.transferTo(to);
             }
-        }));
-    }
-
-    /** Returns whether the program has ended. */
-    boolean waitFor(long nanos) throws InterruptedException {
-        return process.waitFor(nanos, TimeUnit.NANOSECONDS);
-    }
-
-    int exitCode() throws InterruptedException {
-        output.join(LAST_OUTPUT_MS);
-        return process.exitValue();
-    }
-
-    /** Kills the program and its children, if it still runs. */
-    @Override
-    public void close() {
-        if (process.isAlive()) {
-            List<ProcessHandle> children = process.descendants().toList();
-            process.toHandle().destroyForcibly();
-            children.forEach(ProcessHandle::destroyForcibly);
         }
     }
 
+    /** Waits for at most a few times {@code nanos}. Returns whether the program has ended, and its output is copied. */
+    boolean waitFor(long nanos) throws InterruptedException {
+        if (!terminated.isEmpty() && System.nanoTime() - terminatedNanos > TIME_TO_END.toNanos()) {
+            kill();
+        }
+        if (!process.waitFor(nanos, TimeUnit.NANOSECONDS)) {
+            return false;
+        }
+        if (terminated.stream().anyMatch(ProcessHandle::isAlive)) {
+            TimeUnit.NANOSECONDS.sleep(nanos);
+            return false;
+        }
+        endedNanos = OptionalLong.of(endedNanos.orElseGet(System::nanoTime));
+        for (Thread output : outputs) {
+            TimeUnit.NANOSECONDS.timedJoin(output, nanos);
+        }
+        return outputs.stream().noneMatch(Thread::isAlive)
+                || System.nanoTime() - endedNanos.getAsLong() > LAST_OUTPUT.toNanos();
+    }
+
+    int exitCode() {
+        return process.exitValue();
+    }
+
+    /** The last line of its standard error so far; empty text if there is none. */
+    String lastErrorLine() {
+        return lastError.text();
+    }
+
+    /**
+     * Sends SIGTERM to the program and its children. {@link #waitFor} kills those that outlast {@link #TIME_TO_END}.
+     *
+     * @return false if the program has ended already
+     */
+    boolean terminate() {
+        if (!process.isAlive()) {
+            return false;
+        }
+        terminated = withDescendants(Stream.of(process.toHandle()));
+        terminatedNanos = System.nanoTime();
+        terminated.forEach(ProcessHandle::destroy);
+        return true;
+    }
+
+    /** Kills the program and its children, if it still runs, and those that have outlasted {@link #terminate}. */
+    void kill() {
+        withDescendants(Stream.concat(Stream.of(process.toHandle()), terminated.stream()))
+                .forEach(ProcessHandle::destroyForcibly);
+        terminated = List.of();
+    }
+
+    @Override
+    public void close() {
+        kill();
+    }
+
+    /** Parents come first, so that a shell does not start its next command when a child ends. */
+    private static List<ProcessHandle> withDescendants(Stream<ProcessHandle> processes) {
+        return processes
+                .filter(ProcessHandle::isAlive)
+                .flatMap(parent -> Stream.concat(Stream.of(parent), parent.descendants()))
+                .distinct()
+                .toList();
+    }
+
     private interface Copy {
-        void run() throws IOException;
+        void run() throws IOException, InterruptedException;
     }
 
     private static Thread inBackground(String name, Copy copy) {
@@ -135,6 +209,8 @@ final class JobProcess implements AutoCloseable {
                         copy.run();
                     } catch (IOException e) {
                         // the program has closed the pipe; its exit code says what it has done
+                    } catch (InterruptedException e) {
+                        Thread.currentThread().interrupt();
                     }
                 },
                 name);

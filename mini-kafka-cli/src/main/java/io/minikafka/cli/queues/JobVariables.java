@@ -37,6 +37,11 @@ final class JobVariables {
         }
     }
 
+    /** Tells the program that its input is JSON, which this schema has decoded. */
+    void addSchemaId(int id) {
+        variables.put("QUEUE_SCHEMA_ID", Integer.toString(id));
+    }
+
     /** Whether the key and all headers fit. */
     boolean isComplete() {
         return complete;
@@ -44,7 +49,7 @@ final class JobVariables {
 
     /** Also removes those of another record, which a worker inherits if a job has started it. */
     void putInto(Map<String, String> environment) {
-        environment.keySet().removeIf(name -> name.matches("QUEUE_KEY(_BASE64)?|QUEUE_HEADER_.*"));
+        environment.keySet().removeIf(name -> name.matches("QUEUE_KEY(_BASE64)?|QUEUE_HEADER_.*|QUEUE_SCHEMA_ID"));
         environment.putAll(variables);
     }
 

@@ -105,6 +105,12 @@ public final class QueuesCreate implements Callable<Integer> {
                             && !configs.getOrDefault(old.name(), old.value()).equals(old.value()))
                     .toList();
             report(existing.isEmpty(), deadLetters, deletes, changed, configs);
+            if (!common.json() && existing.filter(this::isBusyWithoutTopic).isPresent()) {
+                streams.out()
+                        .line(SafeText.of("the queue has workers, and they do not read " + topic
+                                + " yet; start one that names it, as in mini-kafka queues work " + groupId + " "
+                                + topic));
+            }
         }
         return ExitCode.OK;
     }
@@ -144,6 +150,10 @@ public final class QueuesCreate implements Callable<Integer> {
 
     private boolean isIdleWithoutTopic(DescribeQueues.Group group) {
         return group.members.isEmpty() && !QueueQuery.topics(group).contains(topic);
+    }
+
+    private boolean isBusyWithoutTopic(DescribeQueues.Group group) {
+        return !group.members.isEmpty() && !QueueQuery.topics(group).contains(topic);
     }
 
     /** Creates the group, so that it can be seen before its first worker comes. */
@@ -188,8 +198,10 @@ public final class QueuesCreate implements Callable<Integer> {
                         + shown(old.name(), now.get(old.name())))));
         if (!deletes) {
             streams.out()
-                    .line("topic " + topic + " keeps its retention; its config " + QueueQuery.CONSUMED_BY
-                            + " would delete records when they are done");
+                    .line(SafeText.of("topic " + topic
+                            + " keeps its retention settings, so finishing a record does not delete it;"
+                            + " if only this queue reads the topic, you can change that with mini-kafka configs set "
+                            + topic + " " + QueueQuery.CONSUMED_BY + "=" + groupId));
         }
     }
 

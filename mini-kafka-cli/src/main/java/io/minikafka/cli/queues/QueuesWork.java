@@ -5,14 +5,13 @@ import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
-import io.minikafka.cli.terminal.SafeText;
+import io.minikafka.cli.records.Decoder;
+import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.config.DurationText;
 import io.minikafka.common.config.Key;
-import io.minikafka.common.config.Nearest;
-import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.serialization.ByteArrayDeserializer;
-import io.minikafka.consumer.AcknowledgeType;
 import io.minikafka.consumer.ConsumerRecord;
 import io.minikafka.consumer.ConsumerRecords;
 import io.minikafka.consumer.CorruptRecordException;
@@ -26,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Stack;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IParameterConsumer;
 import picocli.CommandLine.Mixin;
@@ -39,11 +37,14 @@ import picocli.CommandLine.Parameters;
 /** {@code queues work}. */
 @Command(
         name = "work",
-        customSynopsis = "mini-kafka queues work [OPTION]... GROUP TOPIC... --exec PROGRAM [ARG]...",
+        customSynopsis = "mini-kafka queues work [OPTION]... GROUP [TOPIC]... --exec PROGRAM [ARG]...",
         description = {
             "Runs a program for each record of a queue, one at a time, and renews the lock while it runs. Start more"
                     + " workers to do more at once.",
-            "Exit code 0 accepts the record. 65 rejects it, so that it is dead. Any other releases it for another delivery.",
+            "Exit code 0 accepts the record. 65 rejects it, so that it is dead. Any other releases it for another delivery."
+                    + " A dead letter has the exit code and the last line of the program's standard error.",
+            "A group that does not exist, or a topic that the queue does not read yet, gets a warning. On a terminal, the command"
+                    + " then asks before it goes on.",
             "The program gets the value on standard input, and the variables QUEUE_GROUP, QUEUE_TOPIC, QUEUE_PARTITION,"
                     + " QUEUE_OFFSET, QUEUE_TIMESTAMP, QUEUE_DELIVERY_COUNT, QUEUE_KEY, and for a header such as trace-id"
                     + " QUEUE_HEADER_TRACE_ID. A key or header that is not text comes in Base64, with _BASE64 after its"
@@ -53,13 +54,12 @@ import picocli.CommandLine.Parameters;
         },
         footer = {
             "Examples:",
-            "  mini-kafka queues work mailers jobs --exec ./send.sh",
-            "  mini-kafka queues work mailers jobs --exec sh -c 'mail -s Hi \"$QUEUE_KEY\"'"
+            "  mini-kafka queues work mailers --exec ./send.sh",
+            "  mini-kafka queues work mailers --decode --time-limit 5m --exec ./send.sh",
+            "  mini-kafka queues work mailers --exec sh -c 'mail -s Hi \"$QUEUE_KEY\"'"
         })
 public final class QueuesWork implements Callable<Integer> {
-    private static final int REJECT = 65; // EX_DATAERR of sysexits.h
     private static final Duration POLL = Duration.ofMillis(200);
-    private static final Duration GRACE = Duration.ofMinutes(1);
 
     private final Streams streams;
     private volatile boolean stopping; // written by the shutdown thread
@@ -86,11 +86,33 @@ public final class QueuesWork implements Callable<Integer> {
             description = "Ends after so many deliveries.")
     private long max = Long.MAX_VALUE;
 
+    @Option(
+            names = "--time-limit",
+            paramLabel = "TIME",
+            description =
+                    "If the program runs longer, such as 90s or 5m, it and its children get SIGTERM, and SIGKILL 5 s later. The record is released. Default: no limit.")
+    private String timeLimit;
+
+    @Option(
+            names = "--decode",
+            description =
+                    "Gives the program a value that has a schema as JSON, and sets QUEUE_SCHEMA_ID. A value that does not fit its schema is rejected. While the registry cannot be asked, the worker keeps the record and waits.")
+    private boolean decode;
+
+    @Option(
+            names = {"--create", "-y", "--yes"},
+            description = "Creates a new group, or adds a topic to the queue, without asking.")
+    private boolean create;
+
     @Parameters(index = "0", paramLabel = "GROUP", description = "Id of the share group.")
     private String groupId;
 
-    @Parameters(index = "1..*", arity = "1..*", paramLabel = "TOPIC", description = "The topics to take records from.")
-    private List<String> topics;
+    @Parameters(
+            index = "1..*",
+            arity = "0..*",
+            paramLabel = "TOPIC",
+            description = "The topics to take records from. Default: those of the queue.")
+    private List<String> topics = new ArrayList<>();
 
     /** Takes the rest of the command line, also words that look like options of this command. */
     static final class AllWords implements IParameterConsumer {
@@ -116,22 +138,58 @@ public final class QueuesWork implements Callable<Integer> {
         if (max < 1) {
             throw CliException.usage("--max is " + max, "allowed: 1 or more");
         }
+        Optional<Duration> limit = timeLimit();
         JobProcess.requireProgram(command.get(0));
         Map<String, String> all = settings.over(common, ownSettings(), ShareConsumerConfig.KEYS);
         all.keySet().retainAll(ShareConsumerConfig.KEYS.stream().map(Key::name).toList());
-        checkNames();
+        try (Session session = new Session(common, AclOperation.READ)) {
+            JobReport report = new JobReport(streams, common.json(), session, groupId);
+            List<String> chosen = chooseTopics(new WorkerTopics(session, groupId), report);
+            try (Decoder decoder = decode ? Decoder.connect(common, streams.err(), "queues work") : null) {
+                JobRunner.Program program = new JobRunner.Program(command, limit, common.json(), streams.err());
+                work(
+                        all,
+                        chosen,
+                        new JobRunner(groupId, program, Optional.ofNullable(decoder), report, () -> stopping),
+                        report);
+            }
+        }
+        return ExitCode.OK;
+    }
+
+    /** Nothing is created before the user has seen the warnings. */
+    private List<String> chooseTopics(WorkerTopics known, JobReport report) {
+        if (topics.isEmpty()) {
+            List<String> found = known.ofQueue();
+            if (streams.terminals().err()) {
+                report.say("takes the records of " + String.join(", ", found));
+            }
+            return found;
+        }
+        List<String> warnings = known.warningsAbout(topics);
+        warnings.forEach(report::say);
+        if (!warnings.isEmpty() && !create) {
+            Confirmation.askOnTerminal(
+                    streams, "Let " + groupId + " take the records of " + String.join(", ", topics) + "?");
+        }
+        return topics;
+    }
+
+    private void work(Map<String, String> clientSettings, List<String> chosen, JobRunner runner, JobReport report)
+            throws InterruptedException {
         ByteArrayDeserializer bytes = new ByteArrayDeserializer();
-        try (ShareConsumer<byte[], byte[]> worker = new MiniKafkaShareConsumer<>(all, bytes, bytes)) {
+        try (ShareConsumer<byte[], byte[]> worker = new MiniKafkaShareConsumer<>(clientSettings, bytes, bytes)) {
             streams.interrupts().on(() -> stopping = true);
-            worker.subscribe(topics);
+            worker.subscribe(chosen);
             for (long done = 0; done < max && !stopping; ) {
-                for (ConsumerRecord<byte[], byte[]> record : poll(worker)) {
-                    work(worker, record);
+                for (ConsumerRecord<byte[], byte[]> record : poll(worker, report)) {
+                    HeldJob job = new HeldJob(worker, record);
+                    JobResult result = runner.run(job);
+                    report.print(job, result, job.acknowledge(result, Duration.ofMillis(common.timeoutMs())));
                     done++;
                 }
             }
         }
-        return ExitCode.OK;
     }
 
     private Map<String, String> ownSettings() {
@@ -144,106 +202,20 @@ public final class QueuesWork implements Callable<Integer> {
                 "allow.auto.create.topics", "false");
     }
 
-    /** A mistyped name must not become a queue that waits for ever. */
-    private void checkNames() {
-        try (Session session = new Session(common, AclOperation.READ)) {
-            topics.forEach(topic -> session.getOfTopic(topic, session.admin().describeTopic(topic)));
-            if (QueueQuery.find(session, List.of(groupId)).isEmpty()) {
-                QueueQuery.requireNoConsumerGroup(session, groupId);
-                say("there is no queue " + groupId
-                        + " yet, so this worker creates the group, which by default takes only"
-                        + " new records and has no dead letters; "
-                        + Nearest.of(groupId, QueueQuery.ids(session))
-                                .map(meant ->
-                                        "did you mean " + meant + "? mini-kafka queues delete removes the new group")
-                                .orElse("mini-kafka queues create sets up more"));
-            }
-        }
+    private Optional<Duration> timeLimit() {
+        return Optional.ofNullable(timeLimit)
+                .map(text -> DurationText.parse(text)
+                        .filter(limit -> !limit.isZero())
+                        .orElseThrow(() -> CliException.usage(
+                                "--time-limit is '" + text + "'", "allowed: times such as " + DurationText.EXAMPLES)));
     }
 
-    private ConsumerRecords<byte[], byte[]> poll(ShareConsumer<byte[], byte[]> worker) {
+    private static ConsumerRecords<byte[], byte[]> poll(ShareConsumer<byte[], byte[]> worker, JobReport report) {
         try {
             return worker.poll(POLL);
         } catch (CorruptRecordException e) {
-            say(e.getMessage() + "; it is released");
+            report.say(e.getMessage() + "; it is released");
             return ConsumerRecords.empty();
         }
-    }
-
-    private void work(ShareConsumer<byte[], byte[]> worker, ConsumerRecord<byte[], byte[]> record)
-            throws InterruptedException {
-        String name = record.topicPartition() + " at offset " + record.offset();
-        JobVariables variables = new JobVariables(groupId, record);
-        if (!variables.isComplete()) {
-            say(name + ": key and headers do not all fit into the variables");
-        }
-        int exitCode;
-        try (JobProcess job = JobProcess.start(command, variables, record.value(), common.json(), streams.err())) {
-            exitCode = await(job, worker, record);
-        }
-        if (exitCode == REJECT) {
-            worker.reject(record, "exit code " + REJECT + " of " + command.get(0));
-        } else {
-            worker.acknowledge(record, exitCode == 0 ? AcknowledgeType.ACCEPT : AcknowledgeType.RELEASE);
-        }
-        Optional<BrokerException> failure = commit(worker, Duration.ofMillis(common.timeoutMs()));
-        String outcome = exitCode == 0 ? "accepted" : exitCode == REJECT ? "rejected" : "released";
-        if (common.json()) {
-            printJson(record, exitCode, outcome, failure);
-        } else if (failure.isPresent()) {
-            say(name + ": exit code " + exitCode + ", but it may come again: "
-                    + failure.get().getMessage());
-        } else if (exitCode != 0) {
-            say(name + ", delivery " + record.deliveryCount().orElseThrow() + ": exit code " + exitCode + ", "
-                    + outcome);
-        }
-    }
-
-    /** Renews after each third of the lock. If the lock is lost, the program still runs to its end. */
-    private int await(JobProcess job, ShareConsumer<byte[], byte[]> worker, ConsumerRecord<byte[], byte[]> record)
-            throws InterruptedException {
-        long renewNanos =
-                TimeUnit.MILLISECONDS.toNanos(worker.acquisitionLockTimeoutMs().orElseThrow()) / 3;
-        long renewedNanos = System.nanoTime();
-        long wantedNanos = renewedNanos; // the last time at which nobody had asked to stop
-        while (!job.waitFor(Math.min(renewNanos, POLL.toNanos()))) {
-            long now = System.nanoTime();
-            wantedNanos = stopping ? wantedNanos : now;
-            if (now - wantedNanos > GRACE.toNanos()) {
-                job.close();
-            } else if (now - renewedNanos >= renewNanos) {
-                renewedNanos = now;
-                worker.acknowledge(record, AcknowledgeType.RENEW);
-                worker.commitAsync();
-            }
-        }
-        return job.exitCode();
-    }
-
-    private static Optional<BrokerException> commit(ShareConsumer<byte[], byte[]> worker, Duration timeout) {
-        return worker.commitSync(timeout).values().stream()
-                .flatMap(Optional::stream)
-                .findFirst();
-    }
-
-    private void printJson(
-            ConsumerRecord<byte[], byte[]> record, int exitCode, String outcome, Optional<BrokerException> failure) {
-        streams.out().json(out -> {
-            out.writeStartObject();
-            out.writeStringField("topic", record.topic());
-            out.writeNumberField("partition", record.partition());
-            out.writeNumberField("offset", record.offset());
-            out.writeNumberField("deliveryCount", record.deliveryCount().orElseThrow());
-            out.writeNumberField("exitCode", exitCode);
-            out.writeStringField("outcome", outcome);
-            out.writeStringField(
-                    "error", failure.map(BrokerException::getMessage).orElse(null));
-            out.writeEndObject();
-        });
-        streams.out().flush();
-    }
-
-    private void say(String text) {
-        streams.err().println(SafeText.of("mini-kafka queues work: " + text));
     }
 }

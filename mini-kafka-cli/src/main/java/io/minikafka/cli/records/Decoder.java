@@ -11,6 +11,7 @@ import io.minikafka.common.formats.FormatException;
 import io.minikafka.common.formats.SchemaId;
 import io.minikafka.common.formats.WireFormat;
 import io.minikafka.consumer.ConsumerRecord;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,8 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Decodes keys and values for {@code consume}. It asks the registry only when a record names a schema. What it cannot decode stays as it is. */
-final class Decoder implements AutoCloseable {
+/** Decodes keys and values for {@code consume} and {@code queues work}. It asks the registry only when a record names a schema. */
+public final class Decoder implements AutoCloseable {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final int MAX_UNKNOWN = 10_000;
     private static final long MAX_CACHED_BYTES = Runtime.getRuntime().maxMemory() / 8;
@@ -46,9 +47,9 @@ final class Decoder implements AutoCloseable {
      * @param schemaId null if no schema has decoded it
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Data(byte[] bytes, String json, Integer schemaId) {
+    public record Data(byte[] bytes, String json, Integer schemaId) {
         /** What a line shows. A UUID and the like need no quotes there. */
-        byte[] shown() {
+        public byte[] shown() {
             return json == null
                     ? bytes
                     : (schemaId == null ? json.replace("\"", "") : json).getBytes(StandardCharsets.UTF_8);
@@ -63,6 +64,33 @@ final class Decoder implements AutoCloseable {
         this.warnings = warnings;
     }
 
+    /** A decoder for a program that runs for a long time. It connects now, because the bootstrap broker may be gone later. */
+    public static Decoder connect(CommonOptions common, PrintStream err, String command) {
+        Decoder decoder = new Decoder(common, new InputWarnings(err, command), false);
+        decoder.session = new Session(common);
+        return decoder;
+    }
+
+    /**
+     * Decodes a value that names a schema, or fails. Any other value stays as it is.
+     *
+     * @throws FormatException if the value does not fit its schema, or if the schema cannot be used
+     * @throws CliException with {@link ExitCode#NOT_FOUND} if the registry has no such schema; with another code if it cannot be asked
+     */
+    public Data requireValue(ConsumerRecord<byte[], byte[]> record) {
+        Optional<WireFormat.Framed> framed = WireFormat.VALUE.read(record.value(), record.headers());
+        if (framed.isEmpty()) {
+            return new Data(record.value(), null, null);
+        }
+        ParsedSchemas.Found found = require(framed.get().schema);
+        String json = found.schema().decode(framed.get().payload);
+        if (!isMeant(json, found.id(), record, WireFormat.VALUE)) {
+            throw new FormatException("the schema with id " + found.id() + " does not belong to the topic");
+        }
+        return new Data(record.value(), json, found.id());
+    }
+
+    /** What it cannot decode stays as it is. */
     Data decode(ConsumerRecord<byte[], byte[]> record, WireFormat part, ValueType type) {
         byte[] bytes = part == WireFormat.KEY ? record.key() : record.value();
         if (bytes == null || type == ValueType.RAW) {
@@ -139,12 +167,7 @@ final class Decoder implements AutoCloseable {
 
     private Optional<ParsedSchemas.Found> ask(SchemaId id) {
         try {
-            if (schemas == null) {
-                session = session == null ? new Session(common) : session;
-                session.getIfAllowed(session.admin().describeTopic(ParsedSchemas.TOPIC));
-                schemas = new ParsedSchemas(session);
-            }
-            return schemas.find(id);
+            return registry().find(id);
         } catch (CliException | BrokerException | FormatException e) {
             CliException failure = Failures.of(e);
             isAway = e instanceof CliException;
@@ -157,6 +180,28 @@ final class Decoder implements AutoCloseable {
             }
             return Optional.empty();
         }
+    }
+
+    private ParsedSchemas.Found require(SchemaId id) {
+        try {
+            if (!known.containsKey(id)) {
+                remember(id, registry().require(id));
+            }
+            return known.get(id);
+        } catch (CliException e) {
+            throw e.exitCode() == ExitCode.NOT_FOUND
+                    ? new CliException(ExitCode.NOT_FOUND, "the registry has no schema with " + id, "", e)
+                    : e;
+        }
+    }
+
+    private ParsedSchemas registry() {
+        if (schemas == null) {
+            session = session == null ? new Session(common) : session;
+            session.getIfAllowed(session.admin().describeTopic(ParsedSchemas.TOPIC));
+            schemas = new ParsedSchemas(session);
+        }
+        return schemas;
     }
 
     private void remember(SchemaId id, ParsedSchemas.Found found) {

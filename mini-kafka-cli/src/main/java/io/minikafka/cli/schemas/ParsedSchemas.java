@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** Gets schemas from the registry, and parses them in this process. Loads the formats when it has found the first one. */
@@ -36,18 +37,26 @@ public final class ParsedSchemas {
 
     /** Empty if the registry has no such schema, or this user may not see it. */
     public Optional<Found> find(SchemaId id) {
-        SchemaAdmin registry = session.admin().schemas();
         try {
-            return session.getIfAllowed(id.guid()
-                            .map(guid -> registry.getSchemaByGuid(guid.toString()))
-                            .orElseGet(() -> registry.getSchemaById(id.id())))
-                    .map(this::parse);
+            return session.getIfAllowed(asking(id)).map(this::parse);
         } catch (CliException e) {
             if (e.exitCode() != ExitCode.NOT_FOUND) {
                 throw e;
             }
             return Optional.empty();
         }
+    }
+
+    /** As {@link #find}, but it throws a {@link CliException} that says why there is no schema. */
+    public Found require(SchemaId id) {
+        return parse(session.get(asking(id)));
+    }
+
+    private CompletableFuture<SchemaVersion> asking(SchemaId id) {
+        SchemaAdmin registry = session.admin().schemas();
+        return id.guid()
+                .map(guid -> registry.getSchemaByGuid(guid.toString()))
+                .orElseGet(() -> registry.getSchemaById(id.id()));
     }
 
     /** Whether a version of the subject has the id, also a soft-deleted one. False if this user may not see the subject. */
