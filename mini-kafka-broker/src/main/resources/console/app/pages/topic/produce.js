@@ -4,14 +4,20 @@ import { field, integer } from '../../components/fields.js';
 import { formDialog } from '../../components/form-dialog.js';
 import { notify } from '../../components/notices.js';
 import { decodedOf, schemaHeader } from '../../decode.js';
-import { h } from '../../dom.js';
+import { fill, h } from '../../dom.js';
 import { FORMS } from '../../forms.js';
 import { refresh } from '../../samples.js';
+import { candidatesOf } from '../schema/topics.js';
 import { byteField } from './byte-field.js';
 
 /** @typedef {import('../../stream.js').StreamRecord} StreamRecord */
 
+/** The bytes of other forms may name a schema, and a null needs none. */
+const PLAIN_FORMS = ['text', 'json', 'number', 'float', 'uuid'];
+
 /**
+ * A new record begins with the form "by schema" for the key or value that has a subject.
+ *
  * @param {string} topic
  * @param {number} partitions how many it has
  * @param {AbortSignal} signal
@@ -28,11 +34,18 @@ export function produceDialog(topic, partitions, signal, record, view) {
         if (!key.isUntouched() && partition.value === String(record?.partition)) partition.value = ''; // another key has its own
     });
     const headers = headerFields(record?.headers ?? []);
+    const unknown = h('p', { class: 'hint', role: 'status', hidden: true });
+    const subjectsKnown = candidatesOf(topic, signal).then((versions) => {
+        for (const part of [key, value]) part.setSubjects(versions.map((each) => each.subject), !record);
+    }, (error) => {
+        fill(unknown, `It is not known whether this topic has a schema: ${error.message}`);
+        unknown.hidden = false;
+    });
     formDialog({
         title: record ? `Send ${topic}-${record.partition}, offset ${record.offset}, again` : `Produce a record to ${topic}`,
-        fields: [key.root, value.root, headers.root, field('Partition', partition)],
+        fields: [unknown, key.root, value.root, headers.root, field('Partition', partition)],
         submit: 'Produce',
-        calls: async () => ({
+        calls: () => subjectsKnown.then(async () => ({
             method: 'produce',
             params: {
                 acks: 'all',
@@ -46,7 +59,7 @@ export function produceDialog(topic, partitions, signal, record, view) {
                     }],
                 }],
             },
-        }),
+        })),
         run: async ({ method, params }) => {
             const written = await callForOne(method, params, 'partitions', signal);
             notify(`Written to ${topic}-${written.partition} at offset ${written.baseOffset}.`);
@@ -72,13 +85,33 @@ function partField(topic, part, start) {
     const version = h('input', { type: 'number', name: `${part}-version`, min: 1, placeholder: decoded ? `as before, id ${decoded.id}` : 'latest' });
     const message = h('input', { type: 'text', name: `${part}-message`, placeholder: 'the first', value: decoded?.message });
     const schema = h('div', { class: 'schema-fields' }, field('Subject', subject), field('Version', version), field('Protobuf message', message));
-    const showSchema = () => (schema.hidden = bytes.choice.value !== 'schema');
+    const warning = h('p', { id: `${part}-warning`, class: 'hint', role: 'status' },
+        `This topic has the schema ${topic}-${part}. Consumers that expect it cannot read a ${part} in this form; choose "by schema".`);
+    let hasSubject = false;
+    let isChosen = false;
+    bytes.choice.addEventListener('change', () => (isChosen = true));
+    function showSchema() {
+        schema.hidden = bytes.choice.value !== 'schema';
+        warning.hidden = !hasSubject || !PLAIN_FORMS.includes(bytes.choice.value) || (!!decoded && bytes.isUntouched());
+    }
     const isSame = () => subject.value === '' && version.value === '';
     const isEncoded = () => bytes.choice.value === 'schema' && !(bytes.isUntouched() && isSame() && message.value === (decoded?.message ?? ''));
     showSchema();
     return {
-        root: h('div', { class: 'field', onchange: showSchema },
-            h('div', { class: 'bar' }, h('span', {}, label), h('span', { class: 'grow' }), bytes.choice), text, schema),
+        root: h('div', { class: 'field', onchange: showSchema, oninput: showSchema },
+            h('div', { class: 'bar' }, h('span', {}, label), h('span', { class: 'grow' }), bytes.choice), text, schema, warning),
+        /**
+         * @param {string[]} subjects that exist
+         * @param {boolean} isNew whether the record is a new one
+         */
+        setSubjects: (subjects, isNew) => {
+            hasSubject = subjects.includes(`${topic}-${part}`);
+            if (hasSubject && isNew && !isChosen) {
+                bytes.choice.value = 'schema';
+                bytes.choice.dispatchEvent(new Event('change'));
+            }
+            showSchema();
+        },
         isUntouched: bytes.isUntouched,
         /** @param {string} header whose schema readers would prefer to that of the new prefix */
         replaces: (header) => header === schemaHeader(part) && isEncoded(),
