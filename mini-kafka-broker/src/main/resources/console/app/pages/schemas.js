@@ -6,12 +6,14 @@ import { SCHEMA_TYPES } from '../decode.js';
 import { fill, h } from '../dom.js';
 import { poll } from '../poll.js';
 import { link } from '../router.js';
+import { addDialog } from './schema/add.js';
 import { DESCRIBE_SUBJECTS, levelButton, settingsOf } from './schema/settings.js';
-import { subjectPage, versionLink } from './schema/subject.js';
+import { subjectPage } from './schema/subject.js';
+import { badge, versionLink } from './schema/version.js';
 
-/** @typedef {import('./schema/subject.js').Version & import('./schema/settings.js').Settings} Row */
+/** @typedef {import('./schema/version.js').Version & import('./schema/settings.js').Settings} Row */
 
-const LIST = { method: 'listSchemas', params: { latestOnly: true } };
+const LIST = { method: 'listSchemas', params: { latestOnly: true, deleted: true } };
 
 /**
  * `#/schemas`, and `#/schemas/SUBJECT`. `#/schemas?id=7` leads to a version that has this schema.
@@ -30,7 +32,10 @@ function subjectsPage({ root, query, signal, title }) {
     let rows = [];
     /** @type {import('../components/table.js').Column<Row>[]} */
     const columns = [
-        { title: 'Subject', wide: true, sort: (r) => r.subject, create: (r) => h('a', { href: link(['schemas', r.subject]) }, r.subject) },
+        {
+            title: 'Subject', wide: true, sort: (r) => r.subject,
+            create: (r) => h('span', {}, h('a', { href: link(['schemas', r.subject]) }, r.subject), r.deleted && [' ', badge('deleted', 'warn')]),
+        },
         { title: 'Format', sort: (r) => r.schemaType, text: (r) => SCHEMA_TYPES[r.schemaType] },
         { title: 'Latest version', numeric: true, sort: (r) => r.version, text: (r) => String(r.version) },
         { title: 'Id', numeric: true, sort: (r) => r.id, text: (r) => String(r.id) },
@@ -38,13 +43,16 @@ function subjectsPage({ root, query, signal, title }) {
         { title: 'Mode', sort: (r) => r.mode, text: (r) => r.mode },
     ];
     const subjects = table({
-        caption: 'Subjects', columns, key: (r) => r.subject, cards: true,
-        empty: `No subject here. Serializers add them with schema.registry.url=${location.origin}, and so does mini-kafka schemas add.`,
+        caption: 'Subjects', columns, key: (r) => r.deleted ? `${r.subject}\ndeleted` : r.subject, cards: true,
+        empty: `No subject here. Add a schema, or let serializers add theirs with schema.registry.url=${location.origin}.`,
     });
     const filter = h('input', { type: 'search', name: 'filter', placeholder: 'Filter by name', 'aria-label': 'Filter by name', oninput: show });
+    const withDeleted = h('input', { type: 'checkbox', name: 'deleted', onchange: show });
     const level = h('span', {});
-    const all = panel('Subjects', { id: 'subjects', calls: () => [LIST, DESCRIBE_SUBJECTS] }, h('div', { class: 'bar' }, filter), subjects.root);
-    fill(root, heading('Schemas', level), all.root);
+    const all = panel('Subjects', { id: 'subjects', calls: () => [LIST, DESCRIBE_SUBJECTS] },
+        h('div', { class: 'bar' }, filter, h('label', { class: 'check' }, withDeleted, 'Show deleted subjects')), subjects.root);
+    const add = h('button', { type: 'button', class: 'primary', id: 'add-schema', onclick: () => addDialog({}, signal) }, 'Add a schema');
+    fill(root, heading('Schemas', level, add), all.root);
     const again = poll(read, { everyMs: 5000, signal, onError: all.fail });
 
     async function read() {
@@ -61,6 +69,6 @@ function subjectsPage({ root, query, signal, title }) {
     }
 
     function show() {
-        subjects.update(rows.filter((row) => row.subject.toLowerCase().includes(filter.value.toLowerCase())));
+        subjects.update(rows.filter((row) => (withDeleted.checked || !row.deleted) && row.subject.toLowerCase().includes(filter.value.toLowerCase())));
     }
 }

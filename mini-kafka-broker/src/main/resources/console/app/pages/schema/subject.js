@@ -7,31 +7,36 @@ import { heading, panel } from '../../components/panel.js';
 import { table } from '../../components/table.js';
 import { SCHEMA_TYPES } from '../../decode.js';
 import { fill, h } from '../../dom.js';
-import { prettyJson } from '../../json.js';
 import { link } from '../../router.js';
+import { addDialog } from './add.js';
+import { deleteDialog } from './delete.js';
 import { diffView } from './diff.js';
 import { DESCRIBE_SUBJECTS, levelButton, settingsOf } from './settings.js';
+import { topicsPanel } from './topics.js';
+import { badge, textOf, textWithReferences, versionLink } from './version.js';
 
 /**
  * One subject: `#/schemas/SUBJECT?version=3&with=1`. It shows the latest version, and compares it with the one before, unless the
  * address names others.
  *
- * @typedef {{subject: string, version: number, name?: string}} Reference
- * @typedef {Reference & {id: number, guid: string, deleted?: boolean, schemaType: string, schema: string, references?: Reference[],
- *     violations?: string[], unusable?: string}} Version
+ * @typedef {import('./version.js').Reference} Reference
+ * @typedef {import('./version.js').Version} Version
  */
 
-/** @param {Reference} version */
-export function versionLink({ subject, version }) {
-    return link(['schemas', subject], { version: String(version) });
-}
-
 /** @param {import('../../router.js').Visit} visit */
-export async function subjectPage({ root, path, query, signal, title }) {
+export async function subjectPage(visit) {
+    const { root, path, query, signal, title } = visit;
     const subject = path.join('/');
     title(subject);
     const level = h('span', {});
-    fill(root, h('p', { class: 'crumbs' }, h('a', { href: '#/schemas' }, 'Schemas')), heading(subject, level));
+    const head = heading(subject, level);
+    fill(root, h('p', { class: 'crumbs' }, h('a', { href: '#/schemas' }, 'Schemas')), head);
+    /** @param {number} [version] */
+    const remove = (version) => deleteDialog({ subject, version }, (isGone) => {
+        const address = link(isGone ? ['schemas'] : ['schemas', subject]);
+        if (location.hash === address) subjectPage(visit);
+        else location.replace(address); // in place of the dialog, see dialog.js
+    }, signal);
     const get = (/** @type {number} */ version) => call('getSchema', { subject, version, deleted: true, withViolations: true }, signal);
     async function showLevel() {
         const settings = settingsOf(await call(DESCRIBE_SUBJECTS.method, { subject }, signal), subject);
@@ -41,19 +46,23 @@ export async function subjectPage({ root, path, query, signal, title }) {
         /** @type {{versions: Version[]}} */
         const { versions } = await call('listSchemas', { subject, deleted: true }, signal);
         const live = versions.filter((each) => !each.deleted);
-        const number = Number(query.get('version') ?? (live.at(-1) ?? versions.at(-1))?.version);
+        const last = Number((live.at(-1) ?? versions.at(-1))?.version);
+        const number = Number(query.get('version') ?? last);
         const before = Number(query.get('with') ?? (live.findLast((each) => each.version < number)
             ?? versions.find((each) => each.version !== number))?.version);
-        const [shown, other] = await Promise.all([get(number), before ? get(before) : null, showLevel()]);
+        const [shown, other, latest] = await Promise.all([get(number), before ? get(before) : null, number === last ? null : get(last), showLevel()]);
+        head.append(
+            h('button', { type: 'button', class: 'primary', id: 'add-version', onclick: () => addDialog({ latest: latest ?? shown }, signal) }, 'Add a version'),
+            h('button', { type: 'button', id: 'delete-subject', onclick: () => remove() }, 'Delete'));
         /** @type {(name: string, value: number, address: (version: string) => Record<string, string>) => HTMLSelectElement} */
         const choice = (name, value, address) => select(
             versions.map((each) => [String(each.version), `${each.version} (id ${each.id}${each.deleted ? ', deleted' : ''})`]),
             { name, value, onchange: (/** @type {any} */ event) => location.replace(link(['schemas', subject], address(event.target.value))) });
         root.append(
             h('div', { class: 'columns' },
-                textPanel(shown, choice('version', number, (version) => ({ version }))),
+                textPanel(shown, choice('version', number, (version) => ({ version })), () => remove(number)),
                 other && differences(other, shown, choice('with', before, (version) => ({ version: String(number), with: version })), signal)),
-            references(shown, signal));
+            h('div', { class: 'columns' }, topicsPanel(shown, signal), references(shown, signal)));
     } catch (e) {
         if (!signal.aborted) root.append(h('div', {}, errorBox(/** @type {Error} */ (e))));
     }
@@ -62,11 +71,13 @@ export async function subjectPage({ root, path, query, signal, title }) {
 /**
  * @param {Version} shown
  * @param {HTMLElement} choice
+ * @param {() => void} remove
  */
-function textPanel(shown, choice) {
+function textPanel(shown, choice, remove) {
     const { subject, version, guid, schemaType, deleted } = shown;
     const calls = () => ({ method: 'getSchema', params: { subject, version, deleted } });
-    return panel('Schema', { id: 'schema', actions: copyButton(() => textOf(shown)), calls },
+    const actions = [h('button', { type: 'button', class: 'quiet', id: 'delete-version', onclick: remove }, 'Delete this version'), copyButton(() => textOf(shown))];
+    return panel('Schema', { id: 'schema', actions, calls },
         h('div', { class: 'bar records-bar' }, field('Version', choice),
             h('p', { class: 'check' }, badge(SCHEMA_TYPES[schemaType], 'set'), deleted && badge('deleted', 'warn'))),
         shown.unusable
@@ -84,15 +95,16 @@ function textPanel(shown, choice) {
  */
 function differences(other, shown, choice, signal) {
     const [older, newer] = [other, shown].sort((a, b) => a.version - b.version);
-    const pairs = [[newer, older], [older, newer]];
+    const deleted = [older, newer].find((each) => each.deleted);
+    const pairs = deleted ? [] : [[newer, older], [older, newer]];
     const checks = pairs.map(([{ schemaType, schema, references }, { subject, version }]) => ({
-        method: 'checkSchema', params: { subject, version, deleted: true, compatibility: 'BACKWARD', schemaType, schema, references },
+        method: 'checkSchema', params: { subject, version, compatibility: 'BACKWARD', schemaType, schema, references },
     }));
-    const whole = (/** @type {Version} */ each) => [...(each.references ?? []).map((r) => `${r.name} = ${r.subject}:${r.version}`), textOf(each)].join('\n');
     const reads = h('div', { class: 'reads' });
-    const box = panel(`From version ${older.version} to ${newer.version}`, { id: 'differences', calls: () => checks },
-        h('div', { class: 'bar records-bar' }, field('Compare with', choice)), reads, diffView(whole(older), whole(newer)));
+    const box = panel(`From version ${older.version} to ${newer.version}`, { id: 'differences', calls: deleted ? undefined : () => checks },
+        h('div', { class: 'bar records-bar' }, field('Compare with', choice)), reads, diffView(textWithReferences(older), textWithReferences(newer)));
     Promise.all(checks.map(({ method, params }) => call(method, params, signal))).then((results) => fill(reads,
+        deleted && h('p', { class: 'none' }, `The compatibility is not checked, because version ${deleted.version} is deleted.`),
         results.map(({ compatible, reasons }, i) => h('div', {},
             badge(compatible ? 'yes' : 'no', compatible ? 'good' : 'bad'),
             ` Version ${pairs[i][0].version} ${compatible ? 'reads' : 'does not read'} what version ${pairs[i][1].version} wrote.`,
@@ -120,17 +132,4 @@ function references({ subject, version, references = [] }, signal) {
     const box = panel('References', { id: 'references', calls: () => users }, rows.root);
     call(users.method, users.params, signal).then(({ versions }) => rows.update([...references, ...versions]), box.fail);
     return box.root;
-}
-
-/** @param {Version} version */
-function textOf({ schemaType, schema }) {
-    return schemaType === 'PROTOBUF' ? schema : prettyJson(schema);
-}
-
-/**
- * @param {string} text
- * @param {string} kind
- */
-function badge(text, kind) {
-    return h('span', { class: 'badge', 'data-kind': kind }, text);
 }
