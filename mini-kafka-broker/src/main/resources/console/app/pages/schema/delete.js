@@ -4,7 +4,7 @@ import { errorBox } from '../../components/errors.js';
 import { field, select } from '../../components/fields.js';
 import { formDialog } from '../../components/form-dialog.js';
 import { notify } from '../../components/notices.js';
-import { fill, h } from '../../dom.js';
+import { escaped, fill, h } from '../../dom.js';
 import { areSame } from './version.js';
 
 /**
@@ -36,7 +36,7 @@ export function deleteDialog(target, done, signal) {
         fields: [field('Delete it', how), effect, confirmation],
         submit: 'Delete',
         danger: true,
-        ready: () => !!facts && obstacles(facts, isPermanent()).length === 0 && (!isPermanent() || typed.value === subject),
+        ready: () => !!facts && obstacles(facts, isPermanent()).length === 0 && (!isPermanent() || [subject, escaped(subject)].includes(typed.value)),
         calls: () => /** @type {any} */ (callsFor(shown(), isPermanent())), // the button for curl takes a list too
         run: () => remove(shown(), isPermanent()),
     });

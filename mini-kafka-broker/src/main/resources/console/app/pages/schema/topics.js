@@ -34,13 +34,16 @@ export function listCandidates(topic) {
 }
 
 /**
+ * Runs {@link listCandidates}, unless the registry is unused: in a cluster, the first request creates its topic.
+ *
  * @param {string} topic
  * @param {AbortSignal} signal
  * @returns {Promise<import('./version.js').Version[]>}
  */
 export async function candidatesOf(topic, signal) {
+    const { hasSchemas } = await call('metadata', { topics: [] }, signal);
     const { method, params } = listCandidates(topic);
-    return (await call(method, params, signal)).versions;
+    return hasSchemas ? (await call(method, params, signal)).versions : [];
 }
 
 /**

@@ -13,6 +13,7 @@ import { groupsTab } from './groups.js';
 import { partitionsTab } from './partitions.js';
 import { produceDialog } from './produce.js';
 import { recordsTab } from './records.js';
+import { schemasTab } from './schemas.js';
 import { settingsTab } from './settings.js';
 
 /**
@@ -27,6 +28,7 @@ const TABS = {
     records: { text: 'Records', show: recordsTab },
     partitions: { text: 'Partitions', show: partitionsTab },
     groups: { text: 'Groups', show: groupsTab },
+    schemas: { text: 'Schemas', show: schemasTab },
     settings: { text: 'Settings', show: settingsTab },
 };
 

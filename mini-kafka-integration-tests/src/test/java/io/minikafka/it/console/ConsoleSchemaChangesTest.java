@@ -262,7 +262,14 @@ final class ConsoleSchemaChangesTest extends ConsoleTestBase {
         register("seats-eu-value", "AVRO", avro("Seat", ""));
         register("seats-eu-key", "AVRO", "\"long\"");
         register("seats-shop.Stool", "AVRO", avro("shop.Stool", ""));
-        open("schemas/seats-value");
+        open("topics/seats");
+        browser.clickText(".tabs", "Schemas");
+        browser.click("#add-key-schema");
+        assertThat(valueOf("dialog [name=subject]")).isEqualTo("seats-key");
+        cancel();
+        assertThat(browser.textsOf("#subjects a")).containsExactly("seats-shop.Stool", "seats-value");
+        assertFitsAPhone();
+        browser.clickText("#subjects", "seats-value");
         browser.awaitText("#schema-topics", "seats-eu-value, which has the same schema");
         browser.clickText("#schema-topics", "seats");
 
