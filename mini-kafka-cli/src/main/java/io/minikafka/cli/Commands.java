@@ -41,8 +41,10 @@ import io.minikafka.cli.perf.PerfLatency;
 import io.minikafka.cli.perf.PerfProduce;
 import io.minikafka.cli.queues.QueuesCommand;
 import io.minikafka.cli.queues.QueuesCreate;
+import io.minikafka.cli.queues.QueuesDeadLetters;
 import io.minikafka.cli.queues.QueuesDelete;
 import io.minikafka.cli.queues.QueuesDescribe;
+import io.minikafka.cli.queues.QueuesDiscard;
 import io.minikafka.cli.queues.QueuesList;
 import io.minikafka.cli.queues.QueuesRedrive;
 import io.minikafka.cli.queues.QueuesSet;
@@ -166,7 +168,9 @@ final class Commands {
                         .addSubcommand(new QueuesReset(streams))
                         .addSubcommand(new QueuesDelete(streams))
                         .addSubcommand(new QueuesWork(streams))
-                        .addSubcommand(new QueuesRedrive(streams));
+                        .addSubcommand(new QueuesDeadLetters(streams))
+                        .addSubcommand(new QueuesRedrive(streams))
+                        .addSubcommand(new QueuesDiscard(streams));
             case "schemas" ->
                 new CommandLine(new SchemasCommand())
                         .addSubcommand(new SchemasAdd(streams))

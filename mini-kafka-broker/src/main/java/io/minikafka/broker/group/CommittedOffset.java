@@ -15,6 +15,10 @@ record CommittedOffset(
         return new CommittedOffset(topicId, newOffset, -1, metadata, commitTimeMs, origin);
     }
 
+    CommittedOffset withMetadata(String newMetadata) {
+        return new CommittedOffset(topicId, offset, leaderEpoch, newMetadata, commitTimeMs, origin);
+    }
+
     CommittedOffset at(long timeMs) {
         return new CommittedOffset(topicId, offset, leaderEpoch, metadata, timeMs, origin);
     }

@@ -1,6 +1,7 @@
 package io.minikafka.broker.group;
 
 import io.minikafka.broker.coordinator.StateRecord;
+import io.minikafka.common.Redrive;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.AlterOffsets;
 import io.minikafka.common.api.OffsetCommit;
@@ -184,6 +185,9 @@ final class GroupOffsets {
             List<StateRecord> first,
             long producerId,
             short producerEpoch) {
+        if (isOfRedrive()) {
+            RedriveCommits.requireListIsKnown(request, this);
+        }
         if (pending.containsKey(producerId) && pending.get(producerId).producerEpoch() != producerEpoch) {
             end(producerId, false); // the end of an earlier transaction was lost
         }
@@ -220,17 +224,26 @@ final class GroupOffsets {
         return records.size();
     }
 
-    private static void moveBack(
+    private void moveBack(
             Map<TopicPartition, CommittedOffset> commits,
             Map<TopicPartition, Long> ends,
             BiConsumer<TopicPartition, CommittedOffset> moved) {
         for (Map.Entry<TopicPartition, CommittedOffset> commit : commits.entrySet()) {
             long end = ends.getOrDefault(commit.getKey(), Long.MAX_VALUE);
-            if (commit.getValue().offset() > end) {
-                commit.setValue(commit.getValue().movedTo(end));
-                moved.accept(commit.getKey(), commit.getValue());
+            CommittedOffset next =
+                    commit.getValue().offset() > end ? commit.getValue().movedTo(end) : commit.getValue();
+            if (isOfRedrive()) {
+                next = RedriveCommits.withoutLost(next, end);
+            }
+            if (!next.equals(commit.getValue())) {
+                commit.setValue(next);
+                moved.accept(commit.getKey(), next);
             }
         }
+    }
+
+    private boolean isOfRedrive() {
+        return groupId.endsWith(Redrive.SUFFIX);
     }
 
     /** The transactions that commit offsets when they end, by producer id. */

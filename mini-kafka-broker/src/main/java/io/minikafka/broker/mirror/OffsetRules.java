@@ -4,6 +4,7 @@ import io.minikafka.broker.group.MirroredGroups.Offset;
 import io.minikafka.broker.group.MirroredGroups.State;
 import io.minikafka.broker.group.OffsetOrigin;
 import io.minikafka.common.OffsetAndMetadata;
+import io.minikafka.common.RedrivePosition;
 import java.util.Optional;
 
 /**
@@ -46,9 +47,12 @@ final class OffsetRules {
         Optional<Offset> ours = Optional.ofNullable(group.offsets().get(log.partition()));
         long oursOrStart = Math.max(log.startOffset(), ours.map(Offset::offset).orElse(0L));
         long goal = Math.max(log.startOffset(), theirs.offset());
+        // Such metadata advances a redrive as an offset does, so it has to wait for the source's records, too.
+        boolean settlesMore = RedrivePosition.listsOffsets(theirs.metadata())
+                && !ours.map(Offset::metadata).equals(Optional.of(theirs.metadata()));
         if (group.isInUse()
                 || ours.filter(one -> one.origin() == OffsetOrigin.LOCAL).isPresent()) {
-            boolean isSame = ours.isPresent() && oursOrStart == goal;
+            boolean isSame = ours.isPresent() && oursOrStart == goal && !settlesMore;
             return new Decision(isSame ? Verdict.KEEP : oursOrStart > goal ? Verdict.AHEAD : Verdict.BEHIND);
         }
         if (oursOrStart > goal && ours.orElseThrow().origin() == OffsetOrigin.UNKNOWN) {
@@ -59,7 +63,9 @@ final class OffsetRules {
                 Math.min(oursOrStart, log.endOffset()),
                 Math.min(covered.map(OffsetAndMetadata::offset).orElse(0L), log.highWatermark()));
         long offset = Math.min(goal, reachable);
-        boolean isComplete = offset == goal || (covered.equals(Optional.of(theirs)) && offset == log.endOffset());
+        boolean isComplete = covered.equals(Optional.of(theirs))
+                ? offset == goal || offset == log.endOffset()
+                : offset == goal && !settlesMore;
         String metadata = isComplete
                 ? theirs.metadata()
                 : covered.filter(one -> one.offset() == offset)

@@ -36,6 +36,7 @@ final class GroupHarness {
     final TestClock clock = TestClock.standing();
     final MemoryTopic store = new MemoryTopic();
     final Map<String, GroupTopic> topics = new TreeMap<>();
+    final Map<TopicPartition, Long> endsAfterLoss = new TreeMap<>();
     final GroupConfig config;
     GroupCoordinator coordinator;
     long openTransactionFrom = Long.MAX_VALUE; // an offset in all partitions
@@ -63,7 +64,17 @@ final class GroupHarness {
         coordinator = new GroupCoordinator(
                 config,
                 store,
-                this::logOf,
+                new LogEnds() {
+                    @Override
+                    public Fetch.Offsets offsets(TopicPartition partition) {
+                        return logOf(partition);
+                    }
+
+                    @Override
+                    public Map<TopicPartition, Long> afterLoss() {
+                        return endsAfterLoss;
+                    }
+                },
                 new CoordinatorClock(clock, new SteadyClock(clock), ImmediateEventExecutor.INSTANCE),
                 ImmediateEventExecutor.INSTANCE,
                 () -> "made-up-" + ++madeUpIds);

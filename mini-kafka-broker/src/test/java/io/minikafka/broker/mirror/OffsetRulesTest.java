@@ -70,6 +70,20 @@ final class OffsetRulesTest {
         assertThat(decision.offset().offset()).isEqualTo(offset);
     }
 
+    @Test
+    void aListOfSettledDeadLettersIsCopiedWhenTheRecordsOfItsTimeAreHere() {
+        OffsetAndMetadata theirs = new OffsetAndMetadata(100, "settled:120,250");
+        State ours = group(100L, OffsetOrigin.SOURCE, false);
+
+        Decision early = OffsetRules.follow(theirs, Optional.of(new OffsetAndMetadata(100)), LOG, ours);
+        Decision covered = OffsetRules.follow(theirs, Optional.of(theirs), LOG, ours);
+        Decision local = OffsetRules.follow(theirs, Optional.of(theirs), LOG, group(100L, OffsetOrigin.LOCAL, false));
+
+        assertThat(early).isEqualTo(new Decision(Verdict.KEEP, new OffsetAndMetadata(100), false));
+        assertThat(covered).isEqualTo(new Decision(Verdict.WRITE, theirs, true));
+        assertThat(local.verdict()).isEqualTo(Verdict.BEHIND);
+    }
+
     @ParameterizedTest
     @CsvSource({"SOURCE, false, REMOVE", "SOURCE, true, KEEP", "LOCAL, false, KEEP", "UNKNOWN, false, UNCLEAR"})
     void anOffsetThatTheSourceLacks(OffsetOrigin origin, boolean isInUse, Verdict verdict) {

@@ -164,9 +164,9 @@ public final class CommonOptions {
     private List<Key<?>> recordClientKeys() {
         return switch (command.name()) {
             case "produce" -> ProducerConfig.KEYS;
-            case "consume" -> ConsumerConfig.KEYS;
+            case "consume", "dead-letters" -> ConsumerConfig.KEYS;
             case "work" -> ShareConsumerConfig.KEYS;
-            case "latency", "redrive" ->
+            case "latency", "redrive", "discard" ->
                 Stream.concat(ProducerConfig.KEYS.stream(), ConsumerConfig.KEYS.stream())
                         .toList();
             default -> List.of();

@@ -53,7 +53,7 @@ public final class GroupsDescribe implements Callable<Integer> {
                 if (common.json()) {
                     streams.out().json(group);
                 } else if (GroupQuery.isQueue(group)) {
-                    QueuesDescribe.print(session, QueueQuery.describe(session, group.groupId), streams.out());
+                    QueuesDescribe.print(session, common, QueueQuery.describe(session, group.groupId), streams.out());
                 } else {
                     print(group);
                 }

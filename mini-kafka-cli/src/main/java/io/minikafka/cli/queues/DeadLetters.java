@@ -1,72 +1,26 @@
 package io.minikafka.cli.queues;
 
-import io.minikafka.cli.terminal.Amount;
-import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.QueueHeaders;
 import io.minikafka.common.TopicPartition;
-import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.Header;
 import io.minikafka.consumer.ConsumerRecord;
-import io.minikafka.consumer.MiniKafkaConsumer;
 import io.minikafka.producer.ProducerRecord;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 
-/** Reads the dead letters of a group that were not copied back yet, up to the end that their topic had at first. */
+/** Reads the parts of a dead letter. */
 final class DeadLetters {
-    private static final Duration POLL = Duration.ofMillis(200);
+    private DeadLetters() {}
 
-    private final MiniKafkaConsumer<byte[], byte[]> consumer;
-    private final Map<TopicPartition, Long> ends;
-    private final Duration timeout;
-
-    DeadLetters(MiniKafkaConsumer<byte[], byte[]> consumer, Map<TopicPartition, Long> ends, Duration timeout) {
-        this.consumer = consumer;
-        this.ends = ends;
-        this.timeout = timeout;
-    }
-
-    /** Gives {@code each} the letters of {@code groupId} in parts, with the offsets to commit after them. */
-    void read(
-            String groupId,
-            BiConsumer<List<ConsumerRecord<byte[], byte[]>>, Map<TopicPartition, OffsetAndMetadata>> each) {
-        consumer.unsubscribe(); // forgets the positions of an earlier reading
-        consumer.assign(ends.keySet());
-        Map<TopicPartition, OffsetAndMetadata> done = positions();
-        long progressNanos = System.nanoTime();
-        while (!done.entrySet().stream().allMatch(at -> at.getValue().offset() == ends.get(at.getKey()))) {
-            List<ConsumerRecord<byte[], byte[]>> letters = new ArrayList<>();
-            for (ConsumerRecord<byte[], byte[]> letter : consumer.poll(POLL)) {
-                if (letter.offset() < ends.get(letter.topicPartition())
-                        && header(letter, QueueHeaders.DEAD_GROUP).equals(groupId)) {
-                    letters.add(letter);
-                }
-            }
-            Map<TopicPartition, OffsetAndMetadata> next = positions();
-            if (!next.equals(done)) {
-                each.accept(letters, next);
-                done = next;
-                progressNanos = System.nanoTime();
-            } else if (System.nanoTime() - progressNanos > timeout.toNanos()) {
-                throw new BrokerException(
-                        ErrorCode.REQUEST_TIMED_OUT, "no dead letter came for " + Amount.time(timeout.toMillis()));
-            }
+    /** The size of its key, value and header values. */
+    static long bytes(ConsumerRecord<byte[], byte[]> letter) {
+        long bytes = (long) Math.max(0, letter.serializedKeySize()) + Math.max(0, letter.serializedValueSize());
+        for (Header header : letter.headers()) {
+            bytes += header.value() == null ? 0 : header.value().length;
         }
-    }
-
-    private Map<TopicPartition, OffsetAndMetadata> positions() {
-        Map<TopicPartition, OffsetAndMetadata> positions = new HashMap<>();
-        ends.forEach((partition, end) ->
-                positions.put(partition, new OffsetAndMetadata(Math.min(end, consumer.position(partition)))));
-        return positions;
+        return bytes;
     }
 
     /**

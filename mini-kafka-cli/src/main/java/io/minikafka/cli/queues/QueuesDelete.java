@@ -51,7 +51,7 @@ public final class QueuesDelete implements Callable<Integer> {
                             .map(id -> QueueQuery.describe(session, id))
                             .toList();
             if (!common.json()) {
-                show(groups);
+                show(session, groups);
             }
             if (!consent.isDryRun()) {
                 consent.ask(streams, "Delete " + Amount.count(groups.size(), "queue") + "?");
@@ -61,7 +61,7 @@ public final class QueuesDelete implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private void show(List<DescribeQueues.Group> groups) {
+    private void show(Session session, List<DescribeQueues.Group> groups) {
         TextTable table = new TextTable("GROUP", "TOPICS", ">WORKERS", ">UNFINISHED");
         groups.forEach(group -> table.row(
                 group.groupId,
@@ -69,6 +69,12 @@ public final class QueuesDelete implements Callable<Integer> {
                 group.members.size(),
                 Amount.count(QueueQuery.lag(group))));
         table.printTo(streams.out());
+        if (streams.out().isTerminal()) {
+            groups.forEach(group -> DeadLetterBacklog.of(session, common, group.groupId)
+                    .filter(letters -> letters.records() > 0)
+                    .ifPresent(letters -> streams.out()
+                            .line("queue " + SafeText.of(group.groupId) + " still has " + letters.phrase())));
+        }
     }
 
     private void delete(Session session, DescribeQueues.Group group) {

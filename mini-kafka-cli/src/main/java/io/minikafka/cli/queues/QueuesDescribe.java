@@ -51,7 +51,7 @@ public final class QueuesDescribe implements Callable<Integer> {
                 if (common.json()) {
                     streams.out().json(group);
                 } else {
-                    print(session, group, streams.out());
+                    print(session, common, group, streams.out());
                 }
             }
         }
@@ -59,7 +59,7 @@ public final class QueuesDescribe implements Callable<Integer> {
     }
 
     /** Prints a share group for people. */
-    public static void print(Session session, DescribeQueues.Group group, Output out) {
+    public static void print(Session session, CommonOptions common, DescribeQueues.Group group, Output out) {
         out.line(SafeText.of(group.groupId) + ": queue, " + Amount.count(group.members.size(), "worker"));
         session.getIfAllowed(session.admin().describeGroupConfigs(group.groupId))
                 .ifPresent(configs -> out.line(SafeText.of(rules(configs))));
@@ -74,10 +74,12 @@ public final class QueuesDescribe implements Callable<Integer> {
         if (!group.partitions.isEmpty()) {
             printPartitions(group, out);
         }
-        DeadLetterBacklog.of(session, group.groupId)
+        DeadLetterBacklog.of(session, common, group.groupId)
                 .filter(letters -> letters.records() > 0)
-                .ifPresent(letters -> out.line(Amount.count(letters.records(), "dead letter") + " in " + letters.topic()
-                        + "; mini-kafka queues redrive retries them"));
+                .ifPresent(
+                        letters -> out.line(
+                                letters.phrase()
+                                        + "; mini-kafka queues redrive retries them, queues discard gives them up, and queues dead-letters shows them"));
         note(out, group, QueueCount.DROPPED, "died without a dead letter");
         note(out, group, QueueCount.EXPIRED, "expired: deleted before they were finished");
         note(out, group, QueueCount.UNREADABLE_DELAYS, "came at once, because the delay header could not be read");

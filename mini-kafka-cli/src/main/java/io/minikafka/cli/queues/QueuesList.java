@@ -62,8 +62,8 @@ public final class QueuesList implements Callable<Integer> {
                     Amount.count(QueueQuery.count(group, QueueCount.READY)),
                     Amount.count(QueueQuery.count(group, QueueCount.HELD)),
                     Amount.count(QueueQuery.count(group, WAITING)),
-                    DeadLetterBacklog.of(session, group.groupId)
-                            .map(letters -> Amount.count(letters.records()))
+                    DeadLetterBacklog.of(session, common, group.groupId)
+                            .map(DeadLetterBacklog::figure)
                             .orElse("-"),
                     QueuesDescribe.age(QueueQuery.oldestMs(group)));
         }

@@ -5,27 +5,22 @@ import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.records.ShownRecords;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Streams;
-import io.minikafka.common.ConsumerGroupMetadata;
 import io.minikafka.common.QueueHeaders;
-import io.minikafka.common.Redrive;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.RecordBatchBuilder;
-import io.minikafka.common.serialization.ByteArrayDeserializer;
-import io.minikafka.common.serialization.ByteArraySerializer;
 import io.minikafka.consumer.ConsumerRecord;
-import io.minikafka.consumer.MiniKafkaConsumer;
-import io.minikafka.producer.MiniKafkaProducer;
 import io.minikafka.producer.ProducerConfig;
 import io.minikafka.producer.ProducerRecord;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -39,11 +34,17 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "redrive",
         description = {
-            "Copies the dead letters of a queue back to their partitions, as new records without a delay.",
+            "Copies the dead letters of a queue back to their partitions, as new records without a delay. Without a"
+                    + " selection, it copies all that wait.",
             "Each is copied once, also if the command is interrupted and repeated: it uses transactions, and commits its"
                     + " position as the group and transactional id GROUP.redrive. The dead letters stay in their topic."
         },
-        footer = {"Example:", "  mini-kafka consume dlq.jobs --json", "  mini-kafka queues redrive mailers"})
+        footer = {
+            "Example:",
+            "  mini-kafka queues dead-letters mailers",
+            "  mini-kafka queues redrive mailers --at 0:7",
+            "  mini-kafka queues redrive mailers --search 'disk quota' --dry-run"
+        })
 public final class QueuesRedrive implements Callable<Integer> {
     /** Of a producer's request, and about that of a topic's batch. */
     private static final long DEFAULT_LIMIT_BYTES = 1 << 20;
@@ -51,6 +52,7 @@ public final class QueuesRedrive implements Callable<Integer> {
     private final Streams streams;
     private final Set<String> targets = new TreeSet<>();
     private final Map<String, Integer> largestBytes = new HashMap<>(); // of one record, by topic
+    private final Set<String> sources = new TreeSet<>(); // the topics that the dead letters name
     private long records;
     private long skipped;
 
@@ -60,12 +62,15 @@ public final class QueuesRedrive implements Callable<Integer> {
     @Mixin
     private ClientSettings settings;
 
+    @Mixin
+    private LetterSelection selection;
+
     @Option(
             names = "--force",
             description = "Copies also if other groups read the topic, and so get the records again.")
     private boolean force;
 
-    @Option(names = "--dry-run", description = "Counts the dead letters, and changes nothing.")
+    @Option(names = "--dry-run", description = "Shows which dead letters it would copy, and changes nothing.")
     private boolean dryRun;
 
     @Parameters(paramLabel = "GROUP", description = "Id of the share group.")
@@ -77,82 +82,52 @@ public final class QueuesRedrive implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        ByteArrayDeserializer bytes = new ByteArrayDeserializer();
+        selection.check();
         try (Session session = new Session(common);
-                MiniKafkaConsumer<byte[], byte[]> consumer =
-                        new MiniKafkaConsumer<>(consumerSettings(), bytes, bytes)) {
+                ShownRecords shown = new ShownRecords(common, streams, "queues redrive")) {
             Set<TopicPartition> read = QueueQuery.describe(session, groupId).partitions.stream()
                     .map(one -> one.partition)
                     .collect(Collectors.toSet());
-            String topic = deadLetterTopic(session);
-            List<TopicPartition> partitions =
-                    session.getOfTopic(topic, session.admin().describeTopic(topic)).partitions().stream()
-                            .map(one -> new TopicPartition(topic, one.partition()))
-                            .toList();
-            DeadLetters letters =
-                    new DeadLetters(consumer, consumer.endOffsets(partitions), Duration.ofMillis(common.timeoutMs()));
-            Set<String> sources = new TreeSet<>();
-            letters.read(groupId, (some, offsets) -> {
-                originals(some, read);
-                some.forEach(letter -> sources.add(DeadLetters.header(letter, QueueHeaders.DEAD_TOPIC)));
-            });
-            sources.forEach(source -> requireVisible(session, source));
-            if (records > 0 && !force) {
-                requireNoOtherReaders(session);
+            DeadLetterTopic topic = DeadLetterTopic.of(session, groupId);
+            try (WaitingLetters letters = new WaitingLetters(common, topic, selection, shown)) {
+                LetterTable table = new LetterTable(shown);
+                LetterPlan plan = letters.plan(session, letter -> choose(letter, read, table));
+                sources.forEach(source -> requireVisible(session, source));
+                if (records > 0 && !force) {
+                    requireNoOtherReaders(session);
+                }
+                table.printTo(streams.out());
+                report(topic, records == 0 || dryRun ? plan : copy(session, topic, letters, plan, read));
             }
-            if (records > 0 && !dryRun) {
-                copy(session, letters, read);
-            }
-            report(topic);
         }
         return ExitCode.OK;
     }
 
-    /** The consumer group and transactional id with which a queue is redriven. */
-    static String idOf(String groupId) {
-        return groupId + Redrive.SUFFIX;
-    }
-
-    private Map<String, String> consumerSettings() {
-        return common.clientSettings(Map.of(
-                "group.id", idOf(groupId),
-                "enable.auto.commit", "false",
-                "auto.offset.reset", "earliest",
-                "isolation.level", "read_committed",
-                "default.api.timeout.ms", Long.toString(common.timeoutMs())));
-    }
-
-    private String deadLetterTopic(Session session) {
-        String topic = QueueQuery.value(
-                session.get(session.admin().describeGroupConfigs(groupId)), QueueQuery.DEAD_LETTER_TOPIC);
-        if (topic.isEmpty()) {
-            throw new CliException(
-                    ExitCode.FAILED,
-                    "queue " + groupId + " has no dead-letter topic",
-                    "mini-kafka queues set GROUP --dead-letters TOPIC gives it one");
+    /** A dead letter that cannot be copied is passed by a redrive of all, but a selection lets it wait. */
+    private boolean choose(ConsumerRecord<byte[], byte[]> letter, Set<TopicPartition> read, LetterTable table) {
+        sources.add(DeadLetters.header(letter, QueueHeaders.DEAD_TOPIC));
+        Optional<ProducerRecord<byte[], byte[]>> original = DeadLetters.original(letter, read);
+        if (original.isEmpty()) {
+            skipped++;
+            return !selection.isGiven();
         }
-        return topic;
+        note(original.get());
+        if (dryRun && !common.json() && (selection.isGiven() || streams.out().isTerminal())) {
+            table.add(letter);
+        }
+        return true;
     }
 
-    /** Also counts them. */
-    private List<ProducerRecord<byte[], byte[]>> originals(
-            List<ConsumerRecord<byte[], byte[]>> letters, Set<TopicPartition> read) {
-        List<ProducerRecord<byte[], byte[]>> originals = letters.stream()
-                .flatMap(letter -> DeadLetters.original(letter, read).stream())
-                .toList();
-        for (ProducerRecord<byte[], byte[]> original : originals) {
-            targets.add(original.topic());
-            largestBytes.merge(
-                    original.topic(),
-                    RecordBatchBuilder.sizeUpperBound(
-                            original.key(),
-                            original.value(),
-                            original.headers().stream().toList()),
-                    Math::max);
-        }
-        records += originals.size();
-        skipped += letters.size() - originals.size();
-        return originals;
+    private void note(ProducerRecord<byte[], byte[]> original) {
+        records++;
+        targets.add(original.topic());
+        largestBytes.merge(
+                original.topic(),
+                RecordBatchBuilder.sizeUpperBound(
+                        original.key(),
+                        original.value(),
+                        original.headers().stream().toList()),
+                Math::max);
     }
 
     /** The description of a queue leaves out the topics that the user may not see, so their letters would be skipped for good. */
@@ -198,21 +173,19 @@ public final class QueuesRedrive implements Callable<Integer> {
         return BrokerException.of(failure).code() != ErrorCode.GROUP_ID_NOT_FOUND;
     }
 
-    private void copy(Session session, DeadLetters letters, Set<TopicPartition> read) {
+    /** Counts the copies again, because another command may have settled some dead letters since the plan was made. */
+    private LetterPlan copy(
+            Session session, DeadLetterTopic topic, WaitingLetters letters, LetterPlan plan, Set<TopicPartition> read) {
         Map<String, String> own = new HashMap<>(common.producerTimeouts());
-        own.put("transactional.id", idOf(groupId));
+        own.put("transactional.id", topic.redriveId());
         own.putAll(settingsForLargeRecords(session));
-        ByteArraySerializer bytes = new ByteArraySerializer();
-        try (MiniKafkaProducer<byte[], byte[]> producer =
-                new MiniKafkaProducer<>(settings.over(common, own, ProducerConfig.KEYS), bytes, bytes)) {
-            producer.initTransactions(); // ends an earlier redrive, so the position is read again after it
+        try (LetterTransactions transactions =
+                new LetterTransactions(topic, letters, settings.over(common, own, ProducerConfig.KEYS))) {
             records = 0;
-            skipped = 0;
-            letters.read(groupId, (some, offsets) -> {
-                producer.beginTransaction();
-                originals(some, read).forEach(producer::send);
-                producer.sendOffsetsToTransaction(offsets, new ConsumerGroupMetadata(idOf(groupId)));
-                producer.commitTransaction();
+            return transactions.retry(plan, letter -> {
+                Optional<ProducerRecord<byte[], byte[]>> original = DeadLetters.original(letter, read);
+                original.ifPresent(this::note);
+                return original;
             });
         }
     }
@@ -236,30 +209,30 @@ public final class QueuesRedrive implements Callable<Integer> {
         return own;
     }
 
-    private void report(String topic) {
+    private void report(DeadLetterTopic topic, LetterPlan plan) {
         if (common.json()) {
             streams.out().json(out -> {
                 out.writeStartObject();
                 out.writeStringField("groupId", groupId);
-                out.writeStringField("deadLetterTopic", topic);
+                out.writeStringField("deadLetterTopic", topic.name());
                 out.writeNumberField("records", records);
                 out.writeNumberField("skipped", skipped);
                 out.writeBooleanField("dryRun", dryRun);
+                if (selection.isGiven()) {
+                    plan.writePlaces(out);
+                }
                 out.writeEndObject();
             });
             return;
         }
-        String what = Amount.count(records, "dead letter") + (dryRun ? " would be" : "") + " copied from " + topic;
-        streams.out()
-                .line(
-                        records == 0
-                                ? topic + " has no new dead letters of this queue"
-                                : what + " to " + String.join(", ", targets));
+        String what =
+                Amount.count(records, "dead letter") + (dryRun ? " would be" : "") + " copied from " + topic.name();
+        streams.out().line(records == 0 ? selection.noneIn(topic) : what + " to " + String.join(", ", targets));
         if (skipped > 0) {
             streams.out()
-                    .line(
-                            Amount.count(skipped, "dead letter")
-                                    + " skipped: without a copy of the record, or from a partition that the queue does not read");
+                    .line(Amount.count(skipped, "dead letter")
+                            + " skipped: without a copy of the record, or from a partition that the queue does not read"
+                            + (selection.isGiven() ? "; mini-kafka queues discard ends their wait" : ""));
         }
     }
 }

@@ -1,23 +1,26 @@
 package io.minikafka.cli.records;
 
 import io.minikafka.cli.failure.CliException;
+import io.minikafka.common.formats.WireFormat;
+import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 
-/** The options that say which records {@code consume} prints. A record must pass all of them. */
-final class FilterOptions {
+/** The options that say which records a command selects. A record must pass all of them. */
+public final class FilterOptions {
     @Option(
             names = "--search",
             paramLabel = "TEXT",
             description =
-                    "Prints only records whose key, value or headers contain this text, in upper or lower case. The broker searches, and decodes by schema first.")
+                    "Selects only records whose key, value or headers contain this text, in upper or lower case. The broker searches, and decodes by schema first.")
     private String search;
 
     @Option(
             names = "--where",
             paramLabel = "CONDITION",
             description =
-                    "Prints only records for which the broker finds this true, such as 'value.customer.name == \"ann\" && value.total > 100'. It may use key, value, headers, timestamp, partition and offset.")
+                    "Selects only records for which the broker finds this true, such as 'value.customer.name == \"ann\" && value.total > 100'. It may use key, value, headers, timestamp, partition and offset.")
     private String where;
 
     @Option(names = "--match-case", description = "Upper and lower case differ in --search and --where.")
@@ -32,24 +35,42 @@ final class FilterOptions {
     @Option(
             names = "--filter",
             paramLabel = "TEXT",
-            defaultValue = "",
-            description = "Prints only records whose key, value or headers contain exactly the bytes of this text.")
+            description = "Selects only records whose key, value or headers contain exactly the bytes of this text.")
     private String filter;
 
     /** Whether the consumer gets only some of the records. */
-    boolean isInBroker() {
+    public boolean isInBroker() {
         return search != null || where != null;
     }
 
-    boolean isGiven() {
-        return isInBroker() || !filter.isEmpty();
+    public boolean isGiven() {
+        return isInBroker() || (filter != null && !filter.isEmpty());
     }
 
-    RecordFilter inThisProcess() {
-        return new RecordFilter(filter);
+    public boolean skipsUntestable() {
+        return skipsUntestable;
     }
 
-    void addTo(Map<String, String> consumerSettings) {
+    /** Whether the condition names the key or value, or has a text with that word. */
+    public boolean mayRead(WireFormat part) {
+        return where != null
+                && Pattern.compile("(?<![\\w.])" + part.name().toLowerCase(Locale.ROOT) + "\\b")
+                        .matcher(where)
+                        .find();
+    }
+
+    /** For a command that must not take an empty text as no filter. */
+    public void requireNotEmpty() {
+        if ("".equals(search) || "".equals(filter) || (where != null && where.isBlank())) {
+            throw CliException.usage("--search, --where or --filter is empty", "leave the option out to select all");
+        }
+    }
+
+    public RecordFilter inThisProcess() {
+        return new RecordFilter(filter == null ? "" : filter);
+    }
+
+    public void addTo(Map<String, String> consumerSettings) {
         if (matchCase && !isInBroker()) {
             throw CliException.usage("--match-case needs --search or --where", "");
         }

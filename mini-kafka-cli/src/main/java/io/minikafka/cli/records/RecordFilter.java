@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Predicate;
 
 /** Accepts records whose key, value or headers contain a text. Upper and lower case differ. */
-final class RecordFilter implements Predicate<ConsumerRecord<byte[], byte[]>> {
+public final class RecordFilter implements Predicate<ConsumerRecord<byte[], byte[]>> {
     private final byte[] text;
 
     /** @param text empty to accept all records */

@@ -157,6 +157,31 @@ final class UsersCommandsTest extends CliTestBase {
         assertThat(followHints("schemas delete jobs-value --yes")).containsExactly("delete jobs");
     }
 
+    @Test
+    void aUserWhoMayNotReadDeadLettersGetsAnUpperLimit() throws IOException {
+        ok(as("admin", PASSWORD, PASSWORD, "users", "add", "ann", "--password-stdin"));
+        ok(admin("queues", "create", "mailers", "jobs"));
+        ok(as("admin", PASSWORD, "a\nb\n", "produce", "dlq.jobs", "-H", "__dlq.errors.group=mailers"));
+        ok(as("admin", PASSWORD, "c\n", "produce", "dlq.jobs", "-H", "__dlq.errors.group=others"));
+
+        assertThat(followHints("queues discard mailers --at 0:0 --yes"))
+                .filteredOn(permission -> !permission.startsWith("describe "))
+                .containsExactlyInAnyOrder(
+                        "describe-configs --group mailers",
+                        "read dlq.jobs",
+                        "read --group mailers.redrive",
+                        "write --transactional-id mailers.redrive");
+        ok(admin("acls", "add", "ann", "describe", "--group", "mailers"));
+        ok(admin("acls", "add", "ann", "describe-configs", "--group", "mailers"));
+        ok(admin("acls", "add", "ann", "describe", "dlq.jobs"));
+        List<String> describe = List.of("queues", "describe", "mailers");
+        assertThat(ok(uncheckedAs("ann", describe)).out()).contains("\nat most 3 dead letters in dlq.jobs");
+        ok(admin("acls", "add", "ann", "read", "dlq.jobs"));
+        assertThat(ok(uncheckedAs("ann", describe)).out()).contains("\nat most 2 dead letters in dlq.jobs");
+        ok(admin("acls", "add", "ann", "describe", "--group", "mailers.redrive"));
+        assertThat(ok(uncheckedAs("ann", describe)).out()).contains("\n1 dead letter in dlq.jobs");
+    }
+
     /** Gives ann what each refusal names, until the command works. Returns these permissions, and takes them away again. */
     private List<String> followHints(String command) throws IOException {
         List<String> given = new ArrayList<>();

@@ -1,0 +1,129 @@
+package io.minikafka.common;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Which dead letters of a queue are settled, that is retried or discarded, in one partition of its dead-letter topic. It is stored as
+ * a commit of the group {@code GROUP.redrive}. All dead letters before the offset are settled, and the metadata lists later ones, as
+ * in {@code settled:7,12-15}. A range may span records that are no dead letters of the queue. Immutable; equal by value.
+ */
+public final class RedrivePosition {
+    /** The metadata begins with this, unless a client has written it that knows only the offset. */
+    public static final String PREFIX = "settled:";
+
+    /** The position where nothing is committed. */
+    public static final RedrivePosition START = new RedrivePosition(0, new OffsetRanges());
+
+    private static final Pattern RANGE = Pattern.compile("([0-9]{1,18})(?:-([0-9]{1,18}))?");
+
+    private final long offset;
+    private final OffsetRanges listed;
+
+    private RedrivePosition(long offset, OffsetRanges listed) {
+        this.offset = offset;
+        this.listed = listed.between(offset, Long.MAX_VALUE);
+    }
+
+    /** Reads a commit. A negative offset means the start. Empty if the metadata has another form. */
+    public static Optional<RedrivePosition> parse(long offset, String metadata) {
+        OffsetRanges listed = new OffsetRanges();
+        if (listsOffsets(metadata)) {
+            long previous = -1;
+            for (String text : metadata.substring(PREFIX.length()).split(",", -1)) {
+                Matcher range = RANGE.matcher(text);
+                if (!range.matches()) {
+                    return Optional.empty();
+                }
+                long first = Long.parseLong(range.group(1));
+                long last = range.group(2) == null ? first : Long.parseLong(range.group(2));
+                if (first <= previous || last < first) {
+                    return Optional.empty();
+                }
+                listed.add(first, last + 1);
+                previous = last;
+            }
+        } else if (!metadata.isEmpty() && !metadata.equals(PREFIX)) {
+            return Optional.empty();
+        }
+        return Optional.of(new RedrivePosition(Math.max(0, offset), listed));
+    }
+
+    /** Whether this metadata of a commit says more than its offset. */
+    public static boolean listsOffsets(String metadata) {
+        return metadata.startsWith(PREFIX) && metadata.length() > PREFIX.length();
+    }
+
+    public long offset() {
+        return offset;
+    }
+
+    public String metadata() {
+        StringJoiner text = new StringJoiner(",", PREFIX, "");
+        listed.ranges()
+                .forEach((first, end) -> text.add(end == first + 1 ? first.toString() : first + "-" + (end - 1)));
+        return text.toString();
+    }
+
+    /** Whether the dead letter of the queue at this offset is settled. */
+    public boolean isSettled(long letterOffset) {
+        return letterOffset < offset || listed.contains(letterOffset);
+    }
+
+    /** The most dead letters that can wait from {@code from} up to, but without, {@code end}. */
+    public long mostWaiting(long from, long end) {
+        long first = Math.max(from, offset);
+        return Math.max(0, end - first) - listed.between(first, end).size();
+    }
+
+    /**
+     * The position after {@code chosen} are settled, in its shortest form.
+     *
+     * @param kept all other dead letters of the queue that wait before {@code end}
+     * @param end how far the partition was read; nothing is assumed about later records
+     */
+    public RedrivePosition settle(OffsetRanges chosen, OffsetRanges kept, long end) {
+        OffsetRanges all = listed.between(offset, Long.MAX_VALUE);
+        chosen.ranges().forEach(all::add);
+        OffsetRanges merged = new OffsetRanges();
+        long previousEnd = offset;
+        for (Map.Entry<Long, Long> range : all.ranges().entrySet()) {
+            boolean isGapFree = range.getKey() <= kept.first(previousEnd).orElse(end);
+            merged.add(isGapFree ? previousEnd : range.getKey(), range.getValue());
+            previousEnd = range.getValue();
+        }
+        return new RedrivePosition(merged.firstAbsent(kept.first(offset).orElse(Math.max(offset, end))), merged);
+    }
+
+    /** A step on the way to {@code goal}: it agrees with that position before {@code end}, and with this one from there on. */
+    public RedrivePosition towards(RedrivePosition goal, long end) {
+        OffsetRanges both = goal.listed.between(0, end);
+        listed.between(end, Long.MAX_VALUE).ranges().forEach(both::add);
+        return new RedrivePosition(both.firstAbsent(Math.max(offset, Math.min(goal.offset, end))), both);
+    }
+
+    /** The position in a log that has lost its records from {@code end} on, so that new dead letters will get their offsets. */
+    public RedrivePosition before(long end) {
+        return new RedrivePosition(Math.min(offset, end), listed.between(0, end));
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof RedrivePosition
+                && offset == ((RedrivePosition) other).offset
+                && listed.ranges().equals(((RedrivePosition) other).listed.ranges());
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * Long.hashCode(offset) + listed.ranges().hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return offset + " " + metadata();
+    }
+}
