@@ -50,7 +50,7 @@ final class CliDocTest {
             On a terminal, control characters in records and names are shown as `\\n`, `\\x1b` or `\\u202e`, so they cannot do any
             harm. Keys and values that are not decoded are written unchanged to a pipe or file.
 
-            `topics delete`, `topics trim`, `groups delete`, `groups reset-offsets`, `queues delete`, `queues reset`, `schemas delete`, `mirror delete` and `users remove` ask for confirmation.
+            `topics delete`, `topics trim`, `groups delete`, `groups reset-offsets`, `queues delete`, `queues reset`, `queues discard`, `schemas delete`, `mirror delete` and `users remove` ask for confirmation.
             `--yes` does not ask, and `--dry-run` only shows the effect. A script has to use one of them.
             `tokens remove`, `acls remove` and `context remove` have both options, too, but ask only on a terminal.
 
