@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -98,13 +99,14 @@ public final class Produce implements Callable<Integer> {
         InputFormat.Reader reader = format.schemas().encoding(plain, common, topic, warnings);
         boolean readsTypedLines = file == null && !format.needsNoInput(template) && !format.isWhole();
         Map<String, String> producerSettings = settings.over(common, common.producerTimeouts(), ProducerConfig.KEYS);
-        try (ProduceInput input = file == null ? ProduceInput.standard(streams.in()) : ProduceInput.open(file)) {
+        try (ProduceInput input = file == null ? ProduceInput.standard(streams.in()) : ProduceInput.open(file);
+                PlainJsonWarning plainJson = new PlainJsonWarning(common, streams.err(), topic)) {
             FileCheck check = new FileCheck(new Progress(streams), producerSettings);
             if (input.isRegularFile()) {
                 check.run(input.records(reader));
                 input.rewind();
             }
-            checkTopic();
+            checkTopic(format.schemas().encodesValues() ? session -> {} : plainJson::prepare);
             if (input.isRegularFile()) {
                 TopicLimits limits = limits();
                 check.requireAllowedBy(limits, System.currentTimeMillis());
@@ -114,13 +116,17 @@ public final class Produce implements Callable<Integer> {
             try (MiniKafkaProducer<byte[], byte[]> producer = new MiniKafkaProducer<>(producerSettings, bytes, bytes)) {
                 SentRecords records = new SentRecords(producer, Duration.ofMillis(common.timeoutMs()));
                 return new ProduceLoop(streams, new Prompt(streams, readsTypedLines), records, warnings)
-                        .run(input.records(reader), input);
+                        .run(plainJson.watching(input.records(reader)), input);
             }
         }
     }
 
-    /** A mistyped name must not become a topic. */
-    private void checkTopic() {
+    /**
+     * A mistyped name must not become a topic.
+     *
+     * @param then may use the session when the topic exists, and so needs no connection of its own
+     */
+    private void checkTopic(Consumer<Session> then) {
         try (Session session = new Session(common, AclOperation.WRITE)) {
             List<TopicPartitionInfo> partitions = session.getOfTopic(
                             topic, session.admin().describeTopic(topic))
@@ -130,6 +136,7 @@ public final class Produce implements Callable<Integer> {
             }
             StuckPartitions.requireWritable(
                     session, topic, partition == null ? partitions : List.of(partitions.get(partition)));
+            then.accept(session);
         } catch (CliException e) {
             if (e.exitCode() != ExitCode.NOT_FOUND) {
                 throw e;
@@ -138,7 +145,7 @@ public final class Produce implements Callable<Integer> {
                 String next = (e.next().startsWith("did you") ? e.next() + " " : "") + "--create creates a new topic";
                 throw new CliException(e.exitCode(), e.getMessage(), next, e);
             }
-            createTopic();
+            createTopic(then);
         }
     }
 
@@ -151,9 +158,10 @@ public final class Produce implements Callable<Integer> {
         }
     }
 
-    private void createTopic() {
+    private void createTopic(Consumer<Session> then) {
         try (Session session = new Session(common)) {
             session.admin().createTopic(new NewTopic(topic)).join();
+            then.accept(session);
         } catch (CompletionException e) {
             boolean exists = e.getCause() instanceof BrokerException
                     && ((BrokerException) e.getCause()).code() == ErrorCode.TOPIC_ALREADY_EXISTS;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minikafka.cli.terminal.Terminals;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What {@code produce --schema} reads, and the advice for a user who has mixed up an option, a subject or a field. */
@@ -86,6 +87,23 @@ final class SchemaInputTest extends CliTestBase {
         assertThat(run("consume", "many", "--where", "value.m == 1", "--group", "g")
                         .err())
                 .contains("no record in a sample of the last 1,000 has value.m; value has n");
+    }
+
+    @Test
+    void plainJsonToATopicWithASchemaGetsOneWarning() throws IOException {
+        ok(run("schemas", "add", "forgot-value", file("forgot.avsc", ORDER)));
+
+        Ran first = run(" {\"n\":1}\n{\"n\":2}\n", Terminals.NONE, "produce", "forgot", "--create");
+        Ran second = run("produce", "forgot", "--json", "-F", file("forgot.json", "{'value':'a'}\n{'value':{'n':3}}"));
+
+        for (Ran ran : List.of(first, second)) {
+            assertThat(ran.status()).isZero();
+            assertThat(ran.err()).hasLineCount(1).contains("forgot-value", "--schema");
+        }
+        assertThat(records("forgot")).isEqualTo(" {'n':1} {'n':2} a {'n':3} ");
+        produce("forgot", "text\n\n");
+        produce("forgot", "{}", "-H", "__value_schema_id=\0\0\0\0\1");
+        produce("no-schema", "{}", "--create");
     }
 
     @Test
