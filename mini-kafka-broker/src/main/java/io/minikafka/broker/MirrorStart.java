@@ -11,6 +11,7 @@ import io.minikafka.broker.mirror.Mirrors;
 import io.minikafka.broker.mirror.OwnCluster;
 import io.minikafka.broker.mirror.SchemaCopy;
 import io.minikafka.broker.mirror.TopicCopy;
+import io.minikafka.broker.mirror.Verifier;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.topic.GroupSettings;
@@ -21,6 +22,7 @@ import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.CreateMirror;
 import io.minikafka.common.api.DescribeMirrors;
 import io.minikafka.common.api.MirrorOffsets;
+import io.minikafka.common.api.VerifyMirror;
 import io.minikafka.common.client.ClientThread;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -62,6 +64,7 @@ final class MirrorStart {
                 ApiMethod.CREATE_MIRROR,
                 ApiMethod.DESCRIBE_MIRRORS,
                 ApiMethod.ALTER_MIRROR,
+                ApiMethod.VERIFY_MIRROR,
                 ApiMethod.MIRROR_OFFSETS);
         metadata.onChange((before, after) -> apply(after));
         if (!metadata.image().mirrors().isEmpty()) {
@@ -83,7 +86,10 @@ final class MirrorStart {
         };
         Handler<MirrorOffsets.Request, MirrorOffsets.Result> offsets =
                 (request, exchange) -> exchange.replyWith(mirrors().offsets(request));
+        Handler<VerifyMirror.Request, VerifyMirror.Result> verify =
+                (request, exchange) -> exchange.replyWith(verifier().verify(request));
         dispatcher
+                .with(ApiMethod.VERIFY_MIRROR, verify)
                 .with(ApiMethod.MIRROR_OFFSETS, offsets)
                 .with(ApiMethod.CREATE_MIRROR, create)
                 .with(ApiMethod.ALTER_MIRROR, alter)
@@ -112,11 +118,24 @@ final class MirrorStart {
         }
     }
 
+    private Verifier verifier() {
+        synchronized (building) {
+            mirrors(); // builds the parts, or refuses
+            if (parts.verifier == null) {
+                parts.verifier = new Verifier(parts.own);
+            }
+            return parts.verifier;
+        }
+    }
+
     private void close() {
         synchronized (building) {
             closed = true;
         }
         if (parts != null) {
+            if (parts.verifier != null) {
+                parts.verifier.close();
+            }
             parts.mirrors.close();
             parts.thread.close();
         }
@@ -125,10 +144,12 @@ final class MirrorStart {
     /** A class of its own, because the virtual machine loads the interfaces that a class converts to when it verifies it. */
     private final class Parts {
         final ClientThread thread = new ClientThread("mini-kafka-mirror");
+        final OwnCluster own;
         final Mirrors mirrors;
+        Verifier verifier; // null until the first verification; written under the monitor
 
         Parts() {
-            OwnCluster own = new OwnCluster(
+            own = new OwnCluster(
                     context.config.brokerId(),
                     metadata,
                     state.registry(),

@@ -258,6 +258,7 @@ final class PermissionRows {
             json("createMirror", "", "ALTER cluster", "{name:'NAME',source:''}"),
             json("describeMirrors", "", "DESCRIBE cluster", "{}"),
             json("alterMirror", "", "ALTER cluster", "{name:'NAME',action:'pause'}"),
+            json("verifyMirror", "", "ALTER cluster", "{name:'NAME'}"),
             json("mirrorOffsets", "", "CLUSTER_ACTION cluster", "{}"),
             json("electLeaders", "", "ALTER cluster", "{partitions:[{" + PARTITION + "}]}"),
             json("reassignPartitions", "", "ALTER cluster", "{partitions:[{" + PARTITION + ",replicas:[1]}]}"),

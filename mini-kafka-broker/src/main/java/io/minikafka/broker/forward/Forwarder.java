@@ -113,6 +113,8 @@ public final class Forwarder implements Forwarding {
                     DELETE_SHARE_GROUP_OFFSETS ->
                 to(coordinator(TopicNames.CONSUMER_OFFSETS, params.string("groupId")), method, params);
             case INIT_PRODUCER_ID, END_TXN, ABORT_TRANSACTION -> to(transactionOwner(params), method, params);
+            case VERIFY_MIRROR ->
+                params.has("partition") ? to(OptionalInt.of(leaderOf(params)), method, params) : Optional.empty();
             case LIST_GROUPS -> everywhere(method, params, "groups");
             case LIST_TRANSACTIONS -> everywhere(method, params, "transactions");
             case DESCRIBE_LOG_DIRS -> logDirs(params);

@@ -206,6 +206,26 @@ public sealed interface MirrorCommand extends MetadataCommand {
         }
     }
 
+    /**
+     * Stores the topics of a mirror that is about to finish.
+     *
+     * @param createdMs of that mirror; a later one of this name is left alone
+     */
+    record ListTopics(String mirror, long createdMs, MirrorTopics topics) implements MirrorCommand {
+        @Override
+        public int format() {
+            return MetadataFormat.MIRROR_HISTORY;
+        }
+
+        @Override
+        public MetadataImage applyTo(MetadataImage image) {
+            MirrorImage now = image.mirrors().get(mirror);
+            return now == null || now.createdMs() != createdMs || now.state() != MirrorState.SEALING
+                    ? image
+                    : image.with(now.with(now.history().withTopics(topics)));
+        }
+    }
+
     /** Removes a mirror that is PROMOTED. */
     record Remove(String mirror) implements MirrorCommand {
         @Override

@@ -11,9 +11,10 @@ import java.util.stream.Stream;
  *
  * @param copied fingerprints of what it has copied. They tell those things from the ones that an operator has made here
  * @param left a sentence for each thing that stayed behind when the mirror ended
+ * @param topics what it had copied by then
  */
-public record MirrorHistory(Map<Kind, Set<Long>> copied, List<String> left) {
-    public static final MirrorHistory EMPTY = new MirrorHistory(Map.of(), List.of());
+public record MirrorHistory(Map<Kind, Set<Long>> copied, List<String> left, MirrorTopics topics) {
+    public static final MirrorHistory EMPTY = new MirrorHistory(Map.of(), List.of(), MirrorTopics.NONE);
 
     /** With these limits, a mirror fits into one entry of the metadata log. */
     public static final int MAX_FINGERPRINTS = 40_000;
@@ -37,7 +38,11 @@ public record MirrorHistory(Map<Kind, Set<Long>> copied, List<String> left) {
         changed.putAll(copied);
         changed.put(kind, Set.copyOf(fingerprints));
         changed.values().removeIf(Set::isEmpty);
-        return new MirrorHistory(Map.copyOf(changed), left);
+        return new MirrorHistory(Map.copyOf(changed), left, topics);
+    }
+
+    MirrorHistory withTopics(MirrorTopics next) {
+        return new MirrorHistory(copied, left, next);
     }
 
     MirrorHistory withLeft(List<String> sentences) {
@@ -52,6 +57,7 @@ public record MirrorHistory(Map<Kind, Set<Long>> copied, List<String> left) {
                         : Stream.concat(
                                         all.stream().limit(MAX_SENTENCES),
                                         Stream.of("more was left behind; the logs of the brokers name it"))
-                                .toList());
+                                .toList(),
+                topics);
     }
 }

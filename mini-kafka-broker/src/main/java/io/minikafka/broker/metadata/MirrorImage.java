@@ -38,7 +38,8 @@ public record MirrorImage(
 
     public MirrorImage {
         sourceConfig = state == MirrorState.PROMOTED ? Map.of() : Map.copyOf(sourceConfig);
-        history = state == MirrorState.PROMOTED ? new MirrorHistory(Map.of(), history.left()) : history;
+        history =
+                state == MirrorState.PROMOTED ? new MirrorHistory(Map.of(), history.left(), history.topics()) : history;
     }
 
     /** Whether the two differ at most in their history, which the mirror writes itself. */

@@ -42,7 +42,8 @@ final class MirrorJson {
     }
 
     private static MirrorHistory readHistory(JsonObject in) {
-        MirrorHistory history = new MirrorHistory(Map.of(), List.copyOf(in.stringsOrEmpty("left")));
+        MirrorHistory history =
+                new MirrorHistory(Map.of(), List.copyOf(in.stringsOrEmpty("left")), MirrorTopics.read(in));
         for (JsonObject copied : in.listOrEmpty("copied", object -> object)) {
             history = history.withCopied(copied.oneOf("kind", MirrorHistory.Kind.class), readFingerprints(copied));
         }
@@ -67,6 +68,9 @@ final class MirrorJson {
         }
         if (!history.left().isEmpty()) {
             writeStrings(out, "left", history.left());
+        }
+        if (!history.topics().equals(MirrorTopics.NONE)) {
+            history.topics().addTo(JsonObject.EMPTY).writeFields(out);
         }
     }
 
@@ -202,6 +206,7 @@ final class MirrorJson {
             case "remember" ->
                 new MirrorCommand.Remember(mirror, in.oneOf("kind", MirrorHistory.Kind.class), readFingerprints(in));
             case "leave" -> new MirrorCommand.Leave(mirror, in.int64("createdMs"), in.strings("left"));
+            case "listTopics" -> new MirrorCommand.ListTopics(mirror, in.int64("createdMs"), MirrorTopics.read(in));
             case "advance" -> new MirrorCommand.Advance(mirror, topic, topicId, readProgress(in));
             case "remove" -> new MirrorCommand.Remove(mirror);
             case "mark" -> new MirrorCommand.Mark(mirror, topic, topicId, in.string("sourceTopicId"));
@@ -248,6 +253,10 @@ final class MirrorJson {
             out.writeStringField("action", "leave");
             out.writeNumberField("createdMs", leave.createdMs());
             writeStrings(out, "left", leave.sentences());
+        } else if (command instanceof MirrorCommand.ListTopics list) {
+            out.writeStringField("action", "listTopics");
+            out.writeNumberField("createdMs", list.createdMs());
+            list.topics().addTo(JsonObject.EMPTY).writeFields(out);
         } else if (command instanceof MirrorCommand.Remove) {
             out.writeStringField("action", "remove");
         }

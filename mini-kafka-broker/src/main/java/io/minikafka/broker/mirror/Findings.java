@@ -54,6 +54,8 @@ final class Findings {
     /** The share groups that begin at the first record wherever they have no start offset. */
     final Set<String> beginAtFirstRecord = new HashSet<>();
 
+    final GroupResults groups = new GroupResults();
+
     void obstacle(String fact, String remedy) {
         obstacles.add(new Obstacle(fact, remedy));
     }

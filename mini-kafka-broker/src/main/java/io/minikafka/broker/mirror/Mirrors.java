@@ -99,7 +99,7 @@ public final class Mirrors implements AutoCloseable {
     }
 
     /** With the source's own code, the client would try again, or take it for a refusal by this cluster. */
-    private static <T> T aboutSource(T result, Throwable failure) {
+    static <T> T aboutSource(T result, Throwable failure) {
         if (failure != null) {
             throw new BrokerException(
                     ErrorCode.INVALID_CONFIG, BrokerException.of(failure).getMessage(), failure);

@@ -12,6 +12,7 @@ import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.TopicIdPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.mirror.CopiedGroup;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -39,6 +40,7 @@ record OffsetCopy(
         Optional<GroupSnapshot> covered,
         Findings findings) {
     private static final OffsetAndMetadata FIRST = new OffsetAndMetadata(0);
+    private static final Set<Verdict> WITHOUT_CONFLICT = Set.of(Verdict.KEEP, Verdict.WRITE, Verdict.REMOVE);
 
     /** @param expected the groups that have offsets here */
     CompletableFuture<Void> copy(LocalGroups here, Set<String> expected) {
@@ -62,7 +64,16 @@ record OffsetCopy(
                                 }));
     }
 
+    private void note(String id, CopiedGroup.State state) {
+        Source.Group theirs = now.groups().byId().get(id);
+        int partitions = theirs.offsets().size() + theirs.notBegun().size();
+        if (partitions > 0) {
+            findings.groups.note(id, theirs.isShare(), partitions, state);
+        }
+    }
+
     private void failed(String id, BrokerException failure) {
+        note(id, CopiedGroup.State.NOT_COPIED);
         String what = "the offsets of group " + Sentences.shown(id) + " are not copied";
         if (failure.code() == ErrorCode.INVALID_GROUP_ID) {
             findings.obstacle(what + ": " + failure.getMessage(), "delete the group at the source");
@@ -79,6 +90,12 @@ record OffsetCopy(
         }
         List<Change> changes = new ArrayList<>();
         Map<Verdict, TopicPartition> conflicts = new EnumMap<>(Verdict.class);
+        note(
+                id,
+                theirs.isComplete()
+                                && wanted.keySet().containsAll(theirs.offsets().keySet())
+                        ? CopiedGroup.State.COPIED
+                        : CopiedGroup.State.BEHIND);
         wanted.forEach((partition, offset) -> {
             Decision decision = OffsetRules.follow(
                     offset, covered.flatMap(then -> then.offsetOf(id, partition)), logs.get(partition), ours);
@@ -88,6 +105,7 @@ record OffsetCopy(
                         partition, decision.offset().offset(), decision.offset().metadata()));
             }
             if (!decision.isComplete()) {
+                note(id, CopiedGroup.State.BEHIND);
                 findings.groupWaits.add("the offsets of group " + id + " wait for records that are not copied yet");
             }
         });
@@ -104,6 +122,9 @@ record OffsetCopy(
             noteOtherType(id, theirs, !changes.isEmpty());
         }
         conflicts.forEach((verdict, partition) -> noteConflict(id, verdict, partition, ours));
+        if (isOtherType || !WITHOUT_CONFLICT.containsAll(conflicts.keySet())) {
+            note(id, CopiedGroup.State.NOT_COPIED);
+        }
         noteUnread(id, theirs, wanted);
         noteRepeats(id, theirs, wanted);
         return changes.isEmpty()

@@ -1,6 +1,7 @@
 package io.minikafka.broker.mirror;
 
 import io.minikafka.broker.metadata.MirrorImage;
+import io.minikafka.broker.metadata.MirrorTopics;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.common.TopicPartition;
@@ -21,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -119,6 +121,27 @@ record Reports(Map<TopicPartition, CopyStatus> logs, Map<String, JsonObject> ste
         return Leftovers.of(mirror, topics, lags, all, steered.getOrDefault(mirror.name(), JsonObject.EMPTY));
     }
 
+    MirrorTopics offsets(List<TopicImage> topics) {
+        return new MirrorTopics(
+                topics.size(),
+                topics.stream()
+                        .map(topic -> new MirrorTopics.Offsets(
+                                topic.name(),
+                                sum(topic, CopyStatus::startOffset),
+                                sum(topic, CopyStatus::highWatermark),
+                                sum(topic, CopyStatus::sourceStartOffset),
+                                sum(topic, CopyStatus::sourceEndOffset)))
+                        .toList());
+    }
+
+    private long sum(TopicImage topic, ToLongFunction<CopyStatus> offset) {
+        long[] known = logsOf(topic).stream()
+                .mapToLong(offset)
+                .filter(one -> one != CopyStatus.UNKNOWN)
+                .toArray();
+        return known.length == topic.partitionCount() ? LongStream.of(known).sum() : CopyStatus.UNKNOWN;
+    }
+
     private List<CopyStatus> logsOf(TopicImage topic) {
         return topic.partitions().stream()
                 .map(logs::get)
@@ -146,7 +169,7 @@ record Reports(Map<TopicPartition, CopyStatus> logs, Map<String, JsonObject> ste
         }
         warnings.addAll(steering.stringsOrEmpty("warnings"));
         boolean waits = mirror.state() == MirrorState.PROMOTING || mirror.state() == MirrorState.SEALING;
-        return JsonObject.EMPTY
+        JsonObject description = JsonObject.EMPTY
                 .with("name", mirror.name())
                 .with("source", mirror.source())
                 .with("topicPattern", mirror.topics())
@@ -166,6 +189,16 @@ record Reports(Map<TopicPartition, CopyStatus> logs, Map<String, JsonObject> ste
                 .with("lastContactMs", lastContactMs)
                 .with("offsetsCopiedMs", steering.int64("offsetsCopiedMs", -1, Long.MAX_VALUE, -1))
                 .with("topics", described);
+        return mirror.state() == MirrorState.PROMOTED
+                ? withCopied(description, mirror.history().topics(), JsonObject.EMPTY)
+                : withCopied(description, offsets(topics), steering);
+    }
+
+    /** A broker of an earlier release that steers does not report the groups. */
+    private static JsonObject withCopied(JsonObject description, MirrorTopics topics, JsonObject steering) {
+        return topics.addTo(description)
+                .with("groupCount", steering.int64("groupCount", -1, Long.MAX_VALUE, -1))
+                .with("groups", steering.listOrEmpty("groups", Function.identity()));
     }
 
     private static JsonObject describe(

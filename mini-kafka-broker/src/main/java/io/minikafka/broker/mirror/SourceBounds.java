@@ -74,7 +74,7 @@ final class SourceBounds {
                 : required(found);
     }
 
-    private static long required(Source.Offset found) {
+    static long required(Source.Offset found) {
         if (found.error().isPresent()) {
             throw found.error().get();
         }

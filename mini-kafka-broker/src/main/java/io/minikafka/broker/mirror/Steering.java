@@ -3,6 +3,7 @@ package io.minikafka.broker.mirror;
 import io.minikafka.broker.health.PeriodicTasks;
 import io.minikafka.broker.metadata.MirrorCommand;
 import io.minikafka.broker.metadata.MirrorImage;
+import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.source.Source;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
@@ -28,6 +29,7 @@ final class Steering {
     private static final Logger LOG = LoggerFactory.getLogger(Steering.class);
     private static final long ROUND_MS = 3000;
     private static final long SEALING_ROUND_MS = 200;
+    private static final String SEALING = "the brokers here are ending open transactions and writing the copy to disk";
 
     private final MirrorParts parts;
     private final OwnCluster cluster;
@@ -52,9 +54,7 @@ final class Steering {
         if (run == null || !run.mirror.hasSameOrders(mirror)) {
             close();
             run = new Run(mirror);
-            waitingFor = mirror.state().hasEnded()
-                    ? "the leaders, which seal the partitions"
-                    : PromoteRules.START.waitingFor();
+            waitingFor = mirror.state().hasEnded() ? SEALING : PromoteRules.START.waitingFor();
             lastError = "";
             run.round();
         }
@@ -78,6 +78,8 @@ final class Steering {
                 .with("facts", both(Findings::facts))
                 .with("hasLooked", hasLooked)
                 .with("deleted", last.deleted)
+                .with("groupCount", hasLooked ? last.groups.count() : -1)
+                .with("groups", hasLooked ? last.groups.listed() : List.of())
                 .with("lastContactMs", lastContactMs)
                 .with("offsetsCopiedMs", groups.copiedMs());
     }
@@ -239,18 +241,28 @@ final class Steering {
         }
 
         private CompletableFuture<Void> finish() {
-            List<TopicPartition> partitions = cluster.metadata().image().topicsOf(mirror.name()).stream()
+            List<TopicImage> topics = cluster.metadata().image().topicsOf(mirror.name()).stream()
                     .filter(topic -> topic.mirror().orElseThrow().confirmed())
+                    .toList();
+            List<TopicPartition> partitions = topics.stream()
                     .flatMap(topic -> topic.partitions().stream())
                     .toList();
             return reports.get().thenCompose(all -> {
                 List<String> unsealed = PromoteRules.unsealed(partitions, all.logs());
                 if (!unsealed.isEmpty()) {
-                    waitingFor = "the leaders of " + Sentences.some(unsealed) + ", which seal them";
+                    waitingFor = SEALING + ", for " + Sentences.some(unsealed);
                     return CompletableFuture.completedFuture(null);
                 }
-                return cluster.submit(new MirrorCommand.Finish(
-                                mirror.name(), mirror.createdMs(), parts.clock().millis()))
+                CompletableFuture<?> listed = mirror.deleteWhenDone()
+                        ? CompletableFuture.completedFuture(null)
+                        : Bookkeeping.storeIfPossible(
+                                cluster.metadata(),
+                                new MirrorCommand.ListTopics(
+                                        mirror.name(),
+                                        mirror.createdMs(),
+                                        all.offsets(topics).toStore()));
+                return listed.thenCompose(stored -> cluster.submit(new MirrorCommand.Finish(
+                                mirror.name(), mirror.createdMs(), parts.clock().millis())))
                         .thenRun(() -> LOG.info("Mirror {} has ended; its topics can be written", mirror.name()));
             });
         }

@@ -62,9 +62,9 @@ public final class TopicCopy {
         return ClientRegex.compile(pattern.isEmpty() ? ".*" : pattern);
     }
 
-    /** @param configured was read before {@code theirs} */
-    CompletableFuture<Void> copy(
-            MirrorImage mirror, Source source, Source.Configured configured, Source.Cluster theirs, Findings findings) {
+    /** The sorted names of the topics that the mirror copies, or should copy. */
+    static Set<String> wanted(
+            MirrorImage mirror, MetadataImage image, Source.Configured configured, Source.Cluster theirs) {
         Set<String> names = new TreeSet<>(matching(mirror.topics(), theirs));
         Pattern pattern = compile(mirror.topics());
         configured.topics().stream() // those that the user may not see, or that have just been deleted
@@ -72,7 +72,14 @@ public final class TopicCopy {
                         && !INTERNAL_AT_SOURCES.contains(name)
                         && pattern.matches(name))
                 .forEach(names::add);
-        cluster.metadata().image().topicsOf(mirror.name()).forEach(topic -> names.add(topic.name()));
+        image.topicsOf(mirror.name()).forEach(topic -> names.add(topic.name()));
+        return names;
+    }
+
+    /** @param configured was read before {@code theirs} */
+    CompletableFuture<Void> copy(
+            MirrorImage mirror, Source source, Source.Configured configured, Source.Cluster theirs, Findings findings) {
+        Set<String> names = wanted(mirror, cluster.metadata().image(), configured, theirs);
         return source.configs(names)
                 .thenCompose(configs -> cluster.forEach(
                                 List.copyOf(names),

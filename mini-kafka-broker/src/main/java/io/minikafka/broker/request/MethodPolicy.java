@@ -167,6 +167,8 @@ public record MethodPolicy(
             case CREATE_MIRROR -> row(ALTER, OTHER, REDACTED, LOGGED_IN, BY_TIME);
             case DESCRIBE_MIRRORS -> row(DESCRIBE, LISTING, READ_ONLY, LOGGED_IN, BY_TIME);
             case ALTER_MIRROR -> row(ALTER, OTHER, REDACTED, LOGGED_IN, BY_TIME);
+            // It changes nothing, but reads whole topics with the mirror's login.
+            case VERIFY_MIRROR -> row(ALTER, OTHER, READ_ONLY, LOGGED_IN, BY_TIME);
             case MIRROR_OFFSETS -> row(CLUSTER_ACTION, WAITING, UNAUDITED, LOGGED_IN, BY_TIME);
         };
     }

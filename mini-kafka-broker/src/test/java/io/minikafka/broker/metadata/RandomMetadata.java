@@ -95,7 +95,13 @@ final class RandomMetadata {
     }
 
     MetadataCommand mirrorCommand() {
-        return switch (random.nextInt(14)) {
+        return switch (random.nextInt(15)) {
+            case 14 ->
+                new MirrorCommand.ListTopics(
+                        text(),
+                        number(),
+                        new MirrorTopics(
+                                2, List.of(new MirrorTopics.Offsets(text(), number(), number(), number(), number()))));
             case 0 -> new MirrorCommand.Create(mirror(), number());
             case 1 ->
                 new MirrorCommand.ChangeState(

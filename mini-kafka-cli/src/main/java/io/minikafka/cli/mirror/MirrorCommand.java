@@ -23,6 +23,7 @@ import picocli.CommandLine.Parameters;
             "Example:",
             "  mini-kafka mirror create move --from kafka-1:9092",
             "  mini-kafka mirror describe move",
+            "  mini-kafka mirror verify move",
             "  mini-kafka mirror promote move"
         })
 public final class MirrorCommand {
@@ -60,15 +61,40 @@ public final class MirrorCommand {
         }
     }
 
-    @Command(name = "describe", description = "Shows a mirror, and state, lag and last error of each topic.")
-    void describe(@Mixin CommonOptions common, @Parameters(paramLabel = "MIRROR", description = NAME) String name) {
+    @Command(
+            name = "describe",
+            description = "Shows a mirror: state, lag and last error of each topic, its offsets here and at the source,"
+                    + " and which groups and queues are copied.")
+    void describe(
+            @Mixin CommonOptions common,
+            @Option(
+                            names = "--offsets",
+                            description = "Prints the offsets, groups and queues also into a pipe or a file.")
+                    boolean offsets,
+            @Parameters(paramLabel = "MIRROR", description = NAME) String name) {
         try (Mirrors mirrors = new Mirrors(streams, common, "describe")) {
+            MirrorDescription mirror = mirrors.get(name);
             if (common.json()) {
-                streams.out().json(mirrors.get(name));
+                streams.out().json(mirror);
             } else {
-                MirrorText.print(mirrors.get(name), streams.out());
+                MirrorText.print(mirror, streams.out());
+                if (offsets || streams.out().isTerminal()) {
+                    CopyText.print(mirror, streams.out());
+                }
             }
         }
+    }
+
+    @Command(
+            name = "verify",
+            description = "Compares the batches of the copy and their checksums with those of the source, and says what"
+                    + " it had to leave out. Fails if they differ, or if a topic is not copied.")
+    void verify(
+            @Mixin CommonOptions common,
+            @Parameters(index = "0", paramLabel = "MIRROR", description = NAME) String name,
+            @Parameters(index = "1..*", paramLabel = "TOPIC", description = "Default: all that the mirror should copy.")
+                    List<String> topics) {
+        new MirrorVerify(streams, common, name).run(topics == null ? List.of() : topics);
     }
 
     @Command(name = "pause", description = "Stops copying, and calls off a promotion that still waits.")

@@ -91,6 +91,9 @@ public final class MirrorCreate implements Runnable {
         try (Mirrors mirrors = new Mirrors(streams, common, "create")) {
             CreatedMirror created = mirrors.create(wanted);
             int found = created.topics.size();
+            if (found == 0 && created.skippedTopics.isEmpty()) {
+                suggestExpression(mirrors);
+            }
             boolean waits = !noWait && found > 0;
             if (!waits || !common.json()) {
                 mirrors.report(name, "was created: it copies " + Amount.count(found, "topic") + " from " + from);
@@ -100,6 +103,15 @@ public final class MirrorCreate implements Runnable {
             } else if (!created.skippedTopics.isEmpty()) {
                 throw lacksTopics();
             }
+        }
+    }
+
+    /** In a shell, a star stands for any text. In a regular expression, it only repeats the character before it. */
+    private void suggestExpression(Mirrors mirrors) {
+        String meant = topics.replaceAll("(?<=[\\w-])\\*", ".*");
+        if (!meant.equals(topics) && !topics.contains("\\")) {
+            mirrors.note("--topics takes a regular expression, so you may mean '" + meant + "'; to use that, run"
+                    + " mini-kafka mirror delete " + name + ", and create the mirror again");
         }
     }
 

@@ -38,10 +38,8 @@ public final class MirrorPromote implements Runnable {
                             + " Cannot be undone.")
     private boolean force;
 
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Does not ask for confirmation.")
-    private boolean yes;
+    @Mixin
+    private Confirmation consent;
 
     @Option(names = "--no-wait", description = MirrorCommand.NO_WAIT)
     private boolean noWait;
@@ -67,11 +65,13 @@ public final class MirrorPromote implements Runnable {
                                 .filter(one -> !before.obstacles.contains(one))
                                 .toList());
             }
+            if (consent.isDryRun()) {
+                preview(mirrors, before);
+                return;
+            }
             if (force && !before.state.hasEnded()) {
                 note(mirrors, before.missing);
-                if (!yes) {
-                    Confirmation.askOnTerminal(streams, "Leave this behind, and promote mirror " + name + " for good?");
-                }
+                consent.askIfTerminal(streams, "Leave this behind, and promote mirror " + name + " for good?");
             }
             note(mirrors, mirrors.alter(name, new MirrorChange(Action.PROMOTE).withForce(force)));
             if (noWait) {
@@ -79,6 +79,26 @@ public final class MirrorPromote implements Runnable {
             } else {
                 reportEnd(mirrors, before, await(mirrors, before.state));
             }
+        }
+    }
+
+    /** Fails if the promotion would. */
+    private void preview(Mirrors mirrors, MirrorDescription mirror) {
+        if (mirror.state.hasEnded()) {
+            mirrors.report(name, "has ended already; nothing was changed");
+        } else if (force) {
+            note(mirrors, mirror.missing);
+            mirrors.report(name, "would be promoted at once, and leave this behind; nothing was changed");
+        } else if (mirror.obstacles.isEmpty()) {
+            Optional.of(MirrorText.error(mirror))
+                    .filter(error -> !error.isEmpty())
+                    .ifPresent(mirrors::note);
+            mirrors.report(
+                    name,
+                    "is " + MirrorText.status(mirror) + ", and would be promoted as soon as nothing would stay behind;"
+                            + " nothing was changed");
+        } else {
+            throw refusal(mirrors, mirror, "would not be promoted");
         }
     }
 
@@ -91,10 +111,14 @@ public final class MirrorPromote implements Runnable {
         }
         // Otherwise it would end unattended, as soon as somebody has removed the last obstacle.
         mirrors.alter(name, new MirrorChange(before == MirrorState.PAUSED ? Action.PAUSE : Action.RESUME));
-        note(mirrors, found.get().obstacles);
-        throw new CliException(
+        throw refusal(mirrors, found.get(), "is not promoted");
+    }
+
+    private CliException refusal(Mirrors mirrors, MirrorDescription mirror, String predicate) {
+        note(mirrors, mirror.obstacles);
+        return new CliException(
                 ExitCode.FAILED,
-                "mirror " + name + " is not promoted, because something would stay behind",
+                "mirror " + name + " " + predicate + ", because something would stay behind",
                 "resolve what is listed above and promote it again, or accept it with --force");
     }
 

@@ -117,11 +117,11 @@ public final class MirrorText {
         }
     }
 
-    private static String word(Enum<?> state) {
+    static String word(Enum<?> state) {
         return state.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
-    private static String count(long records) {
+    static String count(long records) {
         return records < 0 ? "-" : Amount.count(records);
     }
 

@@ -7,6 +7,7 @@ import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Progress;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.api.VerifyMirror;
 import io.minikafka.common.config.Nearest;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -15,6 +16,7 @@ import io.minikafka.common.mirror.MirrorChange;
 import io.minikafka.common.mirror.MirrorDescription;
 import io.minikafka.common.mirror.MirrorState;
 import io.minikafka.common.mirror.NewMirror;
+import io.minikafka.common.rpc.JsonObject;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -59,6 +61,10 @@ final class Mirrors implements AutoCloseable {
     /** Returns what may be missing after a change that does not wait for the source. */
     List<String> alter(String name, MirrorChange change) {
         return answer(session.admin().alterMirror(get(name).name, change));
+    }
+
+    JsonObject verify(VerifyMirror.Request request) {
+        return answer(session.calling(request)).fields;
     }
 
     /** What is wrong at the source comes as INVALID_CONFIG, and names its own remedy. */

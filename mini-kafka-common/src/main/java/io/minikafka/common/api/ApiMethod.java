@@ -90,7 +90,8 @@ public enum ApiMethod {
     MIRROR_OFFSETS("mirrorOffsets"),
     RESERVE_WORKER("reserveWorker"),
     WRITE_DEAD_LETTER("writeDeadLetter"),
-    CHECK_SCHEMA_IMPORT("checkSchemaImport");
+    CHECK_SCHEMA_IMPORT("checkSchemaImport"),
+    VERIFY_MIRROR("verifyMirror");
 
     private static final Map<String, ApiMethod> BY_NAME = new HashMap<>(); // complete when the class is loaded
 

@@ -168,6 +168,8 @@ final class RequestReader {
                 return DescribeMirrors.Request.read(params);
             case ALTER_MIRROR:
                 return AlterMirror.Request.read(params);
+            case VERIFY_MIRROR:
+                return VerifyMirror.Request.read(params);
             case MIRROR_OFFSETS:
                 return new MirrorOffsets.Request(params);
         }

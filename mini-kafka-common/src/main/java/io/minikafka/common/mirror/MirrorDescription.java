@@ -37,6 +37,14 @@ public final class MirrorDescription implements Json.Writer {
     public final long offsetsCopiedMs;
     /** Sorted by name. Empty after the promotion, since they are ordinary topics then. */
     public final List<MirroredTopic> topics;
+    /** Sorted by topic. After the promotion: those of that moment, of up to 1,000 topics. Empty from an older broker. */
+    public final List<CopiedOffsets> offsets;
+    /** How many topics it copies, or has copied until its promotion. */
+    public final int topicCount;
+    /** Up to 1,000: first those that are not copied, then those that are behind. Empty after the promotion. */
+    public final List<CopiedGroup> groups;
+    /** How many groups and queues there are, listed or not; -1 if that is not known. */
+    public final int groupCount;
 
     private final JsonObject fields;
 
@@ -58,6 +66,10 @@ public final class MirrorDescription implements Json.Writer {
         lastContactMs = fields.int64("lastContactMs", -1, Long.MAX_VALUE, -1);
         offsetsCopiedMs = fields.int64("offsetsCopiedMs", -1, Long.MAX_VALUE, -1);
         topics = List.copyOf(fields.listOrEmpty("topics", MirroredTopic::new));
+        offsets = List.copyOf(fields.listOrEmpty("offsets", CopiedOffsets::new));
+        topicCount = fields.int32("topicCount", 0, Integer.MAX_VALUE, topics.size());
+        groups = List.copyOf(fields.listOrEmpty("groups", CopiedGroup::new));
+        groupCount = fields.int32("groupCount", -1, Integer.MAX_VALUE, -1);
     }
 
     @Override

@@ -188,6 +188,8 @@ final class MirrorCommandsTest extends CliTestBase {
         assertThat(refused.status()).isEqualTo(1);
         assertThat(refused.err()).contains("topic clash is not copied", "mirror partly is not promoted", "--force");
         assertThat(ok(run("mirror", "describe", "partly")).out()).containsPattern("obstacle +topic clash");
+        assertThat(run("mirror", "promote", "partly", "--dry-run").err())
+                .contains("topic clash is not copied", "mirror partly would not be promoted");
 
         Ran declined = run("n\n", PERSON, "mirror", "promote", "partly", "--force");
 

@@ -1,0 +1,195 @@
+package io.minikafka.it.cli;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.minikafka.broker.Broker;
+import io.minikafka.broker.TestCluster;
+import io.minikafka.cli.terminal.Terminals;
+import io.minikafka.doubles.RawClient;
+import io.minikafka.it.TestBroker;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** How a user checks a move before the promotion: {@code mirror verify}, the offsets in {@code describe}, and dry runs. */
+@Tag("slow")
+final class MirrorVerifyTest extends CliTestBase {
+    private static Broker source;
+
+    @BeforeAll
+    static void startsTheSource() throws IOException {
+        source = TestBroker.start(folder.resolve("source"), "offsets.topic.num.partitions=1");
+    }
+
+    @AfterAll
+    static void stopsTheSource() {
+        source.close();
+    }
+
+    @Test
+    void anEqualCopyIsShownAndVerifiedAndAPromotedMirrorKeepsItsTopics() throws IOException {
+        write(source, "orders", ("x".repeat(10_000) + "\n").repeat(1_000)); // several steps
+        ok(at(source, "topics", "trim", "orders", "--before", "3", "--yes"));
+        ok(at(source, "queues", "create", "packers", "orders"));
+        eventually(() -> {
+            try (RawClient client = new RawClient(source.address())) {
+                String commit = "{groupId:'billing',partitions:[{topic:'orders',partition:0,offset:5}]}";
+                assertThat(client.call("offsetCommit", commit).envelope().toString())
+                        .doesNotContain("error");
+            }
+        });
+        create("move", source, "orders|dlq.orders");
+
+        assertThat(ok(run("mirror", "verify", "move")).out())
+                .containsPattern("orders +equal +997 +0\n")
+                .endsWith("mirror move has no difference in 997 records; nothing was left out\n");
+        eventually(() -> assertThat(
+                        ok(run("", PERSON, "mirror", "describe", "move")).out())
+                .containsPattern("SOURCE START +START HERE +SOURCE END +END HERE\n(.*\n)?orders +3 +3 +1,000 +1,000\n")
+                .containsPattern("billing +consumer group +copied +1\n")
+                .containsPattern("packers +queue +copied +1\n"));
+        assertThat(ok(run("mirror", "describe", "move")).out()).doesNotContain("SOURCE START");
+
+        eventually(() -> {
+            Ran preview = run("mirror", "promote", "move", "--dry-run");
+            assertThat(preview.out()).as(preview.err()).contains("would be promoted as soon as");
+        });
+        assertThat(run("", PERSON, "mirror", "promote", "move", "--force", "--dry-run")
+                        .out())
+                .endsWith("nothing was changed\n");
+        assertThat(describe("move").get("state").asText()).isEqualTo("RUNNING");
+        assertThat(run("mirror", "promote", "move", "--force", "--yes").status())
+                .isZero();
+
+        assertThat(ok(run("mirror", "describe", "move", "--offsets")).out())
+                .contains("at the promotion")
+                .containsPattern("\norders +3 +3 +1,000 +1,00[01]\n");
+        assertThat(describe("move").get("topics")).isEmpty();
+        assertFails(run("mirror", "verify", "move"), 1, "mirror verify: mirror move has ended");
+    }
+
+    @Test
+    void whatOnlyOneSideHasIsLeftOutAndATopicThatIsNotCopiedFails() {
+        write(source, "lag.a", "a\nb\nc\n");
+        create("lagging", source, "lag[.].*");
+        ok(run("mirror", "pause", "lagging"));
+        write(source, "lag.a", "d\ne\n");
+        ok(at(source, "topics", "trim", "lag.a", "--before", "1", "--yes"));
+        write(source, "lag.b", "a\n");
+
+        Ran all = run("mirror", "verify", "lagging");
+        Ran one = ok(run("mirror", "verify", "lagging", "lag.a", "--json"));
+
+        assertThat(all.status()).isEqualTo(1);
+        assertThat(all.out())
+                .containsPattern("lag.a +equal where compared +2 +3\n")
+                .contains(
+                        "2 offsets that the mirror has not copied yet",
+                        "1 offset that the source has deleted already",
+                        "topic lag.b is not verified: the mirror has not created it here");
+        assertThat(one.out())
+                .isEqualTo(
+                        "{'topic':'lag.a','result':'EQUAL_WHERE_COMPARED','equalRecords':2,'leftOut':[{'reason':'LAG','count':2},{'reason':'DELETED_AT_SOURCE','count':1}],'differences':[],'problems':[]}\n"
+                                .replace('\'', '"'));
+        assertThat(run("mirror", "verify", "lagging", "absent").status()).isEqualTo(1);
+    }
+
+    @Test
+    void aDamagedFileAndALostSourceFail() throws IOException {
+        try (Broker lost = TestBroker.start(folder.resolve("lost"))) {
+            write(lost, "stock", "first\n");
+            write(lost, "stock", "second\n");
+            create("standby", lost, "stock");
+            damage("stock", "second");
+
+            Ran damaged = run("mirror", "verify", "standby");
+
+            assertThat(damaged.status()).isEqualTo(1);
+            assertThat(damaged.out())
+                    .contains("topic stock, partition 0, differs at offset 1: the batch here is damaged");
+        }
+
+        Ran unreachable = run("mirror", "verify", "standby");
+
+        assertThat(unreachable.status()).isEqualTo(1);
+        assertThat(unreachable.err()).contains("127.0.0.1");
+        assertThat(unreachable.out()).isEmpty();
+    }
+
+    @Test
+    void eachLeaderOfAClusterComparesItsPartitions() {
+        ok(at(source, "topics", "create", "spread", "-p", "4"));
+        for (int partition = 0; partition < 4; partition++) {
+            produce(
+                    "spread",
+                    "a\nb\n",
+                    "--partition",
+                    "" + partition,
+                    "--bootstrap-server",
+                    TestBroker.addressOf(source));
+        }
+        try (TestCluster cluster = TestCluster.start(folder.resolve("cluster"), 2)) {
+            Broker any = cluster.broker(2);
+            at(any, "mirror", "create", "wide", "--from", TestBroker.addressOf(source), "--topics", "spread");
+
+            eventually(() ->
+                    assertThat(ok(at(any, "mirror", "verify", "wide")).out()).containsPattern("spread +equal +8 +0\n"));
+        }
+    }
+
+    @Test
+    void aShellPatternThatFindsNothingGetsItsRegularExpression() {
+        write(source, "shop.carts", "a\n");
+
+        assertThat(create("glob", source, "shop*").err()).contains("you may mean 'shop.*'");
+        assertThat(create("none", source, "absent.*").err()).doesNotContain("you may mean");
+        assertFails(run("mirror", "verify", "glob"), 1, "mirror verify: mirror glob has no topic to compare");
+    }
+
+    private static void damage(String topic, String value) throws IOException {
+        try (Stream<Path> files = Files.walk(folder.resolve("data"))) {
+            Path log = files.filter(file -> file.toString().endsWith(".log")
+                            && folder.relativize(file).toString().contains(topic))
+                    .findAny()
+                    .orElseThrow();
+            try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "rw")) {
+                file.seek(Files.readString(log, ISO_8859_1).indexOf(value));
+                file.write('X');
+            }
+        }
+    }
+
+    private static Ran create(String name, Broker from, String topics) {
+        Ran ran = run("mirror", "create", name, "--from", TestBroker.addressOf(from), "--topics", topics);
+        assertThat(ran.status()).as(ran.err()).isZero();
+        return ran;
+    }
+
+    private static Ran at(Broker broker, String... args) {
+        Stream<String> address = Stream.of("--bootstrap-server", TestBroker.addressOf(broker));
+        return run("", Terminals.NONE, Stream.concat(Stream.of(args), address).toArray(String[]::new));
+    }
+
+    private static void write(Broker broker, String topic, String lines) {
+        produce(topic, lines, "--create", "--bootstrap-server", TestBroker.addressOf(broker));
+    }
+
+    private static JsonNode describe(String mirror) {
+        return ok(run("mirror", "describe", mirror, "--json")).json().get(0);
+    }
+
+    private static void eventually(ThrowingRunnable assertion) {
+        await().atMost(Duration.ofSeconds(40)).pollInSameThread().untilAsserted(assertion);
+    }
+}
