@@ -2,6 +2,7 @@
 import { call } from '../api.js';
 import { errorBox } from '../components/errors.js';
 import { formDialog } from '../components/form-dialog.js';
+import { copyPanels } from '../components/mirror-copy.js';
 import {
     DESCRIBE, describe, errorsOf, mirrorBadge, mirrorLink, remark, showBadge, topicBadge, warningRemarks,
 } from '../components/mirrors.js';
@@ -18,7 +19,8 @@ import { link } from '../router.js';
  *
  * @typedef {{name: string, state: string, partitions: number, lagRecords?: number, lagMs?: number, lastError?: string}} Topic
  * @typedef {{name: string, source: string, state: string, waitingFor?: string, lastError?: string, warnings?: string[],
- *   obstacles?: string[], missing?: string[], lastContactMs?: number, offsetsCopiedMs?: number, topics?: Topic[]}} Mirror
+ *   obstacles?: string[], missing?: string[], lastContactMs?: number, offsetsCopiedMs?: number, topics?: Topic[],
+ *   topicCount?: number}} Mirror
  */
 
 /** @type {import('../router.js').Page} */
@@ -36,7 +38,7 @@ function mirrorsPage({ root, signal, title }) {
             { title: 'Mirror', create: mirrorLink, sort: (m) => m.name },
             stateColumn(mirrorBadge),
             { title: 'Source', text: (m) => m.source },
-            { title: 'Topics', numeric: true, text: (m) => count(m.topics?.length ?? 0) },
+            { title: 'Topics', numeric: true, text: (m) => count(m.topicCount ?? m.topics?.length ?? 0) },
             ...lagColumns((/** @type {Mirror} */ m) => m.topics ?? []),
             { title: 'Problem', wide: true, text: (m) => errorsOf(m)[0] ?? m.warnings?.[0] ?? '–' },
         ]),
@@ -72,6 +74,7 @@ function mirrorPage({ root, path: [name], signal, title }) {
     const facts = h('p', { id: 'facts', class: 'note' });
     const problems = h('div', { id: 'problems' });
     const all = panel('Topics', { calls: () => DESCRIBE }, facts, problems, topics.root);
+    const copied = copyPanels();
     let wouldMiss = /** @type {string[]} */ ([]);
     const outcome = h('div', { id: 'outcome' }); // of the last order
     const order = (/** @type {string} */ action) => () => call('alterMirror', { name, action })
@@ -85,7 +88,7 @@ function mirrorPage({ root, path: [name], signal, title }) {
         }),
     }, 'Promote');
     fill(root, h('p', { class: 'crumbs' }, h('a', { href: '#/mirrors' }, 'Mirrors')),
-        heading([name, ' ', state], pause, resume, promote), outcome, all.root);
+        heading([name, ' ', state], pause, resume, promote), outcome, all.root, copied.roots);
 
     let shown = '';
     const again = poll(async () => {
@@ -97,6 +100,8 @@ function mirrorPage({ root, path: [name], signal, title }) {
         promote.hidden = is !== 'RUNNING' && is !== 'PAUSED' && is !== 'PROMOTING';
         setText(resume, is === 'PROMOTING' ? 'Call off the promotion' : 'Resume');
         topics.update(mirror?.topics ?? []);
+        topics.root.hidden = is === 'PROMOTED';
+        copied.update(mirror);
         if (!mirror) throw new Error(`There is no mirror ${name}.`);
         all.works();
         setText(facts, factsOf(mirror));

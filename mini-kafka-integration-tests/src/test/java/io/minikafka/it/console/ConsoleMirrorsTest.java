@@ -20,6 +20,13 @@ final class ConsoleMirrorsTest extends ConsoleTestBase {
             there.createWith("shop.invoices", List.of("c"));
             there.createWith("shop.returns", List.of("d"));
             rpc.createWith("shop.returns", List.of("ours"));
+            browser.await()
+                    .ignoring(AssertionError.class)
+                    .until(any -> !there.call(
+                                    "offsetCommit",
+                                    "{'groupId':'checkout','partitions':[{'topic':'shop.carts','partition':0,'offset':1}]}")
+                            .toString()
+                            .contains("error"));
             open("mirrors");
             browser.awaitText("main", "No mirror here");
 
@@ -29,6 +36,8 @@ final class ConsoleMirrorsTest extends ConsoleTestBase {
             browser.awaitText("tr[data-key='shop.carts'] [data-title=State]", "copying");
             browser.awaitText("tr[data-key='shop.carts'] [data-title=Lag]", "0");
             browser.awaitText("#problems", "shop.returns");
+            browser.awaitText("#copied-offsets tr[data-key='shop.carts'] [data-title='Source end']", "2");
+            browser.awaitText("#copied-groups tr[data-key=checkout] [data-title=Offsets]", "copied");
             if (Boolean.getBoolean("minikafka.writeDocs")) {
                 new Pictures(browser, this::visit).take("mirror", "mirrors/move", "tr[data-key='shop.carts']");
             }
@@ -49,6 +58,8 @@ final class ConsoleMirrorsTest extends ConsoleTestBase {
             browser.awaitText("#state", "promoted");
 
             assertThat(browser.all("#pause, #resume, #promote")).noneMatch(button -> button.isDisplayed());
+            browser.awaitText("#copied-offsets", "at the promotion");
+            browser.awaitText("#copied-offsets tr[data-key='shop.carts'] [data-title='End here']", "2");
             rpc.produce("shop.carts", 0, "[{'value':'here'}]");
             assertThat(rpc.record("shop.carts", 2).get("value").asText()).isEqualTo("here");
             rpc.call("alterMirror", "{'name':'move','action':'DELETE'}");
