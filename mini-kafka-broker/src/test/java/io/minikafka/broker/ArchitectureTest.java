@@ -99,6 +99,7 @@ final class ArchitectureTest {
             "controller",
             "enter",
             "groupChanges",
+            "hasSchemas",
             "isCluster",
             "prepareSubscription",
             "replicaIn",

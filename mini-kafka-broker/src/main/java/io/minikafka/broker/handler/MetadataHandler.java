@@ -4,7 +4,6 @@ import io.minikafka.broker.metadata.BrokerIdentity;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicImage;
-import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.request.BrokerAddresses;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Dispatcher;
@@ -132,12 +131,7 @@ public final class MetadataHandler implements HandlerSet {
                 metadata.isCluster() ? controller(brokers, client) : identity.brokerId(),
                 brokers,
                 answers,
-                hasSchemas());
-    }
-
-    private boolean hasSchemas() {
-        Optional<TopicImage> topic = metadata.image().topic(TopicNames.SCHEMAS);
-        return topic.isPresent() && topic.get().topicId().equals(TopicNames.SCHEMAS_ID);
+                metadata.hasSchemas());
     }
 
     /** Clients send changes to the controller, and any broker takes them. So one stands in if they are not told of it. */

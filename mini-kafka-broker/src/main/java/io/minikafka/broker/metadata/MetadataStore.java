@@ -79,6 +79,12 @@ public interface MetadataStore {
                 .collect(Collectors.toSet());
     }
 
+    /** Whether the schema registry has its topic. Every client may know that: it tells nothing about any subject. */
+    default boolean hasSchemas() {
+        TopicImage topic = image().topics().get(TopicNames.SCHEMAS);
+        return topic != null && topic.topicId().equals(TopicNames.SCHEMAS_ID);
+    }
+
     /** Whether this is the metadata of a cluster. */
     default boolean isCluster() {
         return !image().brokers().isEmpty();
