@@ -9,25 +9,27 @@ import { errorBox } from './errors.js';
 /**
  * A dialog with a form that makes one call. What fails is said in it, and it stays open.
  *
+ * @template [Request=import('../api.js').Call]
  * @param {{
  *   title: string,
  *   fields: import('../dom.js').Child,
  *   submit: string,
  *   danger?: boolean,
- *   calls: () => import('../api.js').Call | Promise<import('../api.js').Call>,
- *   run: (call: import('../api.js').Call) => Promise<void>,
+ *   calls: () => Request | Promise<Request>,
+ *   run: (call: Request) => Promise<void>,
+ *   shown?: () => Promise<import('../api.js').Call[]>,
  *   ready?: () => boolean,
  * }} form `calls` is what submitting calls, as the fields are now, and throws where they are wrong; `run` does it; `ready`,
- *   asked after each input, says whether it can be submitted
+ *   asked after each input, says whether it can be submitted. If `run` makes several calls, `shown` lists them for `curl`
  */
-export function formDialog({ title, fields, submit, danger = false, calls, run, ready = () => true }) {
+export function formDialog({ title, fields, submit, danger = false, calls, run, shown, ready = () => true }) {
     const failure = h('div', {});
     const button = h('button', { type: 'submit', class: danger ? 'danger' : 'primary' }, submit);
     const form = h('form', { class: 'stack', onsubmit: send, oninput: update },
         fields,
         failure,
         h('footer', {},
-            curlButton(calls),
+            curlButton(shown ?? calls),
             h('span', { class: 'grow' }),
             h('button', { type: 'button', onclick: () => dialog.close() }, 'Cancel'),
             button));
@@ -61,7 +63,7 @@ export function formDialog({ title, fields, submit, danger = false, calls, run, 
 /**
  * Asks to type a name before something is gone for good.
  *
- * @param {{title: string, warning: string, name: string, submit: string, call: import('../api.js').Call,
+ * @param {{title: string, warning: import('../dom.js').Child, name: string, submit: string, call: import('../api.js').Call,
  *   run: (call: import('../api.js').Call) => Promise<void>}} what
  */
 export function confirmByName({ title, warning, name, submit, call, run }) {

@@ -1,5 +1,5 @@
 // @ts-check
-import { h, setText } from '../dom.js';
+import { fill, h, setText } from '../dom.js';
 import { count } from '../format.js';
 import { link } from '../router.js';
 import { ageOf, groupName } from './groups.js';
@@ -26,6 +26,11 @@ export const WAITING = ['waitingBackoff', 'waitingDelay', 'waitingKey'];
  */
 export function total(partitions, ...counts) {
     return partitions.reduce((sum, p) => counts.reduce((more, name) => more + p[name], sum), 0);
+}
+
+/** @param {Queue} queue the names of the topics that it reads */
+export function topicsOf(queue) {
+    return [...new Set(queue.partitions.map((p) => p.topic))];
 }
 
 /** @param {QueuePartition[]} partitions the age of their oldest unfinished record: 0 if there is none, null if it is unknown */
@@ -82,6 +87,14 @@ export function queuesTable(caption, most) {
             create: (q) => h('a', { href: link(['queues', q.groupId]) }, groupName(q.groupId)),
         },
         {
+            title: 'Topics', wide: true, sort: (q) => topicsOf(q).join(),
+            update: (cell, q) => {
+                const topics = topicsOf(q);
+                if (cell.textContent === topics.join(', ')) return; // keeps the focus
+                fill(cell, h('span', {}, topics.map((topic, i) => [i > 0 && ', ', h('a', { href: link(['topics', topic]) }, topic)])));
+            },
+        },
+        {
             title: 'State', create: () => h('span', { class: 'badge' }),
             update: (cell, q) => queueBadge(/** @type {HTMLElement} */ (cell.firstElementChild), q),
         },
@@ -99,7 +112,7 @@ export function queuesTable(caption, most) {
         caption,
         columns,
         key: (q) => q.groupId,
-        empty: 'No queues. One comes with its first worker, or with: mini-kafka queues create GROUP TOPIC',
+        empty: 'No queues. One comes with its first worker, by the button on the page Queues, or with: mini-kafka queues create GROUP TOPIC',
         cards: true,
         most,
     });

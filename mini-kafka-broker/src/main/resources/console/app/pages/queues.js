@@ -1,8 +1,9 @@
 // @ts-check
 import { heading, panel } from '../components/panel.js';
 import { describeQueues, queuesTable } from '../components/queues.js';
-import { fill } from '../dom.js';
+import { fill, h } from '../dom.js';
 import { onSamples, samples } from '../samples.js';
+import { createQueueDialog } from './queue/create.js';
 import { queuePage } from './queue/queue.js';
 
 /**
@@ -22,7 +23,8 @@ function queuesPage({ root, signal, title }) {
     const all = panel('All queues', {
         calls: () => [{ method: 'listGroups', params: {} }, describeQueues(samples.last?.queues ?? [])],
     }, queues.root);
-    fill(root, heading('Queues'), all.root);
+    const create = h('button', { type: 'button', class: 'primary', id: 'create-queue', onclick: createQueueDialog }, 'Create a queue');
+    fill(root, heading('Queues', create), all.root);
     onSamples(signal, (s) => {
         all.works();
         queues.update(s.queues);

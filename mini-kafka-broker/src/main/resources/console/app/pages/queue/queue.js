@@ -10,6 +10,8 @@ import { fill, h, setText } from '../../dom.js';
 import { count, counted } from '../../format.js';
 import { poll } from '../../poll.js';
 import { onSamples } from '../../samples.js';
+import { queueActions } from './actions.js';
+import { queueCharts } from './charts.js';
 import { deadLetters } from './dead-letters.js';
 import { problemList, recordLink } from './problems.js';
 
@@ -38,9 +40,11 @@ export function queuePage({ root, path: [groupId], signal, title }) {
     const describe = describeQueues([{ groupId }]);
     const badge = h('span', { class: 'badge', id: 'queue-state', hidden: true });
     const remove = h('button', {
-        type: 'button', id: 'delete-queue', hidden: true,
+        type: 'button', id: 'delete-queue',
         onclick: () => confirmGroupDeletion(groupId, 'queue', 'It forgets which records are finished. Its workers have to have left.'),
     }, 'Delete');
+    const actions = queueActions(groupId, remove, signal);
+    const charts = queueCharts(groupId, signal);
     const failure = h('div', {});
     const problems = problemList();
     const figures = FIGURES.map(([text]) => figure(text, text.split(' ')[0].toLowerCase()));
@@ -55,11 +59,12 @@ export function queuePage({ root, path: [groupId], signal, title }) {
     const content = h('div', { class: 'page', hidden: true },
         problems.root,
         h('div', { class: 'figures' }, figures.map((f) => f.root), oldest.root),
+        charts.root,
         panel('Partitions', { id: 'partitions', calls: () => describe }, partitions.root).root,
         panel('Workers', { id: 'workers', calls: () => describe }, workers.root).root,
         letters.root,
         settings);
-    fill(root, h('p', { class: 'crumbs' }, h('a', { href: '#/queues' }, 'Queues')), heading([name, ' ', badge], remove), failure, content);
+    fill(root, h('p', { class: 'crumbs' }, h('a', { href: '#/queues' }, 'Queues')), heading([name, ' ', badge], actions.root), failure, content);
 
     const backlog = figures[FIGURES.findIndex(([, counts]) => !counts)].value;
     onSamples(signal, (s) => setText(backlog, waitingLetters(s.queues.find((q) => q.groupId === groupId))));
@@ -67,7 +72,7 @@ export function queuePage({ root, path: [groupId], signal, title }) {
         /** @type {import('../../components/queues.js').Queue} */
         const queue = await callForOne(describe.method, describe.params, 'groups', signal);
         fill(failure);
-        content.hidden = badge.hidden = remove.hidden = false;
+        content.hidden = badge.hidden = false;
         queueBadge(badge, queue);
         problems.update(queue.partitions);
         FIGURES.forEach(([, counts, notes], i) => {
@@ -81,12 +86,14 @@ export function queuePage({ root, path: [groupId], signal, title }) {
         setText(oldest.note, counted(total(queue.partitions, 'lag'), 'unfinished record'));
         partitions.update(queue.partitions);
         workers.update(queue.members);
+        actions.update(queue);
+        charts.update(queue);
     }, {
         everyMs: 1000,
         signal,
         onError: (e) => {
             fill(failure, errorBox(e));
-            if (e instanceof BrokerError && e.error === 'GROUP_ID_NOT_FOUND') content.hidden = badge.hidden = remove.hidden = true;
+            if (e instanceof BrokerError && e.error === 'GROUP_ID_NOT_FOUND') content.hidden = badge.hidden = actions.root.hidden = true;
         },
     });
 }

@@ -23,8 +23,10 @@ const PLAIN_FORMS = ['text', 'json', 'number', 'float', 'uuid'];
  * @param {AbortSignal} signal
  * @param {StreamRecord} [record] to be sent again
  * @param {import('./view.js').View} [view] in which that record was shown
+ * @param {{title: string, submit: string, field: HTMLElement, headers: () => StreamRecord['headers']}} [job] for a queue: other
+ *   words, and a field that adds headers
  */
-export function produceDialog(topic, partitions, signal, record, view) {
+export function produceDialog(topic, partitions, signal, record, view, job) {
     const key = partField(topic, 'key', { value: record?.key ?? null, decoded: record && decodedOf(record, 'key'), form: view?.key });
     const value = partField(topic, 'value', { value: record ? record.value : '', decoded: record && decodedOf(record, 'value'), form: view?.value });
     const partition = h('input', {
@@ -42,9 +44,9 @@ export function produceDialog(topic, partitions, signal, record, view) {
         unknown.hidden = false;
     });
     formDialog({
-        title: record ? `Send ${topic}-${record.partition}, offset ${record.offset}, again` : `Produce a record to ${topic}`,
-        fields: [unknown, key.root, value.root, headers.root, field('Partition', partition)],
-        submit: 'Produce',
+        title: job?.title ?? (record ? `Send ${topic}-${record.partition}, offset ${record.offset}, again` : `Produce a record to ${topic}`),
+        fields: [unknown, key.root, value.root, job?.field, headers.root, field('Partition', partition)],
+        submit: job?.submit ?? 'Produce',
         calls: () => subjectsKnown.then(async () => ({
             method: 'produce',
             params: {
@@ -55,7 +57,8 @@ export function produceDialog(topic, partitions, signal, record, view) {
                     records: [{
                         key: await key.read(signal),
                         value: await value.read(signal),
-                        headers: headers.read().filter((header) => !key.replaces(header.key) && !value.replaces(header.key)),
+                        headers: [...headers.read(), ...job?.headers() ?? []]
+                            .filter((header) => !key.replaces(header.key) && !value.replaces(header.key)),
                     }],
                 }],
             },

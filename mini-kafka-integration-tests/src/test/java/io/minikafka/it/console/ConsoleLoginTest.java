@@ -156,6 +156,37 @@ final class ConsoleLoginTest {
     }
 
     @Test
+    void aWorkersUserSeesTheChartsOfAQueueAndIsToldWhatIsNotAllowed() {
+        try (MiniKafkaAdmin admin = admin("admin", ADMINS)) {
+            admin.alterShareGroupOffsets(
+                            "pickers", Map.of(new TopicPartition("orders", 0), OffsetSpec.earliest()), Execution.APPLY)
+                    .all()
+                    .join();
+            admin.rpc(
+                            "createUser",
+                            "{\"name\":\"fay\",\"password\":\"password of fay\",\"read\":[\"orders\"],\"groups\":[\"pickers\"]}")
+                    .join();
+        }
+        open("queues/pickers");
+        logIn("fay", "password of fay");
+
+        browser.awaitText("#length .legend", "unfinished jobs 1");
+        browser.awaitText("#rates .legend", "added 0");
+        browser.click("#send-job");
+        browser.awaitText("dialog", "It applies only if the queue has share.delay.enable=true");
+        browser.click("dialog [type=submit]");
+        browser.awaitText("dialog .error", "User:fay has no permission to write");
+        browser.click("dialog .close");
+        browser.awaitGone("dialog");
+        browser.clickText(".crumbs", "Queues");
+        browser.click("#create-queue");
+        browser.type("dialog [name=name]", "others");
+        browser.type("dialog [name=topic]", "orders");
+        browser.click("dialog [type=submit]");
+        browser.awaitText("dialog .error", "User:fay has no permission to describe group others");
+    }
+
+    @Test
     void whatAUserMayNotSeeIsSaidAndAnAdministratorCanAllowIt() {
         open("overview");
         logIn("ann", ANNS);

@@ -1,0 +1,119 @@
+// @ts-check
+import { call, callForOne } from '../../api.js';
+import { field } from '../../components/fields.js';
+import { confirmByName } from '../../components/form-dialog.js';
+import { groupName } from '../../components/groups.js';
+import { notify } from '../../components/notices.js';
+import { WAITING, topicsOf, total } from '../../components/queues.js';
+import { fill, h, setText } from '../../dom.js';
+import { count, counted } from '../../format.js';
+import { refresh } from '../../samples.js';
+import { produceDialog } from '../topic/produce.js';
+import { milliseconds } from './times.js';
+
+/**
+ * The buttons of a queue that send it a job and purge it.
+ *
+ * @typedef {import('../../components/queues.js').Queue} Queue
+ */
+
+const MAX_DELAY_MS = 366 * 86_400_000;
+
+/** @type {[string, import('../../components/queues.js').Count[]][]} */
+const UNFINISHED = [['ready', ['ready']], ['held', ['held']], ['waiting', WAITING], ['dead and not copied yet', ['dead']]];
+
+/**
+ * @param {string} groupId
+ * @param {HTMLElement} remove the button that deletes it, which stands beside them
+ * @param {AbortSignal} signal
+ */
+export function queueActions(groupId, remove, signal) {
+    /** @type {Queue} */
+    let queue = { groupId, state: '', members: [], partitions: [] };
+    let shownTopics = '';
+    const topic = h('select', { name: 'job-topic', 'aria-label': 'Topic of the job' });
+    const send = h('button', { type: 'button', class: 'primary', id: 'send-job', onclick: () => sendDialog(queue, topic.value, signal) }, 'Send a job');
+    const dropped = h('strong', { id: 'dropped' }); // in the dialog, and current while that is open
+    const purge = h('button', { type: 'button', id: 'purge-queue', onclick: () => purgeDialog(queue, dropped) }, 'Purge');
+    const root = h('span', { class: 'row-actions', hidden: true }, topic, send, purge, remove);
+    return {
+        /** @type {HTMLElement} */ root,
+        /** @param {Queue} now */
+        update: (now) => {
+            queue = now;
+            const topics = topicsOf(queue);
+            if (topics.join() !== shownTopics) fill(topic, topics.map((name) => h('option', { value: name }, name)));
+            shownTopics = topics.join();
+            topic.hidden = topics.length < 2;
+            send.hidden = purge.hidden = topics.length === 0;
+            root.hidden = false;
+            const parts = UNFINISHED.map(([text, counts]) => ({ text, n: total(queue.partitions, ...counts) }))
+                .flatMap(({ text, n }) => n > 0 ? `${count(n)} ${text}` : []);
+            setText(dropped, counted(total(queue.partitions, 'lag'), 'job') + (parts.length > 0 ? ` (${parts.join(', ')})` : ''));
+        },
+    };
+}
+
+/**
+ * @param {Queue} queue
+ * @param {string} topic
+ * @param {AbortSignal} signal
+ */
+async function sendDialog({ groupId, partitions }, topic, signal) {
+    const delay = h('input', { type: 'text', name: 'delay', placeholder: 'none', autocomplete: 'off', spellcheck: 'false' });
+    const hint = h('span', {}, 'The time until its first delivery, such as 90s or 2h.');
+    produceDialog(topic, partitions.filter((p) => p.topic === topic).length, signal, undefined, undefined, {
+        title: `Send a job to ${topic}`,
+        submit: 'Send',
+        field: field('Delay', delay, hint),
+        headers: () => {
+            if (delay.disabled || delay.value.trim() === '') return [];
+            const ms = milliseconds('Delay', delay.value);
+            if (Number(ms) > MAX_DELAY_MS) throw new Error(`Delay is "${delay.value}"; allowed: at most 366d`);
+            return [{ key: 'x-delay', value: ms }];
+        },
+    });
+    try {
+        /** @type {{configs: import('../../components/settings.js').Entry[]}} */
+        const { configs } = await callForOne('describeConfigs', { groups: [groupId] }, 'groups', signal);
+        delay.disabled = !configs.some(({ name, value }) => name === 'share.delay.enable' && value === 'true');
+        if (delay.disabled) setText(hint, 'This queue ignores delays. Its setting share.delay.enable turns them on.');
+    } catch { // the user may write to the topic without the permission to read the settings of the group
+        hint.append(' It applies only if the queue has share.delay.enable=true.');
+    }
+}
+
+/**
+ * A purge moves only this group. It deletes no record, so other groups lose nothing.
+ *
+ * @param {Queue} queue
+ * @param {HTMLElement} dropped says how many jobs it has
+ */
+function purgeDialog(queue, dropped) {
+    const { groupId } = queue;
+    const name = groupName(groupId);
+    const partitions = queue.partitions.map(({ topic, partition }) => ({ topic, partition, to: 'latest' }));
+    confirmByName({
+        title: 'Purge a queue',
+        warning: [
+            'This drops ', dropped, ` in ${topicsOf(queue).join(', ')} for good, and any that arrive until you confirm. `,
+            'Workers may keep running. A job that one of them has begun is not stopped, and does not come again if it fails. ',
+            'Dead letters stay, and other groups keep all their records.',
+        ],
+        name,
+        submit: 'Purge the queue',
+        call: { method: 'alterOffsets', params: { groupId, share: true, purge: true, partitions } },
+        run: async ({ method, params }) => {
+            /** @type {{partitions: {topic: string, partition: number, error?: import('../../api.js').RpcError}[]}} */
+            const result = await call(method, params);
+            refresh();
+            const failed = result.partitions.filter((p) => p.error);
+            if (failed.length > 0) {
+                const [{ topic, partition, error }] = failed;
+                throw new Error(`${count(failed.length)} of ${counted(partitions.length, 'partition')} could not be purged. `
+                    + `${topic}-${partition} keeps its jobs: ${error?.message}`);
+            }
+            notify(`Queue ${name} is purged.`);
+        },
+    });
+}
