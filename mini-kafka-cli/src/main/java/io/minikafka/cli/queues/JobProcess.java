@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -98,39 +97,28 @@ final class JobProcess implements AutoCloseable {
             builder.redirectOutput(ProcessBuilder.Redirect.INHERIT);
         }
         variables.putInto(builder.environment());
+        LastLine lastError = new LastLine(err);
+        List<Thread> outputs = new ArrayList<>();
         Process process;
-        try {
-            process = builder.start();
+        try (ErrorPipe pipe = ErrorPipe.open()) {
+            outputs.add(inBackground("job-error", () -> pipe.copyTo(lastError)));
+            process = builder.redirectError(pipe.redirect()).start();
         } catch (IOException e) {
             throw new CliException(ExitCode.FAILED, e.getMessage(), "the record is released", e);
         }
-        LastLine lastError = new LastLine(err);
-        CountDownLatch copying = new CountDownLatch(diverted ? 2 : 1);
-        List<Thread> outputs = new ArrayList<>();
-        outputs.add(inBackground("job-error", () -> copy(process.getErrorStream(), lastError, copying)));
         if (diverted) {
-            outputs.add(inBackground("job-output", () -> copy(process.getInputStream(), err, copying)));
+            outputs.add(inBackground("job-output", () -> {
+                try (InputStream out = process.getInputStream()) {
+                    out.transferTo(err);
+                }
+            }));
         }
         inBackground("job-input", () -> {
             try (OutputStream in = process.getOutputStream()) {
-                copying.await();
                 in.write(value == null ? new byte[0] : value);
             }
         });
         return new JobProcess(process, outputs, lastError);
-    }
-
-    /**
-     * When the program ends, Java closes its pipes, and a child in the background would get SIGPIPE at its next write. Java needs
-     * the monitor of the stream for that, so holding it keeps the pipe open until the last child has closed it.
-     */
-    private static void copy(InputStream from, OutputStream to, CountDownLatch copying) throws IOException {
-        synchronized (from) {
-            copying.countDown();
-            try (from) {
-                from.transferTo(to);
-            }
-        }
     }
 
     /** Waits for at most a few times {@code nanos}. Returns whether the program has ended, and its output is copied. */
@@ -199,7 +187,7 @@ final class JobProcess implements AutoCloseable {
     }
 
     private interface Copy {
-        void run() throws IOException, InterruptedException;
+        void run() throws IOException;
     }
 
     private static Thread inBackground(String name, Copy copy) {
@@ -209,8 +197,6 @@ final class JobProcess implements AutoCloseable {
                         copy.run();
                     } catch (IOException e) {
                         // the program has closed the pipe; its exit code says what it has done
-                    } catch (InterruptedException e) {
-                        Thread.currentThread().interrupt();
                     }
                 },
                 name);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.broker.Broker;
+import io.minikafka.cli.Main;
 import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.Terminals;
 import io.minikafka.it.TestBroker;
@@ -120,6 +121,39 @@ final class QueueWorkerTest extends CliTestBase {
         }
 
         await().atMost(LONG).until(() -> Files.exists(folder.resolve("survived")));
+    }
+
+    @Test
+    void aChildInTheBackgroundKeepsItsStandardErrorAfterTheWorkerHasEnded() throws Exception {
+        ok(run("queues", "create", "leavers", "orphans"));
+        produce("orphans", "job\n");
+        Path home = Files.createDirectory(folder.resolve("orphans"));
+        Path temporary = Files.createDirectory(home.resolve("tmp"));
+        Path log = home.resolve("log");
+        String script = "(until [ -e go ]; do sleep 0.1; done; echo late >&2; echo later >&2) & echo early >&2; exit 1";
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Djava.io.tmpdir=" + temporary,
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName()));
+        command.addAll(List.of(work("leavers -n 1 --bootstrap-server " + address(), script)));
+
+        Process worker = new ProcessBuilder(command)
+                .directory(home.toFile())
+                .redirectError(log.toFile())
+                .start();
+        try {
+            await().atMost(LONG).until(() -> !worker.isAlive());
+        } finally {
+            worker.destroyForcibly();
+            Files.createFile(home.resolve("go"));
+        }
+
+        await().atMost(LONG)
+                .untilAsserted(() -> assertThat(Files.readString(log))
+                        .containsSubsequence("early\n", "exit code 1, released", "late\nlater\n"));
+        assertThat(temporary).isEmptyDirectory();
     }
 
     @Test
