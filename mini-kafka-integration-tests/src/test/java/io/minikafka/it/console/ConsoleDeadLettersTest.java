@@ -1,13 +1,23 @@
 package io.minikafka.it.console;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.admin.MiniKafkaAdmin;
 import io.minikafka.broker.Broker;
 import io.minikafka.broker.TestCluster;
+import io.minikafka.cli.Program;
+import io.minikafka.cli.demo.JavaProgram;
+import io.minikafka.cli.terminal.Interrupts;
+import io.minikafka.cli.terminal.Output;
+import io.minikafka.cli.terminal.Streams;
+import io.minikafka.cli.terminal.Terminals;
 import io.minikafka.it.TestBroker;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -120,6 +130,39 @@ final class ConsoleDeadLettersTest {
         browser.find("tr[data-key=ordinary]");
         assertThat(browser.textOf("main")).doesNotContain("thumbs.redrive");
         browser.assertNoComplaints();
+    }
+
+    @Test
+    void theConsoleAndTheCommandsThatItShowsContinueEachOthersList() {
+        createQueues(this::call, "bills", "", "billers");
+        for (int i = 0; i < 9; i++) {
+            write("dlq.bills", letter(i == 3 ? "others" : "billers", "bills", 0, "bill " + i));
+        }
+        open(1, "queues/billers");
+        awaitExactly("#dead", "8");
+        choose("Discard", 2);
+        submit();
+
+        choose("Retry", 4);
+        assertThat(runShownCommand()).startsWith("1 dead letter copied");
+        choose("Discard", 7);
+        assertThat(runShownCommand("--yes")).contains("1 dead letter discarded");
+        assertThat(position("billers", "bills")).isEqualTo("0 settled:2-4,7");
+        awaitExactly("#dead", "5");
+
+        for (int offset : new int[] {6, 0}) {
+            choose("Retry", offset);
+            submit();
+        }
+        assertThat(position("billers", "bills")).isEqualTo("1 settled:2-4,6-7");
+        awaitExactly("#dead", "3");
+
+        browser.click("#redrive");
+        assertThat(runShownCommand()).startsWith("3 dead letters copied");
+        assertThat(position("billers", "bills")).isEqualTo("9 settled:");
+        awaitExactly("#dead", "0");
+        browser.await().until(d -> values("bills", 0).contains("bill 8"));
+        assertThat(values("bills", 0)).containsExactly("bill 4", "bill 6", "bill 0", "bill 1", "bill 5", "bill 8");
     }
 
     @Test
@@ -349,6 +392,32 @@ final class ConsoleDeadLettersTest {
         browser.await()
                 .withMessage(() -> browser.textOf("dialog"))
                 .until(d -> browser.all("dialog").isEmpty());
+    }
+
+    /** Runs the command that the open dialog shows, in place of submitting it. Returns what the command has printed. */
+    private String runShownCommand(String... options) {
+        browser.clickText("dialog", "curl");
+        browser.awaitText("dialog + dialog pre", "mini-kafka queues ");
+        String command = browser.textOf("dialog + dialog pre").lines().toList().get(1);
+        browser.click("dialog + dialog .close");
+        browser.awaitGone("dialog + dialog");
+        cancel();
+
+        List<String> words = new ArrayList<>(List.of(command.replace("'", "").split(" ", -1)));
+        words.addAll(words.indexOf("--"), List.of(options));
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        Interrupts interrupts = new Interrupts();
+        Streams streams = new Streams(
+                InputStream.nullInputStream(),
+                new Output(printed, false),
+                new PrintStream(printed, true, UTF_8),
+                Terminals.NONE,
+                interrupts);
+        int status = new Program(streams, new JavaProgram(Path.of("java"), "mini-kafka-cli.jar"))
+                .run(words.stream().skip(1).toArray(String[]::new));
+        interrupts.ended(status);
+        assertThat(status).as(printed.toString(UTF_8)).isZero();
+        return printed.toString(UTF_8);
     }
 
     private void cancel() {
