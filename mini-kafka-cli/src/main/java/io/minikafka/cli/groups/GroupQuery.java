@@ -1,6 +1,7 @@
 package io.minikafka.cli.groups;
 
 import io.minikafka.cli.connection.Session;
+import io.minikafka.common.Redrive;
 import io.minikafka.common.api.ApiRequest;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.error.ErrorCode;
@@ -35,6 +36,11 @@ final class GroupQuery {
 
     static boolean isQueue(DescribeGroups.Group group) {
         return group.type.equals("share");
+    }
+
+    /** Nobody has to catch up with the lag of such a group, which also counts the dead letters of other queues. */
+    static boolean isRedrive(DescribeGroups.Group group) {
+        return group.groupId.endsWith(Redrive.SUFFIX) && group.members.isEmpty() && !isQueue(group);
     }
 
     /** In records, of all partitions. Empty if the group has no partitions. */

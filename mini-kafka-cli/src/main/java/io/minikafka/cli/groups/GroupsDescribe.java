@@ -54,6 +54,8 @@ public final class GroupsDescribe implements Callable<Integer> {
                     streams.out().json(group);
                 } else if (GroupQuery.isQueue(group)) {
                     QueuesDescribe.print(session, common, QueueQuery.describe(session, group.groupId), streams.out());
+                } else if (streams.out().isTerminal() && GroupQuery.isRedrive(group)) {
+                    printRedrive(group);
                 } else {
                     print(group);
                 }
@@ -79,6 +81,16 @@ public final class GroupsDescribe implements Callable<Integer> {
         if (!group.rebalances.isEmpty()) {
             printRebalances(group.rebalances);
         }
+    }
+
+    private void printRedrive(DescribeGroups.Group group) {
+        streams.out()
+                .line(SafeText.of(group.groupId)
+                        + ": position of redrives; mini-kafka queues dead-letters shows which dead letters wait");
+        TextTable table = new TextTable("TOPIC", ">PARTITION", ">COMMITTED", ">END");
+        group.partitions.forEach(one ->
+                table.row(one.partition.topic(), one.partition.partition(), one.committedOffset, one.logEndOffset));
+        table.printTo(streams.out());
     }
 
     private void printMembers(List<DescribeGroups.Member> members) {

@@ -8,7 +8,6 @@ import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
-import io.minikafka.common.Redrive;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.DescribeQueues;
 import java.util.HashMap;
@@ -74,7 +73,7 @@ public final class GroupsList implements Callable<Integer> {
     private void printTable(List<DescribeGroups.Group> groups) {
         TextTable table = new TextTable("GROUP", "STATE", ">MEMBERS", ">LAG", ">LAG TIME");
         for (DescribeGroups.Group group : groups) {
-            if (streams.out().isTerminal() && isRedrive(group)) {
+            if (streams.out().isTerminal() && GroupQuery.isRedrive(group)) {
                 table.row(group.groupId, "position of redrives", "-", "-", "-");
                 continue;
             }
@@ -88,11 +87,6 @@ public final class GroupsList implements Callable<Integer> {
                     lagMs.isPresent() ? Amount.time(lagMs.getAsLong()) : "-");
         }
         table.printTo(streams.out());
-    }
-
-    /** Nobody has to catch up with the lag of such a group, which also counts the dead letters of other queues. */
-    private static boolean isRedrive(DescribeGroups.Group group) {
-        return group.groupId.endsWith(Redrive.SUFFIX) && group.members.isEmpty() && !GroupQuery.isQueue(group);
     }
 
     private void printJson(DescribeGroups.Group group) {

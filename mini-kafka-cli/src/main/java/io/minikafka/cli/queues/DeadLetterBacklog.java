@@ -8,6 +8,7 @@ import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.RedrivePosition;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.ListOffsets;
+import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.error.BrokerException;
 import java.util.HashMap;
 import java.util.List;
@@ -29,9 +30,9 @@ record DeadLetterBacklog(String topic, long records, boolean isExact) {
         return DeadLetterTopic.find(session, groupId).flatMap(topic -> of(session, common, topic));
     }
 
-    /** For a table: one word. */
-    String figure() {
-        return (isExact ? "" : "<=") + Amount.count(records);
+    /** For a table: one word. A script always gets a number. */
+    String figure(boolean isForTerminal) {
+        return (isExact || !isForTerminal ? "" : "<=") + Amount.count(records);
     }
 
     /** Such as "2 dead letters in dlq.jobs". */
@@ -56,7 +57,7 @@ record DeadLetterBacklog(String topic, long records, boolean isExact) {
         }
         try (LetterReader reader = new LetterReader(common, topic, Map.of())) {
             return Optional.of(count(reader, topic.name(), spans, !known.isEmpty()));
-        } catch (BrokerException unreadable) {
+        } catch (BrokerException | ConfigException unreadable) {
             long most = spans.stream()
                     .mapToLong(span -> span.mostWaiting(span.start))
                     .sum();

@@ -73,7 +73,8 @@ record DeadLetterTopic(String groupId, String name, List<TopicPartition> partiti
                         ExitCode.FAILED,
                         "the commit of group " + redriveId() + " in " + partition + " has the metadata '"
                                 + LetterTable.cut(metadata) + "'; allowed: none, or a list such as settled:7,12-15",
-                        "mini-kafka groups reset-offsets " + redriveId() + " --to " + Math.max(0, offset)
+                        "mini-kafka groups reset-offsets " + redriveId() + " --topic " + name + ":"
+                                + partition.partition() + " --to " + Math.max(0, offset)
                                 + " removes it; all dead letters from that offset on then wait"));
     }
 }

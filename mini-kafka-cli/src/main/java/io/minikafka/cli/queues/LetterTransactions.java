@@ -1,5 +1,6 @@
 package io.minikafka.cli.queues;
 
+import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.common.ConsumerGroupMetadata;
@@ -27,6 +28,7 @@ import java.util.function.Supplier;
 final class LetterTransactions implements AutoCloseable {
     private static final int BATCH_RECORDS = 500;
     private static final long BATCH_BYTES = 4 << 20;
+    private static final String METADATA_LIMIT = "offset.metadata.max.bytes";
 
     private final DeadLetterTopic topic;
     private final WaitingLetters letters;
@@ -45,6 +47,24 @@ final class LetterTransactions implements AutoCloseable {
         this.topic = topic;
         this.letters = letters;
         this.producer = new MiniKafkaProducer<>(producerSettings, bytes, bytes);
+    }
+
+    /** For a dry run: fails if the broker would refuse a list of the plan as too long, provided that the user may see its limit. */
+    static void requireListsFit(Session session, LetterPlan plan) {
+        if (!hasList(plan.goals())) {
+            return;
+        }
+        int allowed = session.getIfAllowed(session.admin().describeBrokerConfigs())
+                .map(configs -> Integer.parseInt(QueueQuery.value(configs, METADATA_LIMIT)))
+                .orElse(Integer.MAX_VALUE);
+        plan.goals().forEach((partition, goal) -> {
+            int bytes = goal.metadata().length();
+            if (bytes > allowed) {
+                throw listTooLong(new BrokerException(
+                        ErrorCode.OFFSET_METADATA_TOO_LARGE,
+                        "metadata of " + partition + " has " + bytes + " bytes; allowed: at most " + allowed));
+            }
+        });
     }
 
     /** Returns the part of the plan that no other command has settled first. */
@@ -93,10 +113,14 @@ final class LetterTransactions implements AutoCloseable {
 
     /** Offers the last positions to the broker, so that a list that is too long fails before the first copy. */
     private void requireAccepted(Map<TopicPartition, RedrivePosition> goals) {
-        if (goals.values().stream().anyMatch(goal -> RedrivePosition.listsOffsets(goal.metadata()))) {
+        if (hasList(goals)) {
             beginWith(goals);
             producer.abortTransaction();
         }
+    }
+
+    private static boolean hasList(Map<TopicPartition, RedrivePosition> goals) {
+        return goals.values().stream().anyMatch(goal -> RedrivePosition.listsOffsets(goal.metadata()));
     }
 
     private void commit() {
@@ -123,12 +147,7 @@ final class LetterTransactions implements AutoCloseable {
         } catch (BrokerException e) {
             if (e.code() == ErrorCode.OFFSET_METADATA_TOO_LARGE) {
                 producer.abortTransaction();
-                throw new CliException(
-                        ExitCode.FAILED,
-                        "too many retried or discarded dead letters would lie between others that still wait: "
-                                + e.getMessage(),
-                        "retry or discard the oldest dead letters first, or raise offset.metadata.max.bytes of the brokers",
-                        e);
+                throw listTooLong(e);
             }
             if (e.code() == ErrorCode.PRODUCER_FENCED || e.code() == ErrorCode.INVALID_PRODUCER_EPOCH) {
                 throw new CliException(
@@ -140,6 +159,15 @@ final class LetterTransactions implements AutoCloseable {
             }
             throw e;
         }
+    }
+
+    private static CliException listTooLong(BrokerException refusal) {
+        return new CliException(
+                ExitCode.FAILED,
+                "too many retried or discarded dead letters would lie between others that still wait: "
+                        + refusal.getMessage(),
+                "retry or discard the oldest dead letters first, or raise " + METADATA_LIMIT + " of the brokers",
+                refusal);
     }
 
     @Override

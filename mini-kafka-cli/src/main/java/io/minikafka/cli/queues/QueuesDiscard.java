@@ -54,6 +54,9 @@ public final class QueuesDiscard implements Callable<Integer> {
             DeadLetterTopic topic = DeadLetterTopic.of(session, groupId);
             try (WaitingLetters letters = new WaitingLetters(common, topic, selection, records)) {
                 LetterPlan plan = show(session, letters, new LetterTable(records));
+                if (plan.size() > 0 && consent.isDryRun()) {
+                    LetterTransactions.requireListsFit(session, plan);
+                }
                 report(topic, plan.size() == 0 || consent.isDryRun() ? plan : discard(topic, letters, plan));
             }
         }

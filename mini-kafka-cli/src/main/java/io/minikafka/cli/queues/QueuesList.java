@@ -63,7 +63,7 @@ public final class QueuesList implements Callable<Integer> {
                     Amount.count(QueueQuery.count(group, QueueCount.HELD)),
                     Amount.count(QueueQuery.count(group, WAITING)),
                     DeadLetterBacklog.of(session, common, group.groupId)
-                            .map(DeadLetterBacklog::figure)
+                            .map(letters -> letters.figure(streams.out().isTerminal()))
                             .orElse("-"),
                     QueuesDescribe.age(QueueQuery.oldestMs(group)));
         }

@@ -97,6 +97,9 @@ public final class QueuesRedrive implements Callable<Integer> {
                     requireNoOtherReaders(session);
                 }
                 table.printTo(streams.out());
+                if (records > 0 && dryRun) {
+                    LetterTransactions.requireListsFit(session, plan);
+                }
                 report(topic, records == 0 || dryRun ? plan : copy(session, topic, letters, plan, read));
             }
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.minikafka.cli.terminal.Terminals;
 import io.minikafka.common.ConsumerGroupMetadata;
 import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.TopicPartition;
@@ -57,6 +58,10 @@ final class DeadLetterCommandsTest extends CliTestBase {
         assertThat(run("", PERSON, "groups", "list").out())
                 .containsPattern("thumbs.redrive +position of redrives +- +- +-");
         assertThat(run("groups", "list").out()).containsPattern("thumbs.redrive +empty +0 +6 ");
+        assertThat(run("", PERSON, "groups", "describe", "thumbs.redrive").out())
+                .containsPattern("dlq.thumbs +0 +0 +6\n")
+                .doesNotContain("LAG");
+        assertThat(run("groups", "describe", "thumbs.redrive").out()).contains("LAG");
 
         queues("redrive thumbs --max 2");
         assertThat(position("thumbs")).isEqualTo("5 settled:");
@@ -90,7 +95,10 @@ final class DeadLetterCommandsTest extends CliTestBase {
                 run("queues", "redrive", "pay", "--command-config", config.toString()),
                 2,
                 "queues redrive: fetch.search and fetch.where");
-        die("pay", "[".repeat(200) + "]".repeat(200) + "\n");
+        String tooDeep = "[".repeat(200) + "]".repeat(200) + "\n"; // produce warns of it as plain JSON
+        assertThat(run(tooDeep, Terminals.NONE, "produce", "dlq.pay", "-H", "__dlq.errors.group=pay")
+                        .status())
+                .isZero();
         assertThat(run("queues", "discard", "pay", "--yes", "--where", "value[0] != 1")
                         .err())
                 .contains("offset 4");
@@ -144,10 +152,13 @@ final class DeadLetterCommandsTest extends CliTestBase {
                         .mapToObj(i -> i % 2 == 0 ? "even" : "odd")
                         .collect(Collectors.joining("\n")));
 
-        assertThat(queues("list")).containsPattern("many +many +0 +0 +0 +0 +<=10,100 ");
+        assertThat(run("", PERSON, "queues", "list").out()).containsPattern("many +many +0 +0 +0 +0 +<=10,100 ");
+        assertThat(queues("list")).containsPattern("many +many +0 +0 +0 +0 +10,100 ");
         assertThat(queues("describe many")).contains("at most 10,100 dead letters");
         assertThat(queues("dead-letters many")).contains("and 10,000 more");
         for (Ran ran : List.of(
+                run("queues", "redrive", "many", "--filter", "odd", "--dry-run"),
+                run("queues", "discard", "many", "--filter", "odd", "--dry-run"),
                 run("queues", "redrive", "many", "--filter", "odd"),
                 run("queues", "discard", "many", "--filter", "odd", "--yes"))) {
             assertThat(ran.err()).contains("allowed: at most 4096", "offset.metadata.max.bytes");
@@ -177,6 +188,8 @@ final class DeadLetterCommandsTest extends CliTestBase {
                 run("queues", "redrive", "old"),
                 1,
                 "queues redrive: the commit of group old.redrive in dlq.old-0 has the metadata 'mine'");
+        assertThat(run("queues", "redrive", "old").err())
+                .contains("reset-offsets old.redrive --topic dlq.old:0 --to 1 ");
         assertThat(queues("describe old")).contains("at most 2 dead letters");
         assertThat(jobs("old")).containsExactly("a");
     }
@@ -189,6 +202,18 @@ final class DeadLetterCommandsTest extends CliTestBase {
 
         assertThat(queues("redrive lost --max 2")).contains("1 dead letter copied", "1 dead letter skipped");
         assertThat(places("lost")).containsExactly("0:1");
+    }
+
+    @Test
+    void aWrongSettingOfConsumersDoesNotFailACommandThatOnlyCounts() throws IOException {
+        queues("create counted counted");
+        die("counted", "a\n");
+        Path config = Files.writeString(folder.resolve("consumer.properties"), "max.poll.records=0\n");
+
+        Ran described = run("queues", "describe", "counted", "--command-config", config.toString());
+
+        assertThat(described.status()).isZero();
+        assertThat(described.out()).contains("at most 1 dead letter in dlq.counted");
     }
 
     private static String queues(String words) {
