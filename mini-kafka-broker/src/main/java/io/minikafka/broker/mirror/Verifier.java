@@ -138,7 +138,7 @@ public final class Verifier implements AutoCloseable {
                         throw new BrokerException(
                                 ErrorCode.LEADER_NOT_AVAILABLE, range.partition + " has no leader at the source");
                     }
-                    return new VerifyStep(partition, range, link.source, original, mirror.bytesPerSecond()).run();
+                    return new VerifyStep(partition, range, link.source, original, mirror).run();
                 });
     }
 

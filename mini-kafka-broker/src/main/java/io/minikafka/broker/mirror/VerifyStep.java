@@ -1,6 +1,7 @@
 package io.minikafka.broker.mirror;
 
 import io.minikafka.broker.log.LogRegion;
+import io.minikafka.broker.metadata.MirrorImage;
 import io.minikafka.broker.mirror.BatchComparison.Difference;
 import io.minikafka.broker.mirror.BatchComparison.Outcome;
 import io.minikafka.broker.source.Source;
@@ -31,18 +32,22 @@ final class VerifyStep {
     private final Source source;
     private final Source.Topic original;
     private final int maxBytes;
+    private final boolean isCompacted;
+    private final boolean mayBeginLater;
     private final Map<LeftOut, Long> leftOut = new EnumMap<>(LeftOut.class);
     private int fetchedBytes;
 
-    /** @param bytesPerSecond the rate of the mirror; 0 for no limit */
     VerifyStep(
-            Partition partition, VerifyMirror.Range range, Source source, Source.Topic original, long bytesPerSecond) {
+            Partition partition, VerifyMirror.Range range, Source source, Source.Topic original, MirrorImage mirror) {
         this.partition = partition;
         this.id = partition.id();
         this.range = range;
         this.source = source;
         this.original = original;
-        this.maxBytes = bytesPerSecond == 0 ? MAX_BYTES : (int) Math.min(MAX_BYTES, bytesPerSecond);
+        this.maxBytes = mirror.bytesPerSecond() == 0 ? MAX_BYTES : (int) Math.min(MAX_BYTES, mirror.bytesPerSecond());
+        this.isCompacted = partition.log().config().compaction().isPresent();
+        // A copy has no retention of its own, and a compacted topic is copied whole.
+        this.mayBeginLater = mirror.sinceMs() >= 0 && !isCompacted;
     }
 
     /** Reads our offsets before those of the source, which is then never behind unless it has lost records. */
@@ -59,6 +64,10 @@ final class VerifyStep {
     }
 
     private CompletableFuture<JsonObject> compare(long start, long end, long sourceStart, long sourceEnd) {
+        if (sourceStart < start && !mayBeginLater) {
+            Outcome late = differs(sourceStart, "the source begins at this offset, and the copy at " + start);
+            return CompletableFuture.completedFuture(result(late, true));
+        }
         leaveOut(LeftOut.BEFORE_COPY, sourceStart, start);
         leaveOut(LeftOut.DELETED_AT_SOURCE, start, Math.min(end, sourceStart));
         long from = Math.max(range.offset, Math.max(start, sourceStart));
@@ -67,10 +76,14 @@ final class VerifyStep {
             return compareBatches(from, upTo).thenApply(outcome -> result(outcome, false));
         }
         leaveOut(LeftOut.LAG, Math.max(end, sourceStart), range.endOffset);
-        Optional<Difference> difference = sourceEnd < end
-                ? Optional.of(new Difference(sourceEnd, "the source ends at this offset, and the copy at " + end))
-                : Optional.empty();
-        return CompletableFuture.completedFuture(result(new Outcome(range.endOffset, 0, Map.of(), difference), true));
+        Outcome last = sourceEnd < end
+                ? differs(sourceEnd, "the source ends at this offset, and the copy at " + end)
+                : new Outcome(range.endOffset, 0, Map.of(), Optional.empty());
+        return CompletableFuture.completedFuture(result(last, true));
+    }
+
+    private static Outcome differs(long offset, String reason) {
+        return new Outcome(offset, 0, Map.of(), Optional.of(new Difference(offset, reason)));
     }
 
     private void leaveOut(LeftOut reason, long from, long upTo) {
@@ -88,10 +101,8 @@ final class VerifyStep {
             if (e.code() != ErrorCode.KAFKA_STORAGE_ERROR) {
                 throw e;
             }
-            Difference unreadable = new Difference(from, "the log here cannot be read: " + e.getMessage());
-            return CompletableFuture.completedFuture(new Outcome(from, 0, Map.of(), Optional.of(unreadable)));
+            return CompletableFuture.completedFuture(differs(from, "the log here cannot be read: " + e.getMessage()));
         }
-        boolean isCompacted = partition.log().config().compaction().isPresent();
         // What the source sends beyond our batches would be fetched again.
         int bytes = ours.hasRemaining() ? Math.min(maxBytes, Math.max(MIN_FETCH_BYTES, ours.remaining())) : maxBytes;
         Source.Leader leader = original.leaders().get(id.partition());

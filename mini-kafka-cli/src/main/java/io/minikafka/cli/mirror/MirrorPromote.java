@@ -82,8 +82,14 @@ public final class MirrorPromote implements Runnable {
         }
     }
 
-    /** Fails if the promotion would. */
+    /** Fails if the promotion would, as far as the mirror knows. */
     private void preview(Mirrors mirrors, MirrorDescription mirror) {
+        if (mirror.state == MirrorState.PAUSED) {
+            mirrors.note("a paused mirror does not examine its source, so more may stay behind than it knows of;"
+                    + " to find out, run mini-kafka mirror resume " + name);
+        } else if (!mirror.state.hasEnded() && mirror.groupCount < 0) {
+            mirrors.note("it is not known whether the mirror has examined its source yet, so more may stay behind");
+        }
         if (mirror.state.hasEnded()) {
             mirrors.report(name, "has ended already; nothing was changed");
         } else if (force) {

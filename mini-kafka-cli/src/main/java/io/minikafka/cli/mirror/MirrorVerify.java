@@ -150,7 +150,7 @@ final class MirrorVerify {
                     "mirror " + name + (differs ? " differs from its source: " : " is not verified: ") + failed + " of "
                             + Amount.count(topics.size(), "topic") + " failed",
                     differs
-                            ? "docs/mirror.md says what to do, under \"Check the copy\""
+                            ? "docs/mirror.md says what to do, under \"Verifying a copy\""
                             : "mini-kafka mirror describe " + name + " says more");
         }
         if (!common.json()) {

@@ -105,10 +105,11 @@ final class TopicVerdict {
         String records = Amount.count(count, "record");
         return switch (reason) {
             case LAG -> offsets + " that the mirror has not copied yet";
-            case BEFORE_COPY -> offsets + " of the source before the start of the copy, as after --since or retention";
+            case BEFORE_COPY -> offsets + " before the start of the copy, which was created with --since";
             case DELETED_AT_SOURCE -> offsets + " that the source has deleted already";
-            case COMPACTED_HERE -> records + " that compaction has removed only here";
-            case COMPACTED_AT_SOURCE -> records + " that compaction has removed only at the source";
+            case COMPACTED_HERE -> records + " that only the source has, presumably because of compaction here";
+            case COMPACTED_AT_SOURCE ->
+                records + " that only the copy has, presumably because of compaction at the source";
         };
     }
 

@@ -4,7 +4,7 @@ package io.minikafka.common.mirror;
 public enum LeftOut {
     /** The mirror has not copied them yet. */
     LAG,
-    /** The source has them, and the copy begins later. */
+    /** The source has them, and the copy begins later because the mirror leaves out older records. */
     BEFORE_COPY,
     /** The copy has them, and the source begins later. */
     DELETED_AT_SOURCE,

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.broker.Broker;
 import io.minikafka.broker.TestCluster;
 import io.minikafka.cli.terminal.Terminals;
+import io.minikafka.common.TopicPartition;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.it.TestBroker;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
@@ -103,6 +105,36 @@ final class MirrorVerifyTest extends CliTestBase {
                         "{'topic':'lag.a','result':'EQUAL_WHERE_COMPARED','equalRecords':2,'leftOut':[{'reason':'LAG','count':2},{'reason':'DELETED_AT_SOURCE','count':1}],'differences':[],'problems':[]}\n"
                                 .replace('\'', '"'));
         assertThat(run("mirror", "verify", "lagging", "absent").status()).isEqualTo(1);
+        assertThat(run("mirror", "promote", "lagging", "--dry-run").err())
+                .contains("a paused mirror does not examine its source");
+    }
+
+    @Test
+    void aCopyMayBeginLaterThanItsSourceOnlyWithSince() throws IOException {
+        write(source, "whole", "a\nb\nc\n");
+        write(source, "recent", "a\nb\nc\n");
+        String from = TestBroker.addressOf(source);
+        try (Broker here = TestBroker.start(folder.resolve("later"), "offsets.topic.num.partitions=1")) {
+            at(here, "mirror", "create", "whole", "--from", from, "--topics", "whole");
+            at(here, "mirror", "create", "recent", "--from", from, "--topics", "recent", "--since", "1h");
+            for (String name : List.of("whole", "recent")) {
+                eventually(() ->
+                        assertThat(at(here, "mirror", "verify", name).out()).containsPattern(name + " +equal +3 +0\n"));
+                here.state()
+                        .registry()
+                        .replica(new TopicPartition(name, 0))
+                        .orElseThrow()
+                        .moveStart(1);
+            }
+
+            Ran whole = at(here, "mirror", "verify", "whole");
+
+            assertThat(whole.status()).as(whole.out()).isEqualTo(1);
+            assertThat(whole.out())
+                    .contains("differs at offset 0: the source begins at this offset, and the copy at 1");
+            assertThat(ok(at(here, "mirror", "verify", "recent")).out())
+                    .containsPattern("recent +equal where compared +2 +1\n");
+        }
     }
 
     @Test
