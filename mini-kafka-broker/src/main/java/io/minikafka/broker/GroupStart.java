@@ -78,7 +78,8 @@ final class GroupStart {
                 config.with(new MetadataGroupSettings(
                         metadata,
                         new GroupSettings(metadata, context.config.settings()),
-                        context.config.queues().maxMembers())),
+                        context.config.queues().maxMembers(),
+                        format)),
                 new InternalTopicLogs(
                         registry,
                         leaders,

@@ -6,13 +6,16 @@ import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.TopicImage;
+import io.minikafka.broker.storage.FolderFeature;
 import io.minikafka.broker.topic.GroupSettings;
 import io.minikafka.broker.topic.ShareSettings;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Consumer;
 
 /** The configs of groups and the formats of brokers, as the group coordinator sees them. */
-record MetadataGroupSettings(MetadataStore metadata, GroupSettings settings, int maxShareMembers)
+record MetadataGroupSettings(
+        MetadataStore metadata, GroupSettings settings, int maxShareMembers, Consumer<FolderFeature> folderFormat)
         implements LiveSettings {
     @Override
     public OptionalInt consumerSessionTimeoutMs(String groupId) {
@@ -46,6 +49,14 @@ record MetadataGroupSettings(MetadataStore metadata, GroupSettings settings, int
     public boolean allowsRevocationsInSameEpoch() {
         return metadata.brokers().values().stream()
                 .allMatch(broker -> broker.format() >= MetadataFormat.REVOCATIONS_IN_SAME_EPOCH);
+    }
+
+    @Override
+    public void requireSettledLists() {
+        NotYetException.unless(
+                metadata.useFormat(MetadataFormat.SETTLED_DEAD_LETTERS),
+                "the cluster has stored that it has lists of settled dead letters");
+        folderFormat.accept(FolderFeature.SETTLED_DEAD_LETTERS);
     }
 
     @Override

@@ -165,6 +165,7 @@ final class GroupOffsets {
      */
     OffsetCommit.Result commit(
             OffsetCommit.Request request, Members members, List<StateRecord> first, OffsetOrigin origin) {
+        requireFormat(request);
         return commit(
                 request,
                 origin,
@@ -188,6 +189,7 @@ final class GroupOffsets {
         if (isOfRedrive()) {
             RedriveCommits.requireListIsKnown(request, this);
         }
+        requireFormat(request);
         if (pending.containsKey(producerId) && pending.get(producerId).producerEpoch() != producerEpoch) {
             end(producerId, false); // the end of an earlier transaction was lost
         }
@@ -222,6 +224,12 @@ final class GroupOffsets {
                         groupId, producerId, transaction.producerEpoch(), partition, moved))));
         context.write(records);
         return records.size();
+    }
+
+    private void requireFormat(OffsetCommit.Request request) {
+        if (isOfRedrive() && RedriveCommits.hasList(request)) {
+            context.config().live().requireSettledLists();
+        }
     }
 
     private void moveBack(

@@ -39,6 +39,12 @@ public interface LiveSettings {
         return true;
     }
 
+    /**
+     * Raises the formats for a list of settled dead letters. Throws UNSUPPORTED_VERSION while a broker that does not protect such
+     * lists could become the coordinator.
+     */
+    default void requireSettledLists() {}
+
     /** Throws UNSUPPORTED_VERSION while a broker that knows no share groups could become their coordinator */
     default void requireShareGroups() {}
 }

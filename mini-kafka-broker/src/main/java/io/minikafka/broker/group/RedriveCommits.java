@@ -30,6 +30,10 @@ final class RedriveCommits {
         }
     }
 
+    static boolean hasList(OffsetCommit.Request request) {
+        return request.partitions.stream().anyMatch(element -> RedrivePosition.listsOffsets(element.metadata));
+    }
+
     /** Removes the offsets of lost records from the list, or the new dead letters at these offsets would count as settled. */
     static CommittedOffset withoutLost(CommittedOffset commit, long end) {
         if (!RedrivePosition.listsOffsets(commit.metadata())) {

@@ -65,6 +65,9 @@ public final class MetadataFormat {
     /** Group coordinators keep a revocation that has no new member epoch. */
     public static final int REVOCATIONS_IN_SAME_EPOCH = 9;
 
+    /** Group coordinators protect the lists of dead letters that were retried or discarded out of order. */
+    public static final int SETTLED_DEAD_LETTERS = 9;
+
     public static final int NEWEST = STORED_FORMAT;
 
     /** For each format of a data folder, from 1 on: the format that a broker needs for whatever such a folder may have. */

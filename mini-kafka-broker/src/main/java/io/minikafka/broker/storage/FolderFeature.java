@@ -28,6 +28,7 @@ public enum FolderFeature {
     NORMALIZE_CONFIG(4, "the setting normalize of the schema registry"),
     NEW_SCHEMA_FORMS(4, "a schema that earlier releases cannot parse"),
     DEAD_LETTER_USER(4, "a dead-letter topic that was named by a user who is no administrator"),
+    SETTLED_DEAD_LETTERS(4, "a list of dead letters that were retried or discarded out of order"),
     METADATA_FORMAT_9(4, "metadata of format 9");
 
     private final int format;
