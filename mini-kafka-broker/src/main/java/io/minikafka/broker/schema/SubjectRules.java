@@ -53,6 +53,7 @@ record SubjectRules(SchemaState state, Access access, long maxBytes) {
     private List<Version> toDelete(String subject, DeleteSchemas.Request request, boolean permanent) {
         SchemaReads reads = new SchemaReads(state, access);
         List<Version> all = reads.versions(subject, true);
+        request.lastVersion.ifPresent(last -> requireNoneAfter(last, all));
         boolean isWhole = request.version == SchemaVersion.ALL;
         List<Version> named = isWhole ? all : List.of(reads.version(subject, request.version, true));
         List<Version> live = named.stream().filter(state::isLive).toList();
@@ -68,6 +69,15 @@ record SubjectRules(SchemaState state, Access access, long maxBytes) {
                     name + " is soft-deleted already; a permanent delete removes it");
         }
         return permanent ? named : live;
+    }
+
+    private static void requireNoneAfter(int last, List<Version> versions) {
+        for (Version version : versions) {
+            if (version.number() > last) {
+                throw SchemaRules.notPermitted(version.text() + " was added after version " + last
+                        + ", the last one that the request expects");
+            }
+        }
     }
 
     /** The id of a soft-deleted version still decodes, so what it refers to has to stay. */

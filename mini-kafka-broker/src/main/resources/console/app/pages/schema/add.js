@@ -1,5 +1,5 @@
 // @ts-check
-import { BrokerError, call } from '../../api.js';
+import { call } from '../../api.js';
 import { errorBox } from '../../components/errors.js';
 import { field, select } from '../../components/fields.js';
 import { formDialog } from '../../components/form-dialog.js';
@@ -11,13 +11,12 @@ import { cleanText, readTextFile } from '../../text-file.js';
 import { canBeSaved, check, checkView } from './check.js';
 import { referenceFields } from './reference-fields.js';
 import { topicNames } from './topics.js';
-import { areSame, textOf, versionLink, versionsOf } from './version.js';
+import { areSame, mayBeOutdated, textOf, versionLink, versionsOf } from './version.js';
 
 /** @typedef {import('./version.js').Version} Version */
 
 /** The limit of the registry. */
 const MAX_BYTES = 1024 * 1024;
-const NOT_PERMITTED = 42205;
 
 /**
  * Adds a schema. It can only be saved after a check, and each change of a field discards the check.
@@ -89,7 +88,7 @@ export function addDialog({ subject: suggested, latest }, signal) {
             notify(`The schema is version ${added.version} of ${added.subject}, with id ${added.id}.`);
             location.replace(versionLink(added)); // in place of the dialog, see dialog.js
         } catch (e) {
-            if (!(e instanceof BrokerError && e.code === NOT_PERMITTED) || areSame(versions, await versionsOf(draft.subject, signal))) throw e;
+            if (!mayBeOutdated(e) || areSame(versions, await versionsOf(draft.subject, signal))) throw e;
             await checkNow();
             throw new Error(`Nothing was saved, because ${draft.subject} has changed since the check. The check above is a new one.`, { cause: e });
         }

@@ -5,7 +5,7 @@ import { field, select } from '../../components/fields.js';
 import { formDialog } from '../../components/form-dialog.js';
 import { notify } from '../../components/notices.js';
 import { escaped, fill, h } from '../../dom.js';
-import { areSame } from './version.js';
+import { areSame, mayBeOutdated } from './version.js';
 
 /**
  * @typedef {import('./version.js').Version} Version
@@ -37,8 +37,9 @@ export function deleteDialog(target, done, signal) {
         submit: 'Delete',
         danger: true,
         ready: () => !!facts && obstacles(facts, isPermanent()).length === 0 && (!isPermanent() || [subject, escaped(subject)].includes(typed.value)),
-        calls: () => /** @type {any} */ (callsFor(shown(), isPermanent())), // the button for curl takes a list too
-        run: () => remove(shown(), isPermanent()),
+        calls: shown,
+        shown: async () => callsFor(shown(), isPermanent()),
+        run: (confirmed) => remove(confirmed, isPermanent()),
     });
     load();
 
@@ -65,11 +66,8 @@ export function deleteDialog(target, done, signal) {
         update();
     }
 
-    /**
-     * @param {Facts} confirmed
-     * @param {boolean} permanent
-     */
-    async function remove(confirmed, permanent) {
+    /** @param {Facts} confirmed */
+    async function requireUnchanged(confirmed) {
         const now = await factsOf(target, signal);
         if (!areSame(confirmed.versions, now.versions) || lostIds(confirmed).join() !== lostIds(now).join()) {
             typed.value = '';
@@ -77,10 +75,19 @@ export function deleteDialog(target, done, signal) {
             show();
             throw new Error('Nothing was deleted, because the registry has changed meanwhile. The effect above is the new one.');
         }
+    }
+
+    /**
+     * @param {Facts} confirmed
+     * @param {boolean} permanent
+     */
+    async function remove(confirmed, permanent) {
+        await requireUnchanged(confirmed);
         for (const [i, { method, params }] of callsFor(confirmed, permanent).entries()) {
             try {
                 await call(method, params, signal);
             } catch (e) {
+                if (i === 0 && mayBeOutdated(e)) await requireUnchanged(confirmed);
                 if (i === 0) throw e;
                 await load();
                 throw new Error(`It is soft-deleted now, but the permanent delete has failed: ${/** @type {Error} */ (e).message}`, { cause: e });
@@ -113,15 +120,16 @@ async function factsOf(target, signal) {
 }
 
 /**
- * The registry deletes permanently only what is soft-deleted.
+ * The registry deletes permanently only what is soft-deleted. With `lastVersion`, it refuses if a version was added in the meantime.
  *
  * @param {Facts} facts
  * @param {boolean} permanent
  * @returns {import('../../api.js').Call[]}
  */
-function callsFor({ target, named }, permanent) {
+function callsFor({ target, versions, named }, permanent) {
+    const lastVersion = versions.at(-1)?.version;
     return [...named.some((each) => !each.deleted) ? [target] : [], ...permanent ? [{ ...target, permanent }] : []]
-        .map((params) => ({ method: 'deleteSchemas', params }));
+        .map((params) => ({ method: 'deleteSchemas', params: { ...params, lastVersion } }));
 }
 
 /**

@@ -14,6 +14,7 @@ import { link } from '../../router.js';
 
 const SUBJECT_NOT_FOUND = 40401;
 const SCHEMA_NOT_FOUND = 40403;
+const NOT_PERMITTED = 42205;
 
 /** @param {Reference} version */
 export function versionLink({ subject, version }) {
@@ -33,6 +34,11 @@ export async function versionsOf(subject, signal) {
 export function nullIfNotFound(error) {
     if (error instanceof BrokerError && [SUBJECT_NOT_FOUND, SCHEMA_NOT_FOUND].includes(error.code)) return null;
     throw error;
+}
+
+/** @param {unknown} error whether it can mean that the subject has other versions than the call expects */
+export function mayBeOutdated(error) {
+    return error instanceof BrokerError && error.code === NOT_PERMITTED;
 }
 
 /**

@@ -118,6 +118,29 @@ final class ConsoleClusterTest {
         browser.assertNoComplaints();
     }
 
+    @Test
+    void anyBrokersConsoleAddsAndDeletesSchemas() {
+        for (int broker = 1; broker <= 3; broker++) { // the first one creates the topic of the registry
+            String subject = "notes-of-" + broker;
+            open(broker, "schemas");
+            browser.click("#add-schema");
+            browser.type("dialog [name=subject]", subject);
+            browser.type("dialog [name=schema]", "\"string\"");
+            browser.click("#check");
+            browser.awaitText("#checked", "It will be version 1");
+            browser.clickText("dialog", "Save");
+            browser.awaitGone("dialog");
+
+            browser.click("#delete-subject");
+            browser.choose("dialog [name=how]", "permanent");
+            browser.type("dialog [name=confirm]", subject);
+            browser.clickText("dialog", "Delete");
+            browser.awaitText("#notices", subject + " is deleted permanently");
+        }
+        assertThat(rpc.call("listSchemas", "{'deleted':true}").get("versions")).isEmpty();
+        browser.assertNoComplaints();
+    }
+
     /** The last one, because it stops a broker. */
     @Test
     @Order(Integer.MAX_VALUE)

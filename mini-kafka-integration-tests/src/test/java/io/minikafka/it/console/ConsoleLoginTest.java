@@ -187,6 +187,32 @@ final class ConsoleLoginTest {
     }
 
     @Test
+    void aWriterOfATopicAddsItsSchemaButMayNotDeleteIt() {
+        try (MiniKafkaAdmin admin = admin("admin", ADMINS)) {
+            admin.rpc("createUser", "{\"name\":\"gus\",\"password\":\"password of gus\",\"write\":[\"salaries\"]}")
+                    .join();
+        }
+        open("topics/salaries/schemas");
+        logIn("gus", "password of gus");
+        browser.click("#add-value-schema");
+        browser.type("dialog [name=schema]", "\"long\"");
+        browser.type("dialog [name=subject]", "orders-value");
+        browser.click("#check");
+        browser.awaitText("#checked .error", "User:gus has no permission to describe topic orders");
+        browser.type("dialog [name=subject]", "salaries-value");
+        browser.click("#check");
+        browser.awaitText("#checked", "It will be version 1");
+        browser.clickText("dialog", "Save");
+        browser.awaitGone("dialog");
+        browser.awaitText("#schema-topics", "salaries");
+
+        browser.click("#delete-subject");
+        browser.awaitText("#effect", "This hides version 1");
+        browser.clickText("dialog", "Delete");
+        browser.awaitText("dialog .error", "User:gus has no permission to delete topic salaries");
+    }
+
+    @Test
     void whatAUserMayNotSeeIsSaidAndAnAdministratorCanAllowIt() {
         open("overview");
         logIn("ann", ANNS);

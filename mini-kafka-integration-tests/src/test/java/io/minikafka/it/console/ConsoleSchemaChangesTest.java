@@ -248,6 +248,20 @@ final class ConsoleSchemaChangesTest extends ConsoleTestBase {
         assertThat(versionsOf("cups")).containsExactly("1", "2 deleted", "3");
         assertThat(browser.textOf("#effect")).contains("This removes versions 1, 2, 3 of cups");
         browser.type("dialog [name=confirm]", "cups");
+        browser.script("""
+                const send = fetch;
+                window.fetch = async (path, init) => {
+                    if (init?.body?.includes('deleteSchemas')) await new Promise((go) => (window.go = go));
+                    return send(path, init);
+                };
+                window.goOn = () => (window.fetch = send) && go();""");
+        browser.click(SUBMIT);
+        browser.await().until(d -> browser.script("return 'go' in window").equals(true));
+        register("cups", "AVRO", avro("Cup", NOTE.replace("note", "colour"))); // after the last look of the console
+        browser.script("goOn()");
+        browser.awaitText("#effect", "This removes versions 1, 2, 3, 4 of cups");
+        assertThat(versionsOf("cups")).containsExactly("1", "2 deleted", "3", "4");
+        browser.type("dialog [name=confirm]", "cups");
         submit();
 
         assertThat(versionsOf("cups")).isEmpty();
