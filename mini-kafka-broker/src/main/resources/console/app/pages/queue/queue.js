@@ -57,6 +57,7 @@ export function queuePage({ root, path: [groupId], signal, title }) {
         return entries.filter((e) => /^(share|errors)\./.test(e.name));
     });
     const content = h('div', { class: 'page', hidden: true },
+        actions.note,
         problems.root,
         h('div', { class: 'figures' }, figures.map((f) => f.root), oldest.root),
         charts.root,

@@ -29,7 +29,7 @@ const MOST_ROWS = 500;
 const SEARCH_LIMIT = 200;
 
 /** @param {import('./topic.js').Tab} tab */
-export function recordsTab({ root, topic, partitions, mirror, query, signal }) {
+export function recordsTab({ root, topic, partitions, isMirrored, query, signal }) {
     const partition = select(
         [['', 'all'], .../** @type {[string, string][]} */ (Array.from({ length: partitions }, (_, i) => [String(i), String(i)]))],
         { name: 'partition', value: query.get('partition') ?? '' });
@@ -50,7 +50,7 @@ export function recordsTab({ root, topic, partitions, mirror, query, signal }) {
     const failure = h('div', {});
     const more = h('button', { type: 'button', id: 'more', hidden: true });
     const records = recordTable(`Records of ${topic}`, MOST_ROWS,
-        (record) => mirror
+        (record) => isMirrored()
             ? h('small', {}, 'It cannot be sent again while the topic is mirrored.')
             : !isInternal(topic) && h('button', { type: 'button', onclick: () => sendAgain(record) }, 'Send again'));
     const view = viewFields(query, records, rememberFields);

@@ -19,8 +19,8 @@ import { settingsTab } from './settings.js';
 /**
  * One topic: `#/topics/NAME/TAB`.
  *
- * @typedef {{root: HTMLElement, topic: string, partitions: number, mirror?: string, query: URLSearchParams,
- *   signal: AbortSignal}} Tab `mirror` copies the topic, which is read-only then
+ * @typedef {{root: HTMLElement, topic: string, partitions: number, isMirrored: () => boolean, query: URLSearchParams,
+ *   signal: AbortSignal}} Tab a mirrored topic is read-only
  */
 
 /** @type {Record<string, {text: string, show: (tab: Tab) => void}>} */
@@ -43,10 +43,24 @@ export async function topicPage({ root, path, query, signal, title }) {
         const { topics: [found] } = await call('metadata', { topics: [topic] }, signal);
         if (found.error) throw new Error(found.error.message);
         const partitions = found.partitions.length;
-        const { mirror } = found;
-        fill(heads, heading(topic, !isInternal(topic) && [!mirror && produceButton(topic, partitions, signal), deleteButton(topic)]));
-        heads.after(replicasNote(found), mirrorNote(mirror), related(topic, signal), tabs(topic, tab));
-        (TABS[tab] ?? TABS.records).show({ root: content, topic, partitions, mirror, query, signal });
+        let { mirror } = found;
+        const note = h('p', { id: 'mirrored', class: 'note' });
+        const showHeading = () => {
+            fill(heads, heading(topic, !isInternal(topic) && [!mirror && produceButton(topic, partitions, signal), deleteButton(topic)]));
+            fill(note, mirror && ['Read-only until the mirror ', mirrorLink({ name: mirror }), ' is promoted. Produce records at its source.']);
+        };
+        showHeading();
+        const marks = related(topic, signal);
+        poll(async () => {
+            const now = await call('metadata', { topics: [topic] }, signal);
+            if (now.topics[0].mirror !== mirror) {
+                mirror = now.topics[0].mirror;
+                showHeading();
+            }
+            marks.setSubjects(await loadSubjects(now, signal));
+        }, { everyMs: 5000, signal });
+        heads.after(replicasNote(found), note, marks.root, tabs(topic, tab));
+        (TABS[tab] ?? TABS.records).show({ root: content, topic, partitions, isMirrored: () => !!mirror, query, signal });
     } catch (e) {
         if (!signal.aborted) fill(content, errorBox(/** @type {Error} */ (e)));
     }
@@ -74,12 +88,6 @@ function deleteButton(topic) {
     }, 'Delete');
 }
 
-/** @param {string} [mirror] */
-function mirrorNote(mirror) {
-    return h('p', { id: 'mirrored', class: 'note', hidden: !mirror },
-        mirror && ['Read-only until the mirror ', mirrorLink({ name: mirror }), ' is promoted. Produce records at its source.']);
-}
-
 /**
  * The links to the topic's subjects and queues.
  *
@@ -92,11 +100,14 @@ function related(name, signal) {
     let subjects = [];
     const show = () => showMarks(root, marksByTopic([{ name }], subjects, samples.last?.queues ?? []).get(name) ?? []);
     onSamples(signal, show);
-    poll(async () => {
-        subjects = await loadSubjects(await call('metadata', { topics: [] }, signal), signal);
-        show();
-    }, { everyMs: 5000, signal });
-    return root;
+    return {
+        root,
+        /** @param {string[]} now all that the user may see */
+        setSubjects: (now) => {
+            subjects = now;
+            show();
+        },
+    };
 }
 
 /** @param {Parameters<typeof replicasOf>[0]} metadata */

@@ -88,6 +88,13 @@ final class ConsoleTopicsTest extends ConsoleTestBase {
                     .contains("cannot be sent again")
                     .doesNotContain("Send again");
 
+            rpc.call(
+                    "alterOffsets",
+                    "{'groupId':'packers','share':true,'partitions':[{'topic':'shop.carts','partition':0,'to':'earliest'}]}");
+            visit("queues/packers");
+            browser.awaitText("#no-jobs", "shop.carts is read-only until the mirror move is promoted");
+            assertThat(browser.all("#send-job").get(0).isDisplayed()).isFalse();
+
             rpc.createWith("shop.returns", List.of("ours"));
             there.createWith("shop.returns", List.of("theirs"));
             visit("overview");
@@ -103,10 +110,15 @@ final class ConsoleTopicsTest extends ConsoleTestBase {
         browser.awaitText("#state[data-kind=bad]", "failing");
         browser.awaitText("tr[data-key='shop.carts'] .badge[data-kind=bad]", "failing");
 
-        rpc.call("alterMirror", "{'name':'move','action':'DELETE'}");
-        browser.awaitText("main", "There is no mirror move");
         visit("topics/shop.carts");
+        browser.find("#mirrored");
+        rpc.call("alterMirror", "{'name':'move','action':'DELETE'}");
         browser.find("#produce");
+        assertThat(browser.textOf("#mirrored")).isEmpty();
+        browser.click("button.expand");
+        browser.awaitText("tr.details", "Send again");
+        visit("queues/packers");
+        browser.find("#send-job");
         browser.assertNoComplaints();
     }
 
