@@ -192,7 +192,7 @@ final class ConsoleQueueActionsTest {
     private void awaitHistory(String counts) {
         String queue = ("'groupId':'mailers'," + counts).replace('\'', '"');
         browser.await()
-                .withMessage(queue)
+                .withMessage(() -> queue + " in " + coordinator.call("describeHistory", "{}"))
                 .until(d -> coordinator.call("describeHistory", "{}").toString().contains(queue));
     }
 
