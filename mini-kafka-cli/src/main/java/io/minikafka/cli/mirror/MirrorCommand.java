@@ -56,7 +56,7 @@ public final class MirrorCommand {
             } else if (all.isEmpty()) {
                 streams.out().line("no mirrors yet; mini-kafka mirror create NAME --from HOST:PORT creates one");
             } else {
-                MirrorText.table(all).printTo(streams.out());
+                MirrorText.table(all, streams.out().isTerminal()).printTo(streams.out());
             }
         }
     }
@@ -91,10 +91,15 @@ public final class MirrorCommand {
                     + " it had to leave out. Fails if they differ, or if a topic is not copied.")
     void verify(
             @Mixin CommonOptions common,
+            @Option(
+                            names = "--assume-compacted",
+                            description =
+                                    "Accepts records of a compacted topic that only one side has, although they may be lost.")
+                    boolean assumesCompaction,
             @Parameters(index = "0", paramLabel = "MIRROR", description = NAME) String name,
             @Parameters(index = "1..*", paramLabel = "TOPIC", description = "Default: all that the mirror should copy.")
                     List<String> topics) {
-        new MirrorVerify(streams, common, name).run(topics == null ? List.of() : topics);
+        new MirrorVerify(streams, common, name, assumesCompaction).run(topics == null ? List.of() : topics);
     }
 
     @Command(name = "pause", description = "Stops copying, and calls off a promotion that still waits.")
@@ -132,7 +137,7 @@ public final class MirrorCommand {
         try (Mirrors mirrors = new Mirrors(streams, common, "delete")) {
             MirrorDescription mirror = mirrors.get(name);
             if (!common.json()) {
-                MirrorText.table(List.of(mirror)).printTo(streams.out());
+                MirrorText.table(List.of(mirror), streams.out().isTerminal()).printTo(streams.out());
             }
             List<String> expected = mirror.state.hasEnded() || common.json() ? List.of() : mirror.missing;
             expected.forEach(sentence -> streams.out().line(SafeText.of(sentence)));

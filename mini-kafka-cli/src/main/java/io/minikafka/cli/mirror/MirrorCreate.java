@@ -6,6 +6,8 @@ import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.mirror.CreatedMirror;
 import io.minikafka.common.mirror.MirrorDescription;
 import io.minikafka.common.mirror.MirrorState;
@@ -89,7 +91,7 @@ public final class MirrorCreate implements Runnable {
                 .withSchemasFrom(schemasFrom)
                 .withAcls(acls);
         try (Mirrors mirrors = new Mirrors(streams, common, "create")) {
-            CreatedMirror created = mirrors.create(wanted);
+            CreatedMirror created = create(mirrors, wanted);
             int found = created.topics.size();
             if (found == 0 && created.skippedTopics.isEmpty()) {
                 suggestExpression(mirrors);
@@ -103,6 +105,21 @@ public final class MirrorCreate implements Runnable {
             } else if (!created.skippedTopics.isEmpty()) {
                 throw lacksTopics();
             }
+        }
+    }
+
+    /** The broker goes on with a request after the client has stopped waiting for it. */
+    private CreatedMirror create(Mirrors mirrors, NewMirror wanted) {
+        try {
+            return mirrors.create(wanted);
+        } catch (CliException e) {
+            if (e.getCause() instanceof BrokerException cause
+                    && (cause.code() == ErrorCode.REQUEST_TIMED_OUT || cause.code() == ErrorCode.NETWORK_EXCEPTION)) {
+                String next = "the mirror may have been created even so; mini-kafka mirror describe " + name
+                        + " shows whether it exists";
+                throw new CliException(e.exitCode(), e.getMessage(), next, e);
+            }
+            throw e;
         }
     }
 

@@ -95,6 +95,13 @@ public final class MirrorPromote implements Runnable {
         } else if (force) {
             note(mirrors, mirror.missing);
             mirrors.report(name, "would be promoted at once, and leave this behind; nothing was changed");
+        } else if (mirror.state != MirrorState.PAUSED && !mirror.lastError.isEmpty()) {
+            note(mirrors, mirror.obstacles);
+            throw new CliException(
+                    ExitCode.FAILED,
+                    "mirror " + name + " would not be promoted, because it cannot examine its source: "
+                            + mirror.lastError,
+                    "try again when the source is available, or fail over without it with --force");
         } else if (mirror.obstacles.isEmpty()) {
             Optional.of(MirrorText.error(mirror))
                     .filter(error -> !error.isEmpty())

@@ -19,11 +19,12 @@ public final class MirrorText {
 
     private MirrorText() {}
 
-    static TextTable table(List<MirrorDescription> mirrors) {
+    static TextTable table(List<MirrorDescription> mirrors, boolean isForTerminal) {
         TextTable table = new TextTable("MIRROR", "SOURCE", "STATE", ">TOPICS", ">LAG", "LAST ERROR");
         for (MirrorDescription mirror : mirrors) {
             String lag = count(lagRecords(mirror));
-            table.row(mirror.name, mirror.source, word(mirror.state), mirror.topics.size(), lag, error(mirror));
+            table.row(
+                    mirror.name, mirror.source, state(mirror, isForTerminal), mirror.topics.size(), lag, error(mirror));
         }
         return table;
     }
@@ -50,7 +51,10 @@ public final class MirrorText {
                 out,
                 "rate",
                 mirror.bytesPerSecond == 0 ? "" : Amount.bytes(mirror.bytesPerSecond) + "/s for each broker");
-        field(out, "state", word(mirror.state) + (mirror.forced ? ", without waiting for the source" : ""));
+        field(
+                out,
+                "state",
+                state(mirror, out.isTerminal()) + (mirror.forced ? ", without waiting for the source" : ""));
         field(out, "waiting", mirror.waitingFor);
         field(out, "last contact", age(mirror.lastContactMs));
         field(out, "offsets copied", age(mirror.offsetsCopiedMs));
@@ -66,12 +70,23 @@ public final class MirrorText {
             String lag = count(topic.lagRecords);
             String behind = topic.lagMs < 0 ? "-" : Amount.time(topic.lagMs);
             String last = age(topic.lastRecordMs);
-            table.row(topic.name, word(topic.state), topic.partitions, lag, behind, last, topic.lastError);
+            table.row(topic.name, state(topic, out.isTerminal()), topic.partitions, lag, behind, last, topic.lastError);
         }
         if (!mirror.topics.isEmpty()) {
             out.line("");
             table.printTo(out);
         }
+    }
+
+    /** A terminal gets the console's word for a mirror with an error. Scripts rely on the plain state. */
+    private static String state(MirrorDescription mirror, boolean isForTerminal) {
+        boolean fails = mirror.state == MirrorState.RUNNING && !mirror.lastError.isEmpty();
+        return fails && isForTerminal ? "failing" : word(mirror.state);
+    }
+
+    private static String state(MirroredTopic topic, boolean isForTerminal) {
+        boolean fails = topic.state == MirroredTopic.State.COPYING && !topic.lastError.isEmpty();
+        return fails && isForTerminal ? "failing" : word(topic.state);
     }
 
     /** Such as {@code running, 1,200 records behind}. */

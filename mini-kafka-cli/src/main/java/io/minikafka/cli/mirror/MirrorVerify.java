@@ -28,11 +28,13 @@ final class MirrorVerify {
     private final Streams streams;
     private final CommonOptions common;
     private final String name;
+    private final boolean assumesCompaction;
     private long bytesPerSecond;
     private long allOffsets;
     private long doneOffsets;
 
-    MirrorVerify(Streams streams, CommonOptions common, String name) {
+    MirrorVerify(Streams streams, CommonOptions common, String name, boolean assumesCompaction) {
+        this.assumesCompaction = assumesCompaction;
         this.streams = streams;
         this.common = common;
         this.name = name;
@@ -42,8 +44,8 @@ final class MirrorVerify {
     void run(List<String> named) {
         try (Mirrors mirrors = new Mirrors(streams, common, "verify")) {
             bytesPerSecond = mirrors.get(name).bytesPerSecond;
-            List<TopicVerdict> topics =
-                    ask(mirrors, VerifyMirror.Request.plan(name, named)).list("topics", TopicVerdict::new);
+            List<TopicVerdict> topics = ask(mirrors, VerifyMirror.Request.plan(name, named))
+                    .list("topics", planned -> new TopicVerdict(planned, assumesCompaction));
             if (topics.isEmpty()) {
                 throw new CliException(ExitCode.FAILED, "mirror " + name + " has no topic to compare", "");
             }
@@ -151,7 +153,8 @@ final class MirrorVerify {
                             + Amount.count(topics.size(), "topic") + " failed",
                     differs
                             ? "docs/mirror.md says what to do, under \"Verifying a copy\""
-                            : "mini-kafka mirror describe " + name + " says more");
+                            : "the reasons are listed above, and mini-kafka mirror describe " + name
+                                    + " shows the state of each topic");
         }
         if (!common.json()) {
             long equal = topics.stream().mapToLong(TopicVerdict::equalRecords).sum();

@@ -63,8 +63,16 @@ final class Mirrors implements AutoCloseable {
         return answer(session.admin().alterMirror(get(name).name, change));
     }
 
+    /** Omits the code of a failure at the source, because the user has given this command no config. */
     JsonObject verify(VerifyMirror.Request request) {
-        return answer(session.calling(request)).fields;
+        try {
+            return session.call(request).fields;
+        } catch (CliException e) {
+            if (e.getCause() instanceof BrokerException cause && cause.code() == ErrorCode.INVALID_CONFIG) {
+                throw new CliException(e.exitCode(), cause.getMessage(), "", e);
+            }
+            throw e;
+        }
     }
 
     /** What is wrong at the source comes as INVALID_CONFIG, and names its own remedy. */

@@ -16,7 +16,7 @@ final class TopicVerdict {
         EQUAL_WHERE_COMPARED("equal where compared"),
         /** The two sides have no record in common, for a legitimate reason. */
         NOTHING_TO_COMPARE("nothing to compare"),
-        /** It is not copied, or not completely, or the comparison has failed. */
+        /** It is not copied, or not completely, or records may be lost, or the comparison has failed. */
         NOT_VERIFIED("not verified"),
         DIFFERENT("different");
 
@@ -35,14 +35,19 @@ final class TopicVerdict {
     /** As the plan has them. */
     final List<JsonObject> partitions;
 
+    private final boolean assumesCompaction;
     private final List<String> problems;
     private final List<JsonObject> differences = new ArrayList<>();
     private final Map<LeftOut, Long> leftOut = new EnumMap<>(LeftOut.class);
     private long equalRecords;
     private int finishedPartitions;
 
-    /** @param planned an element of the topics of a plan */
-    TopicVerdict(JsonObject planned) {
+    /**
+     * @param planned an element of the topics of a plan
+     * @param assumesCompaction whether the user accepts records of a compacted topic that only one side has
+     */
+    TopicVerdict(JsonObject planned, boolean assumesCompaction) {
+        this.assumesCompaction = assumesCompaction;
         this.name = planned.string("name");
         this.partitions = planned.list("partitions", partition -> partition);
         this.problems = planned.strings("problems");
@@ -79,6 +84,12 @@ final class TopicVerdict {
         } else if (equalRecords == 0 && leftOut.containsKey(LeftOut.LAG)) {
             all.add("none of the source's records is copied yet");
         }
+        long oneSided = leftOut.getOrDefault(LeftOut.COMPACTED_HERE, 0L)
+                + leftOut.getOrDefault(LeftOut.COMPACTED_AT_SOURCE, 0L);
+        if (oneSided > 0 && !assumesCompaction) {
+            all.add("only one side has " + Amount.count(oneSided, "record")
+                    + ", and the comparison cannot tell compaction from a loss; --assume-compacted accepts that");
+        }
         return all;
     }
 
@@ -107,9 +118,9 @@ final class TopicVerdict {
             case LAG -> offsets + " that the mirror has not copied yet";
             case BEFORE_COPY -> offsets + " before the start of the copy, which was created with --since";
             case DELETED_AT_SOURCE -> offsets + " that the source has deleted already";
-            case COMPACTED_HERE -> records + " that only the source has, presumably because of compaction here";
+            case COMPACTED_HERE -> records + " that only the source has, possibly because of compaction here";
             case COMPACTED_AT_SOURCE ->
-                records + " that only the copy has, presumably because of compaction at the source";
+                records + " that only the copy has, possibly because of compaction at the source";
         };
     }
 

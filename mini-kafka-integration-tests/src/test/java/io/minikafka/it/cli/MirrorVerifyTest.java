@@ -13,6 +13,9 @@ import io.minikafka.doubles.RawClient;
 import io.minikafka.it.TestBroker;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -155,8 +158,56 @@ final class MirrorVerifyTest extends CliTestBase {
         Ran unreachable = run("mirror", "verify", "standby");
 
         assertThat(unreachable.status()).isEqualTo(1);
-        assertThat(unreachable.err()).contains("127.0.0.1");
+        assertThat(unreachable.err()).contains("127.0.0.1").doesNotContain("INVALID_CONFIG");
         assertThat(unreachable.out()).isEmpty();
+
+        eventually(() -> assertThat(
+                        run("", PERSON, "mirror", "describe", "standby").out())
+                .containsPattern("state +failing\n"));
+        assertThat(run("mirror", "describe", "standby").out()).containsPattern("state +running\n");
+        Ran preview = run("mirror", "promote", "standby", "--dry-run");
+        assertThat(preview.status()).isEqualTo(1);
+        assertThat(preview.err()).contains("would not be promoted", "--force");
+        assertThat(run("mirror", "promote", "standby", "--force", "--dry-run").status())
+                .isZero();
+    }
+
+    @Test
+    void aLostRecordOfACompactedTopicIsNotTakenForCompacted() throws IOException {
+        ok(at(source, "topics", "create", "prices", "-p", "1", "--config", "cleanup.policy=compact"));
+        for (String key : List.of("a", "b", "c")) {
+            produce("prices", "1\n", "--key", key, "--bootstrap-server", TestBroker.addressOf(source));
+        }
+        Path data = folder.resolve("lossy");
+        try (Broker here = TestBroker.start(data, "offsets.topic.num.partitions=1")) {
+            at(here, "mirror", "create", "lossy", "--from", TestBroker.addressOf(source), "--topics", "prices");
+            eventually(
+                    () -> assertThat(ok(at(here, "mirror", "verify", "lossy")).out())
+                            .containsPattern("prices +equal +3 +0\n"));
+        }
+        removeSecondBatch(logOf(data, "prices"));
+
+        try (Broker here = TestBroker.start(data, "offsets.topic.num.partitions=1")) {
+            eventually(() -> assertThat(ok(at(here, "mirror", "verify", "lossy", "--assume-compacted"))
+                            .out())
+                    .containsPattern("prices +equal where compared +2 +1\n"));
+            Ran strict = at(here, "mirror", "verify", "lossy");
+
+            assertThat(strict.status()).isEqualTo(1);
+            assertThat(strict.out())
+                    .contains("topic prices is not verified: only one side has 1 record", "--assume-compacted");
+        }
+    }
+
+    @Test
+    void aCreationThatTimesOutMayHaveSucceeded() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
+            Ran ran =
+                    run("mirror", "create", "slow", "--from", "127.0.0.1:" + silent.getLocalPort(), "--timeout", "2s");
+
+            assertThat(ran.status()).as(ran.err()).isEqualTo(3);
+            assertThat(ran.err()).contains("may have been created", "mini-kafka mirror describe slow");
+        }
     }
 
     @Test
@@ -190,15 +241,31 @@ final class MirrorVerifyTest extends CliTestBase {
     }
 
     private static void damage(String topic, String value) throws IOException {
-        try (Stream<Path> files = Files.walk(folder.resolve("data"))) {
-            Path log = files.filter(file -> file.toString().endsWith(".log")
+        Path log = logOf(folder.resolve("data"), topic);
+        try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "rw")) {
+            file.seek(Files.readString(log, ISO_8859_1).indexOf(value));
+            file.write('X');
+        }
+    }
+
+    /** The log has three batches of the same size. */
+    private static void removeSecondBatch(Path log) throws IOException {
+        byte[] all = Files.readAllBytes(log);
+        int size = all.length / 3;
+        Files.write(
+                log,
+                ByteBuffer.allocate(2 * size)
+                        .put(all, 0, size)
+                        .put(all, 2 * size, size)
+                        .array());
+    }
+
+    private static Path logOf(Path data, String topic) throws IOException {
+        try (Stream<Path> files = Files.walk(data)) {
+            return files.filter(file -> file.toString().endsWith(".log")
                             && folder.relativize(file).toString().contains(topic))
                     .findAny()
                     .orElseThrow();
-            try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "rw")) {
-                file.seek(Files.readString(log, ISO_8859_1).indexOf(value));
-                file.write('X');
-            }
         }
     }
 
