@@ -12,7 +12,7 @@ export function count(n) {
 
 /** @param {number} n as `12.3K` */
 export function short(n) {
-    return Math.abs(n) < 10 && !Number.isInteger(n) ? n.toFixed(1) : SHORT.format(Math.round(n));
+    return Math.abs(n) < 9.95 && !Number.isInteger(n) ? n.toFixed(1) : SHORT.format(Math.round(n));
 }
 
 /** @param {number} n negative if it is not known */
@@ -20,19 +20,20 @@ export function bytes(n) {
     if (n < 0) return '–';
     let unit = 0;
     let value = n;
-    while (value >= 1024 && unit < UNITS.length - 1) {
+    while (Math.round(value) >= 1024 && unit < UNITS.length - 1) {
         value /= 1024;
         unit++;
     }
-    return `${unit === 0 || value >= 100 ? Math.round(value) : value.toFixed(1)} ${UNITS[unit]}`;
+    return `${unit === 0 || value >= 99.95 ? Math.round(value) : value.toFixed(1)} ${UNITS[unit]}`;
 }
 
 /** @param {number} ms a length of time */
 export function duration(ms) {
-    if (ms < 1000) return `${Math.round(ms)} ms`;
-    const s = ms / 1000;
-    if (s < 60) return `${s < 10 ? s.toFixed(1) : Math.round(s)} s`;
-    if (s < 3600) return `${Math.floor(s / 60)} min ${Math.round(s % 60)} s`;
+    if (Math.round(ms) < 1000) return `${Math.round(ms)} ms`;
+    if (ms < 9950) return `${(ms / 1000).toFixed(1)} s`;
+    const s = Math.round(ms / 1000); // before the unit is chosen, so that 59.6 s carries over
+    if (s < 60) return `${s} s`;
+    if (s < 3600) return `${Math.floor(s / 60)} min ${s % 60} s`;
     if (s < 86400) return `${Math.floor(s / 3600)} h ${Math.floor((s % 3600) / 60)} min`;
     return `${Math.floor(s / 86400)} d ${Math.floor((s % 86400) / 3600)} h`;
 }

@@ -8,6 +8,8 @@ import { themeChanges } from '../theme.js';
 
 const HEIGHT = 180;
 const POWERS = Array.from({ length: 50 }, (_, i) => 2 ** i);
+/** 0.1, 0.2, 0.5, 1, 2, … but not uPlot's 0.25 and 2.5, whose multiples a label with one decimal would round. */
+const STEPS = Array.from({ length: 16 }, (_, i) => [1, 2, 5].map((digit) => digit * 10 ** i / 10)).flat();
 const SPAN_S = 120; // a chart shows at least two minutes, so that it does not stretch as it fills
 
 const sheet = h('link', { rel: 'stylesheet', href: 'webjars/uplot/1.6.30/dist/uPlot.min.css' });
@@ -59,7 +61,7 @@ export function chart({ label, series, format, least, binary = false, signal }) 
         axes: [
             { ...axis, space: 80, size: 30, values: (/** @type {any} */ _, /** @type {number[]} */ times) =>
                 times.map((t) => clock(t * 1000).slice(-8)) },
-            { ...axis, size: 64, ...(binary && { incrs: POWERS }), values: (/** @type {any} */ _, /** @type {number[]} */ values) => values.map(format) },
+            { ...axis, size: 64, incrs: binary ? POWERS : STEPS, values: (/** @type {any} */ _, /** @type {number[]} */ values) => values.map(format) },
         ],
         series: [{}, ...series.map((s) => ({
             stroke: () => colour(s.colour),

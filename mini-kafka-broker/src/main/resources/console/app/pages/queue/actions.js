@@ -3,12 +3,10 @@ import { call, callForOne } from '../../api.js';
 import { field } from '../../components/fields.js';
 import { confirmByName } from '../../components/form-dialog.js';
 import { groupName } from '../../components/groups.js';
-import { mirrorLink } from '../../components/mirrors.js';
 import { notify } from '../../components/notices.js';
 import { WAITING, topicsOf, total } from '../../components/queues.js';
 import { fill, h, setText } from '../../dom.js';
 import { count, counted } from '../../format.js';
-import { poll } from '../../poll.js';
 import { refresh } from '../../samples.js';
 import { produceDialog } from '../topic/produce.js';
 import { milliseconds } from './times.js';
@@ -27,50 +25,35 @@ const UNFINISHED = [['ready', ['ready']], ['held', ['held']], ['waiting', WAITIN
 /**
  * @param {string} groupId
  * @param {HTMLElement} remove the button that deletes it, which stands beside them
+ * @param {(topic: string) => boolean} isWritable
  * @param {AbortSignal} signal
  */
-export function queueActions(groupId, remove, signal) {
+export function queueActions(groupId, remove, isWritable, signal) {
     /** @type {Queue} */
     let queue = { groupId, state: '', members: [], partitions: [] };
-    /** @type {{name: string, mirror: string}[]} the topics that take no jobs */
-    let mirrored = [];
     let shownTopics = '';
-    const note = h('p', { id: 'no-jobs', class: 'note' });
     const topic = h('select', { name: 'job-topic', 'aria-label': 'Topic of the job' });
     const send = h('button', { type: 'button', class: 'primary', id: 'send-job', onclick: () => sendDialog(queue, topic.value, signal) }, 'Send a job');
     const dropped = h('strong', { id: 'dropped' }); // in the dialog, and current while that is open
     const purge = h('button', { type: 'button', id: 'purge-queue', onclick: () => purgeDialog(queue, dropped) }, 'Purge');
     const root = h('span', { class: 'row-actions', hidden: true }, topic, send, purge, remove);
-    const again = poll(async () => {
-        if (queue.partitions.length === 0) return;
-        /** @type {{topics: typeof mirrored}} */
-        const { topics } = await call('metadata', { topics: topicsOf(queue) }, signal);
-        const now = topics.filter((each) => each.mirror).map(({ name, mirror }) => ({ name, mirror }));
-        if (JSON.stringify(now) === JSON.stringify(mirrored)) return;
-        mirrored = now;
-        fill(note, mirrored.map(({ name, mirror }) =>
-            [`The topic ${name} is read-only until the mirror `, mirrorLink({ name: mirror }), ' is promoted. Send jobs at its source. ']));
-        showTopics();
-    }, { everyMs: 5000, signal });
 
     function showTopics() {
-        const topics = topicsOf(queue).filter((name) => !mirrored.some((each) => each.name === name));
+        const topics = topicsOf(queue).filter(isWritable);
         if (topics.join() !== shownTopics) fill(topic, topics.map((name) => h('option', { value: name }, name)));
         shownTopics = topics.join();
         topic.hidden = topics.length < 2;
         send.hidden = topics.length === 0;
+        purge.hidden = send.hidden || !topicsOf(queue).every(isWritable);
     }
 
     return {
         /** @type {HTMLElement} */ root,
-        /** @type {HTMLElement} */ note,
+        showTopics,
         /** @param {Queue} now */
         update: (now) => {
-            const hasOtherTopics = topicsOf(now).join() !== topicsOf(queue).join();
             queue = now;
-            if (hasOtherTopics) again();
             showTopics();
-            purge.hidden = queue.partitions.length === 0;
             root.hidden = false;
             const parts = UNFINISHED.map(([text, counts]) => ({ text, n: total(queue.partitions, ...counts) }))
                 .flatMap(({ text, n }) => n > 0 ? `${count(n)} ${text}` : []);

@@ -27,9 +27,10 @@ const SHOWN = 20;
 
 /**
  * @param {string} groupId
+ * @param {() => boolean} maySettle whether the buttons are offered
  * @param {AbortSignal} signal
  */
-export function deadLetters(groupId, signal) {
+export function deadLetters(groupId, maySettle, signal) {
     /** @type {string | null} empty if the group has none; null until its settings are there */
     let topic = null;
     let readAt = '';
@@ -44,6 +45,7 @@ export function deadLetters(groupId, signal) {
     let calls = [];
     /** @type {import('../../components/table.js').Column<StreamRecord>[]} */
     const columns = [
+        { title: 'Place', numeric: true, text: key },
         { title: 'Died', create: (r) => recordLink(topic ?? '', r.partition, r.offset, clock(r.timestamp)) },
         { title: 'From', text: (r) => `${header(r, 'topic')}-${header(r, 'partition')}, offset ${header(r, 'offset')}` },
         { title: 'State', create: () => h('span', { class: 'badge' }), update: (cell, r) => stateBadge(cell, stateOf(r)) },
@@ -54,7 +56,7 @@ export function deadLetters(groupId, signal) {
         {
             title: '',
             update: (cell, r) => {
-                if (stateOf(r) === 'settled') fill(cell);
+                if (stateOf(r) === 'settled' || !maySettle()) fill(cell);
                 else if (!cell.firstChild) fill(cell, buttons(groupId, r));
             },
         },
@@ -69,11 +71,15 @@ export function deadLetters(groupId, signal) {
     const again = poll(read, { everyMs: 2000, signal, onError: box.fail });
     watchBacklog(groupId, signal);
     onSamples(signal, () => {
-        const { waiting, isUpperLimit, error } = backlog() ?? {};
-        redrive.hidden = !waiting;
+        const { isUpperLimit, error } = backlog() ?? {};
         setText(uncounted, isUpperLimit && error ? `The number of dead letters is an upper limit: ${error.message}` : '');
-        letters.update(shown);
+        showActions();
     });
+
+    function showActions() {
+        redrive.hidden = !backlog()?.waiting || !maySettle();
+        letters.update(shown);
+    }
 
     async function read() {
         const now = `${topic} ${samples.last?.topics.get(topic ?? '')?.endOffsets} ${JSON.stringify([backlog()?.positions, backlog()?.firstWaiting])}`;
@@ -110,6 +116,7 @@ export function deadLetters(groupId, signal) {
 
     return {
         root: box.root,
+        showActions,
         /** @param {string} name of the group's dead-letter topic; empty for none */
         use: (name) => {
             if (name === topic) return;

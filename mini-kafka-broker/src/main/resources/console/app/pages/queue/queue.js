@@ -3,7 +3,7 @@ import { BrokerError, callForOne } from '../../api.js';
 import { errorBox } from '../../components/errors.js';
 import { ageOf, confirmGroupDeletion, groupName } from '../../components/groups.js';
 import { figure, heading, panel } from '../../components/panel.js';
-import { WAITING, countColumn, describeQueues, oldestUnfinished, queueBadge, total, waitingLetters } from '../../components/queues.js';
+import { WAITING, countColumn, describeQueues, oldestUnfinished, queueBadge, topicsOf, total, waitingLetters } from '../../components/queues.js';
 import { editableSettings } from '../../components/settings.js';
 import { table } from '../../components/table.js';
 import { fill, h, setText } from '../../dom.js';
@@ -13,6 +13,7 @@ import { onSamples } from '../../samples.js';
 import { queueActions } from './actions.js';
 import { queueCharts } from './charts.js';
 import { deadLetters } from './dead-letters.js';
+import { watchMirrored } from './mirrored.js';
 import { problemList, recordLink } from './problems.js';
 
 /**
@@ -43,7 +44,15 @@ export function queuePage({ root, path: [groupId], signal, title }) {
         type: 'button', id: 'delete-queue',
         onclick: () => confirmGroupDeletion(groupId, 'queue', 'It forgets which records are finished. Its workers have to have left.'),
     }, 'Delete');
-    const actions = queueActions(groupId, remove, signal);
+    /** @type {string[]} */
+    let jobTopics = [];
+    let letterTopic = '';
+    const allTopics = () => letterTopic === '' ? jobTopics : [...new Set([...jobTopics, letterTopic])];
+    const mirrored = watchMirrored(() => {
+        actions.showTopics();
+        letters.showActions();
+    }, signal);
+    const actions = queueActions(groupId, remove, mirrored.isWritable, signal);
     const charts = queueCharts(groupId, signal);
     const failure = h('div', {});
     const problems = problemList();
@@ -51,13 +60,15 @@ export function queuePage({ root, path: [groupId], signal, title }) {
     const oldest = figure('Oldest unfinished', 'oldest');
     const partitions = partitionsTable(name);
     const workers = workersTable(name);
-    const letters = deadLetters(groupId, signal);
+    const letters = deadLetters(groupId, () => allTopics().every(mirrored.isWritable), signal);
     const settings = editableSettings('groups', groupId, signal, (entries) => {
-        letters.use(entries.find((e) => e.name === 'errors.deadletterqueue.topic.name')?.value ?? '');
+        letterTopic = entries.find((e) => e.name === 'errors.deadletterqueue.topic.name')?.value ?? '';
+        letters.use(letterTopic);
+        mirrored.use(allTopics());
         return entries.filter((e) => /^(share|errors)\./.test(e.name));
     });
     const content = h('div', { class: 'page', hidden: true },
-        actions.note,
+        mirrored.note,
         problems.root,
         h('div', { class: 'figures' }, figures.map((f) => f.root), oldest.root),
         charts.root,
@@ -87,6 +98,8 @@ export function queuePage({ root, path: [groupId], signal, title }) {
         setText(oldest.note, counted(total(queue.partitions, 'lag'), 'unfinished record'));
         partitions.update(queue.partitions);
         workers.update(queue.members);
+        jobTopics = topicsOf(queue);
+        mirrored.use(allTopics());
         actions.update(queue);
         charts.update(queue);
     }, {

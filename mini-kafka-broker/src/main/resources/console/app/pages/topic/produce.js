@@ -38,7 +38,7 @@ export function produceDialog(topic, partitions, signal, record, view, job) {
     const headers = headerFields(record?.headers ?? []);
     const unknown = h('p', { class: 'hint', role: 'status', hidden: true });
     const subjectsKnown = candidatesOf(topic, signal).then((versions) => {
-        for (const part of [key, value]) part.setSubjects(versions.map((each) => each.subject), !record);
+        for (const part of [key, value]) part.setSubjects(versions, !record);
     }, (error) => {
         fill(unknown, `It is not known whether this topic has a schema: ${error.message}`);
         unknown.hidden = false;
@@ -87,15 +87,24 @@ function partField(topic, part, start) {
     const subject = h('input', { type: 'text', name: `${part}-subject`, placeholder: `${topic}-${part}` });
     const version = h('input', { type: 'number', name: `${part}-version`, min: 1, placeholder: decoded ? `as before, id ${decoded.id}` : 'latest' });
     const message = h('input', { type: 'text', name: `${part}-message`, placeholder: 'the first', value: decoded?.message });
-    const schema = h('div', { class: 'schema-fields' }, field('Subject', subject), field('Version', version), field('Protobuf message', message));
+    const messageField = field('Protobuf message', message);
+    const schema = h('div', { class: 'schema-fields' }, field('Subject', subject), field('Version', version), messageField);
     const warning = h('p', { id: `${part}-warning`, class: 'hint', role: 'status' },
         `This topic has the schema ${topic}-${part}. Consumers that expect it cannot read a ${part} in this form; choose "by schema".`);
+    /** @type {import('../schema/version.js').Version[]} */
+    let latest = [];
     let hasSubject = false;
     let isChosen = false;
     bytes.choice.addEventListener('change', () => (isChosen = true));
     function showSchema() {
         schema.hidden = bytes.choice.value !== 'schema';
+        messageField.hidden = message.value === '' && !mayBeProtobuf();
         warning.hidden = !hasSubject || !PLAIN_FORMS.includes(bytes.choice.value) || (!!decoded && bytes.isUntouched());
+    }
+    function mayBeProtobuf() {
+        if (decoded && isSame()) return decoded.schemaType === 'PROTOBUF';
+        const named = latest.find((each) => each.subject === (subject.value || `${topic}-${part}`));
+        return !named || named.schemaType === 'PROTOBUF' || !['', String(named.version)].includes(version.value); // another version may differ
     }
     const isSame = () => subject.value === '' && version.value === '';
     const isEncoded = () => bytes.choice.value === 'schema' && !(bytes.isUntouched() && isSame() && message.value === (decoded?.message ?? ''));
@@ -104,11 +113,12 @@ function partField(topic, part, start) {
         root: h('div', { class: 'field', onchange: showSchema, oninput: showSchema },
             h('div', { class: 'bar' }, h('span', {}, label), h('span', { class: 'grow' }), bytes.choice), text, schema, warning),
         /**
-         * @param {string[]} subjects that exist
+         * @param {typeof latest} versions the latest one of each subject that exists
          * @param {boolean} isNew whether the record is a new one
          */
-        setSubjects: (subjects, isNew) => {
-            hasSubject = subjects.includes(`${topic}-${part}`);
+        setSubjects: (versions, isNew) => {
+            latest = versions;
+            hasSubject = latest.some((each) => each.subject === `${topic}-${part}`);
             if (hasSubject && isNew && !isChosen) {
                 bytes.choice.value = 'schema';
                 bytes.choice.dispatchEvent(new Event('change'));
