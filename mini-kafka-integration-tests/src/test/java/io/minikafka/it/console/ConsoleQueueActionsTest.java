@@ -47,7 +47,14 @@ final class ConsoleQueueActionsTest {
     @BeforeAll
     void startsClusterAndBrowser() {
         Browser.Programs programs = Browser.Programs.find().orElseGet(ConsoleTestBase::without);
-        cluster = new TestCluster(folder, 3, Map.of("offsets.topic.num.partitions", "1"));
+        cluster = new TestCluster(
+                folder,
+                3,
+                Map.of(
+                        "offsets.topic.num.partitions",
+                        "1",
+                        "auto.leader.rebalance.enable",
+                        "false")); // the coordinator stays
         cluster.start(1, 2, 3);
         browser = new Browser(programs, folder.resolve("profile"));
         int id = browser.await()
@@ -126,7 +133,7 @@ final class ConsoleQueueActionsTest {
         createOnCommandLine("auditors mails");
         awaitHistory("'lag':0,'added':0,'finished':0");
         for (int partition = 0; partition < 3; partition++) { // one of each leader
-            rpc.produce("mails", partition, "[" + "{'value':'a'},".repeat(19) + "{'value':'b'}]");
+            produceMails(partition, "[" + "{'value':'a'},".repeat(19) + "{'value':'b'}]");
         }
         awaitHistory("'lag':60");
         JsonNode receipt = browser.await()
@@ -158,7 +165,7 @@ final class ConsoleQueueActionsTest {
         browser.awaitText("#queue-state", "stable");
         browser.click("#purge-queue");
         browser.awaitText("dialog", "This drops 60 jobs (");
-        rpc.produce("mails", 1, "[{'value':'late'}]");
+        produceMails(1, "[{'value':'late'}]");
         browser.awaitText("dialog", "This drops 61 jobs (");
         browser.type("dialog [name=confirm]", "mailers" + Keys.ENTER);
 
@@ -187,6 +194,16 @@ final class ConsoleQueueActionsTest {
                 const { data } = copy.getImageData(0, 0, canvas.width, canvas.height >> 1);
                 return data.some((red, i) => i % 4 === 0 && data[i + 3] > 200 && data[i + 1] - red > 80);
                 """);
+    }
+
+    /** Repeats the write while the leader does not know the new partition yet, which stores nothing. */
+    private void produceMails(int partition, String records) {
+        String params = "{'partitions':[{'topic':'mails','partition':" + partition + ",'records':" + records + "}]}";
+        browser.await().until(d -> {
+            JsonNode error = rpc.call("produce", params).at("/partitions/0/error");
+            assertThat(error.path("code").asInt()).as(error.toString()).isIn(0, 3, 5, 6);
+            return error.path("code").asInt() == 0;
+        });
     }
 
     private void awaitHistory(String counts) {
