@@ -8,10 +8,12 @@ import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.api.DeleteSchemas;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.schema.SchemaOption;
 import io.minikafka.common.schema.SchemaVersion;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -53,6 +55,7 @@ public final class SchemasDelete implements Callable<Integer> {
     public Integer call() {
         try (Session session = new Session(common, AclOperation.DELETE)) {
             SchemaAdmin registry = session.admin().schemas();
+            OptionalInt last = version == null ? lastVersion(session) : OptionalInt.empty();
             List<SchemaVersion> found = version != null
                     ? List.of(Versions.get(session, subject, Versions.number(version)))
                     : Versions.await(
@@ -70,10 +73,10 @@ public final class SchemasDelete implements Callable<Integer> {
                         "Delete " + what + (permanent ? " for good, although records may need the schema?" : "?"));
                 int number = version == null ? SchemaVersion.ALL : found.get(0).version;
                 if (!permanent || found.stream().anyMatch(one -> !one.deleted)) {
-                    session.get(registry.deleteSchemas(subject, number));
+                    session.call(new DeleteSchemas.Request(subject, number, last));
                 }
                 if (permanent) {
-                    session.get(registry.deleteSchemas(subject, number, SchemaOption.PERMANENT));
+                    session.call(new DeleteSchemas.Request(subject, number, last, SchemaOption.PERMANENT));
                 }
             }
             String done = permanent ? "deleted for good" : "soft-deleted";
@@ -95,5 +98,16 @@ public final class SchemasDelete implements Callable<Integer> {
             }
         }
         return ExitCode.OK;
+    }
+
+    /** With it, the registry deletes nothing if somebody adds a version while the user is asked. */
+    private OptionalInt lastVersion(Session session) {
+        return Versions.await(
+                        session,
+                        subject,
+                        session.admin().schemas().listSchemas(Versions.checked(subject), SchemaOption.DELETED))
+                .stream()
+                .mapToInt(one -> one.version)
+                .max();
     }
 }

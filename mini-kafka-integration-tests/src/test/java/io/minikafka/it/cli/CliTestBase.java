@@ -14,6 +14,7 @@ import io.minikafka.it.TestBroker;
 import io.netty.util.LeakPresenceDetector;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -79,13 +80,14 @@ abstract class CliTestBase {
     /** Another thread may read {@code err} meanwhile. */
     static Ran runAsIs(
             String input, Terminals terminals, Interrupts interrupts, ByteArrayOutputStream err, String... args) {
+        return runAsIs(new ByteArrayInputStream(input.getBytes(UTF_8)), terminals, interrupts, err, args);
+    }
+
+    static Ran runAsIs(
+            InputStream input, Terminals terminals, Interrupts interrupts, ByteArrayOutputStream err, String... args) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         Streams streams = new Streams(
-                new ByteArrayInputStream(input.getBytes(UTF_8)),
-                new Output(out, terminals.out()),
-                new PrintStream(err, true, UTF_8),
-                terminals,
-                interrupts);
+                input, new Output(out, terminals.out()), new PrintStream(err, true, UTF_8), terminals, interrupts);
         int status = new Program(streams, new JavaProgram(Path.of("java"), "mini-kafka-cli.jar")).run(args);
         interrupts.ended(status);
         return new Ran(status, out.toString(UTF_8), err.toString(UTF_8));

@@ -2,20 +2,27 @@ package io.minikafka.it.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import io.minikafka.broker.Broker;
+import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.Terminals;
 import io.minikafka.it.TestBroker;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PipedInputStream;
+import java.io.PipedOutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -83,6 +90,27 @@ final class SchemasCommandsTest extends CliTestBase {
         assertThat(ok(run("schemas", "delete", "gone", "--permanent", "-y")).out())
                 .isEqualTo("versions 1, 2 of gone deleted for good\n");
         assertFails(run("schemas", "list", "gone", "--deleted"), 4, "schemas list: there is no subject gone");
+    }
+
+    @Test
+    void aVersionThatIsAddedDuringTheQuestionIsNotDeleted() throws Exception {
+        add("raced", "a.avsc", FIRST);
+        ByteArrayOutputStream screen = new ByteArrayOutputStream();
+        PipedOutputStream keyboard = new PipedOutputStream();
+        PipedInputStream typed = new PipedInputStream(keyboard);
+        CompletableFuture<Ran> deleting = CompletableFuture.supplyAsync(
+                () -> runAsIs(typed, PERSON, new Interrupts(), screen, "schemas", "delete", "raced", "-b", address()),
+                task -> new Thread(task).start());
+
+        try (keyboard) {
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> screen.toString(StandardCharsets.UTF_8).contains("[y/N]"));
+            add("raced", "a.avsc", SECOND);
+            keyboard.write("y\n".getBytes(StandardCharsets.UTF_8));
+        }
+
+        assertThat(deleting.get().err()).contains("was added after version 1");
+        assertThat(ok(run("schemas", "list", "raced", "--json")).json()).hasSize(2);
     }
 
     @ParameterizedTest
