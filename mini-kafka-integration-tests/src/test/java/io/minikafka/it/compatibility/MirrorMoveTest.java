@@ -161,7 +161,13 @@ final class MirrorMoveTest {
             // Each side compacts at its own time, so only the latest record of each key is sure to be there.
             assertThat(latest(target, writes.compacted)).isEqualTo(latest(source, writes.compacted));
         });
-        assertThat(mirror.run("verify", writes.codecs, writes.transactions, writes.retained, writes.compacted))
+        assertThat(mirror.run(
+                        "verify",
+                        "--assume-compacted",
+                        writes.codecs,
+                        writes.transactions,
+                        writes.retained,
+                        writes.compacted))
                 .containsPattern(writes.codecs + " +equal +\\d")
                 .containsPattern(writes.transactions + " +equal +\\d");
     }
