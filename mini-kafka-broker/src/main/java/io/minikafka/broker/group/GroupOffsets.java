@@ -227,7 +227,8 @@ final class GroupOffsets {
     }
 
     private void requireFormat(OffsetCommit.Request request) {
-        if (isOfRedrive() && RedriveCommits.hasList(request)) {
+        if (isOfRedrive()
+                && RedriveCommits.hasList(request, context.config().limits().offsetMetadataMaxBytes())) {
             context.config().live().requireSettledLists();
         }
     }

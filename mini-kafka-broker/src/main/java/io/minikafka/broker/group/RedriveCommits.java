@@ -30,8 +30,11 @@ final class RedriveCommits {
         }
     }
 
-    static boolean hasList(OffsetCommit.Request request) {
-        return request.partitions.stream().anyMatch(element -> RedrivePosition.listsOffsets(element.metadata));
+    /** Whether the request has a list that is short enough to be stored. Lists are ASCII. */
+    static boolean hasList(OffsetCommit.Request request, int maxBytes) {
+        return request.partitions.stream()
+                .anyMatch(element ->
+                        RedrivePosition.listsOffsets(element.metadata) && element.metadata.length() <= maxBytes);
     }
 
     /** Removes the offsets of lost records from the list, or the new dead letters at these offsets would count as settled. */
