@@ -86,6 +86,10 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
+                    <classpathDependencyExcludes>
+                        <!-- The parent brings it. This application uses only Mini Kafka's clients. -->
+                        <exclude>org.apache.kafka:kafka-clients</exclude>
+                    </classpathDependencyExcludes>
                     <systemPropertyVariables>
                         <!-- Avro loads only the classes that an application trusts. -->
                         <org.apache.avro.SERIALIZABLE_PACKAGES>io.minikafka.sample.schemas</org.apache.avro.SERIALIZABLE_PACKAGES>
