@@ -105,7 +105,11 @@ final class MiniCluster implements ClusterInstance {
 
     @Override
     public void shutdownBroker(int id) {
-        node(id).stopSlowly();
+        if (nodes.size() == 1) {
+            node(id).stop();
+        } else {
+            node(id).stopSlowly();
+        }
     }
 
     @Override
