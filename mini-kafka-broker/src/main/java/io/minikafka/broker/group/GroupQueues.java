@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -169,12 +170,19 @@ final class GroupQueues {
         return true;
     }
 
-    /** Forgets all unfinished records of these partitions. Their leaders are refused when they write next. */
-    void reset(Map<TopicIdPartition, Position> positions, String host) {
+    /**
+     * Moves these partitions. Their leaders are refused when they write next.
+     *
+     * @param how {@link StoredQueue#reset} or {@link StoredQueue#purge}
+     */
+    void move(
+            Map<TopicIdPartition, Position> positions,
+            String host,
+            BiFunction<StoredQueue, Position, StoredQueue.Change> how) {
         Map<GroupQueue, StoredQueue.Change> changes = new LinkedHashMap<>();
         positions.forEach((id, position) -> {
             GroupQueue queue = findOrAdd(id, host);
-            changes.put(queue, queue.state.reset(position));
+            changes.put(queue, how.apply(queue.state, position));
         });
         store(changes);
         context.log().sync();

@@ -2,6 +2,7 @@ package io.minikafka.broker.group;
 
 import io.minikafka.broker.queue.core.Head;
 import io.minikafka.broker.queue.core.Position;
+import io.minikafka.broker.queue.core.StoredQueue;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.security.Permitted;
 import io.minikafka.common.acl.AclOperation;
@@ -103,7 +104,8 @@ public final class ShareGroups implements QueueStore {
     }
 
     /**
-     * Drops the unfinished records of a share group, which may have members. Leaders lose their locks, as after any reset.
+     * Drops the unfinished records of a share group, except for the dead ones. The group may have members. Leaders lose their locks,
+     * as after any reset.
      *
      * @param ends moves to the ends of the partitions
      */
@@ -114,7 +116,7 @@ public final class ShareGroups implements QueueStore {
             if (!group.isShareGroup()) {
                 throw notFound(groupId);
             }
-            return reset(group, access.host(), dryRun, ends, ShareGroups::purged);
+            return reset(group, access.host(), dryRun, ends, ShareGroups::purged, StoredQueue::purge);
         });
     }
 
@@ -129,7 +131,12 @@ public final class ShareGroups implements QueueStore {
         group.requireShareGroupOrNew();
         group.checkEmpty("its offsets can be moved when all of them have left");
         return reset(
-                group, host, dryRun, moves, (old, move) -> Position.at(move.from(old.start()), move.leaderEpoch()));
+                group,
+                host,
+                dryRun,
+                moves,
+                (old, move) -> Position.at(move.from(old.start()), move.leaderEpoch()),
+                StoredQueue::reset);
     }
 
     private List<AlterOffsets.Moved> reset(
@@ -137,7 +144,8 @@ public final class ShareGroups implements QueueStore {
             String host,
             boolean dryRun,
             List<OffsetMove> moves,
-            BiFunction<Position, OffsetMove, Position> target) {
+            BiFunction<Position, OffsetMove, Position> target,
+            BiFunction<StoredQueue, Position, StoredQueue.Change> how) {
         Map<TopicIdPartition, Position> offsets = new LinkedHashMap<>();
         List<AlterOffsets.Moved> moved = new ArrayList<>();
         for (OffsetMove move : moves) {
@@ -154,7 +162,7 @@ public final class ShareGroups implements QueueStore {
         }
         if (!dryRun && !offsets.isEmpty()) {
             group.becomeShareGroup(host);
-            group.queues().reset(offsets, host);
+            group.queues().move(offsets, host, how);
             group.journal().log().happened(offsets.size() + " offsets were moved by hand");
         }
         return moved;

@@ -20,7 +20,7 @@ import { milliseconds } from './times.js';
 const MAX_DELAY_MS = 366 * 86_400_000;
 
 /** @type {[string, import('../../components/queues.js').Count[]][]} */
-const UNFINISHED = [['ready', ['ready']], ['held', ['held']], ['waiting', WAITING], ['dead and not copied yet', ['dead']]];
+const DROPPED = [['ready', ['ready']], ['held', ['held']], ['waiting', WAITING]];
 
 /**
  * @param {string} groupId
@@ -55,9 +55,10 @@ export function queueActions(groupId, remove, isWritable, signal) {
             queue = now;
             showTopics();
             root.hidden = false;
-            const parts = UNFINISHED.map(([text, counts]) => ({ text, n: total(queue.partitions, ...counts) }))
+            const parts = DROPPED.map(([text, counts]) => ({ text, n: total(queue.partitions, ...counts) }))
                 .flatMap(({ text, n }) => n > 0 ? `${count(n)} ${text}` : []);
-            setText(dropped, counted(total(queue.partitions, 'lag'), 'job') + (parts.length > 0 ? ` (${parts.join(', ')})` : ''));
+            const jobs = Math.max(0, total(queue.partitions, 'lag') - total(queue.partitions, 'dead'));
+            setText(dropped, counted(jobs, 'job') + (parts.length > 0 ? ` (${parts.join(', ')})` : ''));
         },
     };
 }
@@ -106,7 +107,7 @@ function purgeDialog(queue, dropped) {
         warning: [
             'This drops ', dropped, ` in ${topicsOf(queue).join(', ')} for good, and any that arrive until you confirm. `,
             'Workers may keep running. A job that one of them has begun is not stopped, and does not come again if it fails. ',
-            'Dead letters stay, and other groups keep all their records.',
+            'Dead jobs and dead letters stay, and other groups keep all their records.',
         ],
         name,
         submit: 'Purge the queue',

@@ -343,6 +343,30 @@ abstract class QueueScenarios {
     }
 
     @Test
+    void aPurgeKeepsTheDeadRecordsThatAreNotCopiedYet() throws IOException {
+        create("");
+        createDeadLetterTopic(TAKES_DEAD_LETTERS);
+        queue.configure(DEAD_LETTERS);
+        queue.call("deleteTopics", "{topics:['dlq.$']}");
+        queue.produce("held", "dead", "ready");
+        queue.acknowledge("reject", queue.receive(2).subList(1, 2));
+        queue.awaitDescribed("dead:1", "lag:3", "does not exist");
+
+        queue.call(
+                "alterOffsets",
+                "{forward:true,groupId:'$',purge:true,partitions:[{topic:'$',partition:0,to:'latest'}]}");
+
+        queue.awaitDescribed("startOffset:1", "lag:1", "dead:1", "held:0", "ready:0");
+        createDeadLetterTopic(TAKES_DEAD_LETTERS);
+        queue.produce("new");
+        assertThat(queue.receive(9)).hasToString("[new#1]");
+        queue.awaitDescribed("startOffset:3", "lag:1", "deadLettered:1");
+        assertThat(deadLetters())
+                .singleElement()
+                .satisfies(letter -> assertThat(letter.get("value").asText()).isEqualTo("dead"));
+    }
+
+    @Test
     void manyLargeDeadRecordsAreAllCopiedOnceInTheirOrder() throws IOException {
         create("");
         createDeadLetterTopic(TAKES_DEAD_LETTERS);

@@ -111,6 +111,25 @@ public final class StoredQueue {
         return new Change(new Head(position, head.leaderEpoch(), Head.NO_OWNER, 0), allFreed());
     }
 
+    /** As {@link #reset} to {@code end}, but keeps the dead records, which still have to be copied to the dead-letter topic. */
+    public Change purge(Position end) {
+        if (isDamaged()) {
+            return reset(end);
+        }
+        List<Page> kept = pages.values().stream()
+                .map(page -> new Page(page.slot(), List.of(), page.dead()))
+                .toList();
+        long start = kept.stream()
+                .flatMap(page -> page.dead().stream())
+                .mapToLong(DeadRun::first)
+                .min()
+                .orElse(end.next());
+        long dead = kept.stream().mapToLong(Page::records).sum();
+        return new Change(
+                new Head(new Position(start, end.next(), end.epoch(), dead), head.leaderEpoch(), Head.NO_OWNER, 0),
+                kept);
+    }
+
     /** As {@link #reset}, for the position that a mirror has found at its source. */
     public Change copy(Position position) {
         return new Change(new Head(position, head.leaderEpoch(), Head.MIRROR, 0), allFreed());

@@ -50,6 +50,16 @@ final class StoredQueueTest {
     }
 
     @Test
+    void aPurgeKeepsOnlyTheDeadRecordsAndFencesTheOwner() {
+        queue.apply(queue.purge(Position.at(1_000, 4)));
+
+        assertThat(queue.head().position()).isEqualTo(new Position(600, 1_000, 4, 1));
+        assertThat(queue.pages()).containsExactly(PAGES.get(1));
+        assertThat(queue.isDamaged()).isFalse();
+        assertFails(() -> queue.write(write("a", 2)), ErrorCode.FENCED_STATE_EPOCH);
+    }
+
+    @Test
     void aResetFreesAllPagesAndFencesTheOwner() {
         queue.apply(queue.reset(Position.at(5)));
 
