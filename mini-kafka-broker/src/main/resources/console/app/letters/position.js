@@ -25,7 +25,8 @@ export function redriveId(groupId) {
  */
 export async function readPositions(groupId, partitions, requireStable) {
     const result = await call('offsetFetch', {
-        groupId: redriveId(groupId), requireStable, partitions: partitions.map(({ topic, partition }) => ({ topic, partition })),
+        groupId: redriveId(groupId), requireStable, knowsSettled: true,
+        partitions: partitions.map(({ topic, partition }) => ({ topic, partition })),
     });
     throwFirstError(result.partitions);
     return result.partitions.map((/** @type {any} */ { topic, partition, topicId, offset, metadata }) => {

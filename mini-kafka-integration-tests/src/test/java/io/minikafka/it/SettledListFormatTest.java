@@ -17,6 +17,7 @@ final class SettledListFormatTest {
     void onlyAListThatIsStoredRaisesTheFormat(@TempDir Path folder) throws IOException {
         try (Broker broker = TestBroker.start(folder);
                 RawClient client = new RawClient(broker.address())) {
+            assertThat(commit(client, "settled:7")).contains("there is no partition");
             client.call("createTopics", "{\"topics\":[{\"name\":\"dlq\"}]}").result();
 
             assertThat(commit(client, "settled:")).doesNotContain("code");

@@ -165,7 +165,6 @@ final class GroupOffsets {
      */
     OffsetCommit.Result commit(
             OffsetCommit.Request request, Members members, List<StateRecord> first, OffsetOrigin origin) {
-        requireFormat(request);
         return commit(
                 request,
                 origin,
@@ -189,7 +188,6 @@ final class GroupOffsets {
         if (isOfRedrive()) {
             RedriveCommits.requireListIsKnown(request, this);
         }
-        requireFormat(request);
         if (pending.containsKey(producerId) && pending.get(producerId).producerEpoch() != producerEpoch) {
             end(producerId, false); // the end of an earlier transaction was lost
         }
@@ -226,9 +224,8 @@ final class GroupOffsets {
         return records.size();
     }
 
-    private void requireFormat(OffsetCommit.Request request) {
-        if (isOfRedrive()
-                && RedriveCommits.hasList(request, context.config().limits().offsetMetadataMaxBytes())) {
+    private void requireFormat(Collection<CommittedOffset> commits) {
+        if (isOfRedrive() && RedriveCommits.hasList(commits)) {
             context.config().live().requireSettledLists();
         }
     }
@@ -336,6 +333,7 @@ final class GroupOffsets {
             answers.add(new OffsetCommit.Committed(element.partition, refused));
         }
         if (!accepted.isEmpty()) {
+            requireFormat(accepted.values());
             records.addAll(0, first);
             context.write(records);
             known.putAll(accepted);

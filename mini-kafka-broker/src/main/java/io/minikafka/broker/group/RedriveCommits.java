@@ -2,13 +2,31 @@ package io.minikafka.broker.group;
 
 import io.minikafka.common.Redrive;
 import io.minikafka.common.RedrivePosition;
+import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.OffsetCommit;
+import io.minikafka.common.api.OffsetFetch;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import java.util.Collection;
 
 /** Protects the lists of settled dead letters in the commits of a group whose id ends with {@link Redrive#SUFFIX}. Pure. */
-final class RedriveCommits {
+public final class RedriveCommits {
     private RedriveCommits() {}
+
+    /**
+     * Keeps the position from a redrive that does not know the list. Such a redrive writes its copies before it commits, and a queue
+     * with {@code read_uncommitted} gets them at once, so a refusal of its commit would come too late.
+     *
+     * @throws BrokerException POLICY_VIOLATION
+     */
+    public static OffsetFetch.Result withoutUnknownList(OffsetFetch.Request request, OffsetFetch.Result result) {
+        for (OffsetFetch.Committed commit : result.partitions) {
+            if (request.requireStable && !request.knowsSettled && RedrivePosition.listsOffsets(commit.metadata)) {
+                throw unknownList(request.groupId, commit.partition);
+            }
+        }
+        return result;
+    }
 
     /**
      * Refuses the transaction of a redrive that does not know the list, because it would copy the listed dead letters.
@@ -21,20 +39,21 @@ final class RedriveCommits {
                     && stored.of(element.partition)
                             .filter(commit -> RedrivePosition.listsOffsets(commit.metadata()))
                             .isPresent()) {
-                throw new BrokerException(
-                        ErrorCode.POLICY_VIOLATION,
-                        "group " + request.groupId + " lists single dead letters of " + element.partition
-                                + " that were retried or discarded, and this client would copy them too; use the"
-                                + " command line of the broker's release");
+                throw unknownList(request.groupId, element.partition);
             }
         }
     }
 
-    /** Whether the request has a list that is short enough to be stored. Lists are ASCII. */
-    static boolean hasList(OffsetCommit.Request request, int maxBytes) {
-        return request.partitions.stream()
-                .anyMatch(element ->
-                        RedrivePosition.listsOffsets(element.metadata) && element.metadata.length() <= maxBytes);
+    private static BrokerException unknownList(String groupId, TopicPartition partition) {
+        return new BrokerException(
+                ErrorCode.POLICY_VIOLATION,
+                "group " + groupId + " lists single dead letters of " + partition
+                        + " that were retried or discarded, and this client would copy them too; use the"
+                        + " command line of the broker's release");
+    }
+
+    static boolean hasList(Collection<CommittedOffset> commits) {
+        return commits.stream().anyMatch(commit -> RedrivePosition.listsOffsets(commit.metadata()));
     }
 
     /** Removes the offsets of lost records from the list, or the new dead letters at these offsets would count as settled. */

@@ -3,17 +3,21 @@ package io.minikafka.broker.handler;
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.group.GroupLag;
 import io.minikafka.broker.group.LeaderOffsets;
+import io.minikafka.broker.group.RedriveCommits;
 import io.minikafka.broker.group.ShareGroups;
 import io.minikafka.broker.records.OffsetLookup;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.HandlerSet;
+import io.minikafka.broker.security.Access;
+import io.minikafka.common.Redrive;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.ConsumerGroupHeartbeat;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.DescribeLag;
 import io.minikafka.common.api.ListGroups;
 import io.minikafka.common.api.OffsetFetch;
+import java.util.concurrent.CompletableFuture;
 
 /** The methods of groups and their offsets. */
 public final class GroupHandlers implements HandlerSet {
@@ -37,7 +41,7 @@ public final class GroupHandlers implements HandlerSet {
         dispatcher
                 .with(ApiMethod.CONSUMER_GROUP_HEARTBEAT, heartbeat)
                 .with(ApiMethod.OFFSET_COMMIT, Handler.of(groups::commit))
-                .with(ApiMethod.OFFSET_FETCH, Handler.<OffsetFetch.Request, OffsetFetch.Result>of(groups::fetch))
+                .with(ApiMethod.OFFSET_FETCH, Handler.<OffsetFetch.Request, OffsetFetch.Result>of(this::fetch))
                 .with(ApiMethod.LIST_GROUPS, list)
                 .with(
                         ApiMethod.DESCRIBE_GROUPS,
@@ -54,5 +58,12 @@ public final class GroupHandlers implements HandlerSet {
                 ApiMethod.DELETE_SHARE_GROUP_OFFSETS,
                 ApiMethod.LOAD_QUEUE,
                 ApiMethod.WRITE_QUEUE);
+    }
+
+    private CompletableFuture<OffsetFetch.Result> fetch(Access access, OffsetFetch.Request request) {
+        CompletableFuture<OffsetFetch.Result> fetched = groups.fetch(access, request);
+        return request.groupId.endsWith(Redrive.SUFFIX)
+                ? fetched.thenApply(result -> RedriveCommits.withoutUnknownList(request, result))
+                : fetched;
     }
 }

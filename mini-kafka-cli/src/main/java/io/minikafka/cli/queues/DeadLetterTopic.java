@@ -8,13 +8,18 @@ import io.minikafka.common.Redrive;
 import io.minikafka.common.RedrivePosition;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.OffsetFetch;
+import io.minikafka.common.error.BrokerException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 
 /** The dead-letter topic of a queue. Other queues may use it too. */
-record DeadLetterTopic(String groupId, String name, List<TopicPartition> partitions) {
+record DeadLetterTopic(String groupId, String name, String topicId, List<TopicPartition> partitions) {
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(50);
+
     /** Fails if the queue has no such topic. */
     static DeadLetterTopic of(Session session, String groupId) {
         String name = QueueQuery.value(
@@ -42,6 +47,7 @@ record DeadLetterTopic(String groupId, String name, List<TopicPartition> partiti
         return new DeadLetterTopic(
                 groupId,
                 topic.name(),
+                topic.topicId(),
                 topic.partitions().stream()
                         .map(one -> new TopicPartition(topic.name(), one.partition()))
                         .sorted()
@@ -55,9 +61,44 @@ record DeadLetterTopic(String groupId, String name, List<TopicPartition> partiti
 
     /** The position in each partition. It does not wait for the open transaction of a command that was interrupted. */
     Map<TopicPartition, RedrivePosition> positions(Session session) {
+        return positions(session, false);
+    }
+
+    /** The position in each partition, as soon as no open transaction can change it. */
+    Map<TopicPartition, RedrivePosition> stablePositions(Session session, Duration timeout) {
+        long deadlineNanos = System.nanoTime() + timeout.toNanos();
+        while (true) {
+            try {
+                return positions(session, true);
+            } catch (CliException e) {
+                boolean isRetriable = e.getCause() instanceof BrokerException refusal
+                        && refusal.code().retriable();
+                if (!isRetriable || System.nanoTime() - deadlineNanos > 0) {
+                    throw e;
+                }
+            }
+            LockSupport.parkNanos(RETRY_PAUSE.toNanos());
+        }
+    }
+
+    /** Fails if another topic has this name by now. Its offsets would be those of other dead letters. */
+    void requireSameTopic(Session session) {
+        if (!session.getOfTopic(name, session.admin().describeTopic(name))
+                .topicId()
+                .equals(topicId)) {
+            throw new CliException(
+                    ExitCode.FAILED,
+                    "topic " + name
+                            + " was deleted and created again while this command ran; none of its new dead letters was changed",
+                    "mini-kafka queues dead-letters " + groupId + " shows those that wait now");
+        }
+    }
+
+    private Map<TopicPartition, RedrivePosition> positions(Session session, boolean requireStable) {
         Map<TopicPartition, RedrivePosition> positions = new HashMap<>();
-        for (OffsetFetch.Committed one :
-                session.call(new OffsetFetch.Request(redriveId(), Optional.of(partitions))).partitions) {
+        for (OffsetFetch.Committed one : session.call(
+                        new OffsetFetch.Request(redriveId(), Optional.of(partitions), requireStable, true))
+                .partitions) {
             if (one.error.isPresent()) {
                 throw session.failure(one.error.get().exception());
             }
@@ -67,7 +108,7 @@ record DeadLetterTopic(String groupId, String name, List<TopicPartition> partiti
     }
 
     /** Reads a commit, and fails if another program has written its metadata. */
-    RedrivePosition position(TopicPartition partition, long offset, String metadata) {
+    private RedrivePosition position(TopicPartition partition, long offset, String metadata) {
         return RedrivePosition.parse(offset, metadata)
                 .orElseThrow(() -> new CliException(
                         ExitCode.FAILED,

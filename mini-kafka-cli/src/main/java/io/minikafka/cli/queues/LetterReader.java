@@ -2,7 +2,6 @@ package io.minikafka.cli.queues;
 
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.terminal.Amount;
-import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.QueueHeaders;
 import io.minikafka.common.RedrivePosition;
 import io.minikafka.common.TopicPartition;
@@ -12,7 +11,6 @@ import io.minikafka.common.serialization.ByteArrayDeserializer;
 import io.minikafka.consumer.ConsumerRecord;
 import io.minikafka.consumer.MiniKafkaConsumer;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -56,21 +54,6 @@ final class LetterReader implements AutoCloseable {
 
     Map<TopicPartition, Long> ends() {
         return consumer.endOffsets(topic.partitions());
-    }
-
-    /** The position in each partition, as soon as no open transaction can change it. */
-    Map<TopicPartition, RedrivePosition> stablePositions() {
-        Map<TopicPartition, OffsetAndMetadata> commits = consumer.committed(Set.copyOf(topic.partitions()));
-        Map<TopicPartition, RedrivePosition> positions = new HashMap<>();
-        for (TopicPartition partition : topic.partitions()) {
-            OffsetAndMetadata commit = commits.get(partition);
-            positions.put(
-                    partition,
-                    commit == null
-                            ? RedrivePosition.START
-                            : topic.position(partition, commit.offset(), commit.metadata()));
-        }
-        return positions;
     }
 
     /** The size of all records so far, including those of other queues. */

@@ -30,6 +30,7 @@ final class LetterTransactions implements AutoCloseable {
     private static final long BATCH_BYTES = 4 << 20;
     private static final String METADATA_LIMIT = "offset.metadata.max.bytes";
 
+    private final Session session;
     private final DeadLetterTopic topic;
     private final WaitingLetters letters;
     private final MiniKafkaProducer<byte[], byte[]> producer;
@@ -37,13 +38,15 @@ final class LetterTransactions implements AutoCloseable {
     private final Map<TopicPartition, RedrivePosition> positions = new HashMap<>(); // of the next transaction
     private long copiedBytes;
 
-    LetterTransactions(DeadLetterTopic topic, WaitingLetters letters, Map<String, String> producerSettings) {
+    LetterTransactions(
+            Session session, DeadLetterTopic topic, WaitingLetters letters, Map<String, String> producerSettings) {
         if (!topic.redriveId().equals(producerSettings.get("transactional.id"))) {
             throw CliException.usage(
                     "--set cannot change transactional.id",
                     "it must be " + topic.redriveId() + ", which keeps two commands apart");
         }
         ByteArraySerializer bytes = new ByteArraySerializer();
+        this.session = session;
         this.topic = topic;
         this.letters = letters;
         this.producer = new MiniKafkaProducer<>(producerSettings, bytes, bytes);
@@ -108,7 +111,7 @@ final class LetterTransactions implements AutoCloseable {
 
     private LetterPlan begin(LetterPlan planned) {
         producer.initTransactions();
-        return letters.refresh(planned);
+        return letters.refresh(session, planned);
     }
 
     /** Offers the last positions to the broker, so that a list that is too long fails before the first copy. */
@@ -126,12 +129,23 @@ final class LetterTransactions implements AutoCloseable {
     private void commit() {
         if (!positions.isEmpty()) {
             beginWith(positions); // before the copies, which a queue with read_uncommitted gets at once
+            requireSameTopic();
             copies.forEach(producer::send);
             producer.commitTransaction();
         }
         positions.clear();
         copies.clear();
         copiedBytes = 0;
+    }
+
+    /** The broker ties positions to the topic that has the name when they arrive. So only a check after that is certain. */
+    private void requireSameTopic() {
+        try {
+            topic.requireSameTopic(session);
+        } catch (CliException e) {
+            producer.abortTransaction();
+            throw e;
+        }
     }
 
     private void beginWith(Map<TopicPartition, RedrivePosition> next) {

@@ -57,7 +57,7 @@ public final class QueuesDiscard implements Callable<Integer> {
                 if (plan.size() > 0 && consent.isDryRun()) {
                     LetterTransactions.requireListsFit(session, plan);
                 }
-                report(topic, plan.size() == 0 || consent.isDryRun() ? plan : discard(topic, letters, plan));
+                report(topic, plan.size() == 0 || consent.isDryRun() ? plan : discard(session, topic, letters, plan));
             }
         }
         return ExitCode.OK;
@@ -74,11 +74,12 @@ public final class QueuesDiscard implements Callable<Integer> {
         return plan;
     }
 
-    private LetterPlan discard(DeadLetterTopic topic, WaitingLetters letters, LetterPlan plan) {
+    private LetterPlan discard(Session session, DeadLetterTopic topic, WaitingLetters letters, LetterPlan plan) {
         consent.ask(streams, "Discard " + Amount.count(plan.size(), "dead letter") + " of queue " + groupId + "?");
         Map<String, String> own = new HashMap<>(common.producerTimeouts());
         own.put("transactional.id", topic.redriveId());
-        try (LetterTransactions transactions = new LetterTransactions(topic, letters, common.clientSettings(own))) {
+        try (LetterTransactions transactions =
+                new LetterTransactions(session, topic, letters, common.clientSettings(own))) {
             return transactions.discard(plan);
         }
     }

@@ -183,7 +183,7 @@ public final class QueuesRedrive implements Callable<Integer> {
         own.put("transactional.id", topic.redriveId());
         own.putAll(settingsForLargeRecords(session));
         try (LetterTransactions transactions =
-                new LetterTransactions(topic, letters, settings.over(common, own, ProducerConfig.KEYS))) {
+                new LetterTransactions(session, topic, letters, settings.over(common, own, ProducerConfig.KEYS))) {
             records = 0;
             return transactions.retry(plan, letter -> {
                 Optional<ProducerRecord<byte[], byte[]>> original = DeadLetters.original(letter, read);

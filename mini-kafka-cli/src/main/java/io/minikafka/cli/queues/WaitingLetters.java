@@ -13,6 +13,7 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.formats.WireFormat;
 import io.minikafka.consumer.ConsumerRecord;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -78,8 +79,9 @@ final class WaitingLetters implements AutoCloseable {
     }
 
     /** The plan without what other commands have settled since it was made. The caller must have its producer epoch. */
-    LetterPlan refresh(LetterPlan plan) {
-        Map<TopicPartition, RedrivePosition> positions = reader.stablePositions();
+    LetterPlan refresh(Session session, LetterPlan plan) {
+        Map<TopicPartition, RedrivePosition> positions =
+                topic.stablePositions(session, Duration.ofMillis(common.timeoutMs()));
         List<LetterPlan.Part> parts = new ArrayList<>();
         for (LetterPlan.Part old : plan.parts()) {
             RedrivePosition now = positions.get(old.partition());

@@ -23,15 +23,26 @@ public final class OffsetFetch {
         public final Optional<List<TopicPartition>> partitions;
         /** Whether an offset that an open transaction may still change is an error. */
         public final boolean requireStable;
+        /** Whether the client knows that the metadata of a redrive's commit can list dead letters that it must not copy. */
+        public final boolean knowsSettled;
 
         public Request(String groupId, Optional<List<TopicPartition>> partitions) {
             this(groupId, partitions, false);
         }
 
         public Request(String groupId, Optional<List<TopicPartition>> partitions, boolean requireStable) {
+            this(groupId, partitions, requireStable, false);
+        }
+
+        public Request(
+                String groupId,
+                Optional<List<TopicPartition>> partitions,
+                boolean requireStable,
+                boolean knowsSettled) {
             this.groupId = groupId;
             this.partitions = partitions.map(asked -> List.copyOf(new LinkedHashSet<>(asked))); // each has one answer
             this.requireStable = requireStable;
+            this.knowsSettled = knowsSettled;
         }
 
         static Request read(JsonObject in) {
@@ -41,7 +52,8 @@ public final class OffsetFetch {
                             ? Optional.of(Lists.checkPartitions(
                                     in.list("partitions", Lists::readPartition), partition -> partition))
                             : Optional.empty(),
-                    in.bool("requireStable", false));
+                    in.bool("requireStable", false),
+                    in.bool("knowsSettled", false));
         }
 
         @Override
@@ -62,6 +74,9 @@ public final class OffsetFetch {
             }
             if (requireStable) {
                 out.writeBooleanField("requireStable", true);
+            }
+            if (knowsSettled) {
+                out.writeBooleanField("knowsSettled", true);
             }
         }
     }

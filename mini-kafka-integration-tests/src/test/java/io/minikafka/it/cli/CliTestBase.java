@@ -2,6 +2,7 @@ package io.minikafka.it.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.Broker;
 import io.minikafka.cli.Program;
@@ -14,11 +15,16 @@ import io.minikafka.it.TestBroker;
 import io.netty.util.LeakPresenceDetector;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
+import java.io.PipedInputStream;
+import java.io.PipedOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -91,6 +97,25 @@ abstract class CliTestBase {
         int status = new Program(streams, new JavaProgram(Path.of("java"), "mini-kafka-cli.jar")).run(args);
         interrupts.ended(status);
         return new Ran(status, out.toString(UTF_8), err.toString(UTF_8));
+    }
+
+    /** On a terminal. Runs {@code meanwhile} when the command has asked its question, and then answers with yes. */
+    static Ran runWithYesAfter(Runnable meanwhile, String... args) throws IOException {
+        List<String> all = new ArrayList<>(List.of(args));
+        addOptions(all, "--bootstrap-server", address());
+        ByteArrayOutputStream screen = new ByteArrayOutputStream();
+        PipedOutputStream keyboard = new PipedOutputStream();
+        PipedInputStream typed = new PipedInputStream(keyboard);
+        CompletableFuture<Ran> running = CompletableFuture.supplyAsync(
+                () -> runAsIs(typed, PERSON, new Interrupts(), screen, all.toArray(new String[0])),
+                task -> new Thread(task).start());
+        try (keyboard) {
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> screen.toString(UTF_8).contains("[y/N]"));
+            meanwhile.run();
+            keyboard.write("y\n".getBytes(UTF_8));
+        }
+        return running.join();
     }
 
     /** It worked, and had nothing to complain of. */

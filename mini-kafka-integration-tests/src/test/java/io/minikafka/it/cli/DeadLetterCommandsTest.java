@@ -9,7 +9,9 @@ import io.minikafka.cli.terminal.Terminals;
 import io.minikafka.common.ConsumerGroupMetadata;
 import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.serialization.ByteArrayDeserializer;
 import io.minikafka.common.serialization.ByteArraySerializer;
+import io.minikafka.consumer.MiniKafkaConsumer;
 import io.minikafka.producer.MiniKafkaProducer;
 import io.minikafka.producer.ProducerRecord;
 import java.io.IOException;
@@ -174,7 +176,14 @@ final class DeadLetterCommandsTest extends CliTestBase {
         die("old", "a\nb\n");
         queues("discard old --yes --at 0:1");
 
-        try (MiniKafkaProducer<byte[], byte[]> older = inTransaction("old")) {
+        ByteArrayDeserializer bytes = new ByteArrayDeserializer();
+        Map<String, String> settings =
+                Map.of("bootstrap.servers", address(), "group.id", "old.redrive", "isolation.level", "read_committed");
+        try (MiniKafkaProducer<byte[], byte[]> older = inTransaction("old");
+                MiniKafkaConsumer<byte[], byte[]> reader = new MiniKafkaConsumer<>(settings, bytes, bytes)) {
+            TopicPartition letters = new TopicPartition("dlq.old", 0);
+            reader.assign(List.of(letters));
+            assertThatThrownBy(() -> reader.position(letters)).hasMessageContaining("would copy them too");
             assertThatThrownBy(() -> commit(older, "old", 2, "")).hasMessageContaining("would copy them too");
         }
         queues("redrive old");
@@ -192,6 +201,26 @@ final class DeadLetterCommandsTest extends CliTestBase {
                 .contains("reset-offsets old.redrive --topic dlq.old:0 --to 1 ");
         assertThat(queues("describe old")).contains("at most 2 dead letters");
         assertThat(jobs("old")).containsExactly("a");
+    }
+
+    @Test
+    void aDiscardSparesTheLettersOfATopicThatIsCreatedAgainDuringItsQuestion() throws Exception {
+        queues("create again again");
+        die("again", "shown\n");
+
+        Ran ran = runWithYesAfter(
+                () -> {
+                    ok(run("topics", "delete", "dlq.again", "--yes"));
+                    create("dlq.again", 1);
+                    die("again", "unseen\n");
+                },
+                "queues",
+                "discard",
+                "again");
+
+        assertThat(ran.err()).contains("topic dlq.again was deleted and created again");
+        assertThat(ran.status()).isEqualTo(1);
+        assertThat(places("again")).containsExactly("0:0");
     }
 
     @Test
