@@ -92,7 +92,9 @@ final class EnvironmentSettings {
             given = layered(withoutThoseOfClients(layers), arguments.defaults());
             problems.addAll(StrayVariables.contradictions(files, given));
         }
-        if (!isIgnored) {
+        // Without variables and an image, these steps find nothing. They still run, because the launcher's
+        // class-data archive has only the classes of a start with --ignore-environment.
+        if (!isIgnored || image.isEmpty()) {
             addDefaults(bitnami, ofConfig, mayBeStray);
             check(mayBeStray);
         }

@@ -11,7 +11,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,9 +33,8 @@ final class QuickStartsTest {
     private Path home;
     private Shell shell;
 
-    @BeforeEach
-    void unpack() throws IOException {
-        home = folder.resolve("mini kafka");
+    private void unpack(String name) throws IOException {
+        home = folder.resolve(name);
         copy("mini-kafka", "mini-kafka");
         copy("config/broker-jvm.options", "config/broker-jvm.options");
         copy("mini-kafka-broker/target/mini-kafka-broker.jar", "lib/mini-kafka-broker.jar");
@@ -45,6 +43,7 @@ final class QuickStartsTest {
 
     @Test
     void java25StartsFromACacheWithProfilesAndGoesWithoutWhereItDoesNotFit() throws Exception {
+        unpack("mini kafka");
         String java = "JAVA_HOME=" + java25();
         shell.run("env", java, "./mini-kafka", "broker", "--version");
 
@@ -73,6 +72,22 @@ final class QuickStartsTest {
                     .startsWith("mini-kafka ")
                     .hasLineCount(1);
         }
+    }
+
+    @Test
+    void theArchiveHasTheClassesThatReadTheEnvironment() throws Exception {
+        unpack("mini-kafka"); // Java 17 takes no class of a jar from the archive if its path has a blank
+
+        String output = shell.run(
+                "sh",
+                "-c",
+                "MINI_KAFKA_OPTS=-Xlog:class+load ./mini-kafka broker --broker-id 1 --port none 2>&1 || true");
+
+        assertThat(output.lines()
+                        .filter(line -> line.contains(" io.minikafka.broker.config.ZooKeeperVariables source")))
+                .singleElement()
+                .asString()
+                .contains("shared objects file");
     }
 
     private static Path java25() throws IOException {
