@@ -170,7 +170,10 @@ final class SecurityStart {
         return String.join("", hints);
     }
 
-    /** A user admin of a listener does not replace the stored one, whose password may still be valid there with SCRAM. */
+    /**
+     * A user admin of a listener does not replace the stored one, whose password may still be valid there with SCRAM. The file stays
+     * when that password is changed or the stored user is removed.
+     */
     private static String adminHint(BrokerConfig config) {
         Path file = FirstUser.passwordFile(config.dataDir());
         ConfiguredUser admin = configuredUsers(config).get(FirstUser.NAME);
@@ -178,7 +181,10 @@ final class SecurityStart {
             return Files.exists(file) ? "; user admin, password in " + file : "";
         }
         return "; user admin has a password in " + admin.origin()
-                + (Files.exists(file) ? ", and another one, for SCRAM and other listeners, in " + file : "");
+                + (Files.exists(file)
+                        ? ", and, unless it was changed or removed, another one for SCRAM and other listeners in "
+                                + file
+                        : "");
     }
 
     /** The users of all listeners, in the order of their names. */

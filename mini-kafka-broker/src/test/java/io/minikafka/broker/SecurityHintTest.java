@@ -45,7 +45,8 @@ final class SecurityHintTest {
         settings.put("listener.name.a.plain.sasl.jaas.config", line.formatted("admin"));
         assertThat(SecurityStart.hint(BrokerConfig.of(settings)))
                 .isEqualTo("; user admin has a password in the configuration of listener A,"
-                        + " and another one, for SCRAM and other listeners, in " + file);
+                        + " and, unless it was changed or removed, another one for SCRAM and other listeners in "
+                        + file);
 
         settings.put("listener.name.b.user.admin", "secret");
         assertThat(SecurityStart.hint(BrokerConfig.of(settings))).endsWith(file.toString());
