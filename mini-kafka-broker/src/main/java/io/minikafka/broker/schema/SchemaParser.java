@@ -37,7 +37,10 @@ final class SchemaParser {
     }
 
     /** No id is the key, because an import may give a deleted one to another schema. */
-    private record Source(Schema schema, List<Schema> referenced, ParseMode mode) {}
+    private record Source(Schema schema, List<Referenced> referenced, ParseMode mode) {}
+
+    /** The subject and the version decide which reference means the schema, and the client of a dry run chooses them. */
+    private record Referenced(String subject, int version, Schema schema) {}
 
     /** @param maxBytes of the heap, for one parsed schema with its references */
     SchemaParser(Supplier<Parser> loader, long maxBytes, long cacheBytes) {
@@ -57,7 +60,11 @@ final class SchemaParser {
      */
     ParsedSchema parse(Schema schema, List<SchemaVersion> referenced, ParseMode mode) {
         Source source = new Source(
-                schema, referenced.stream().map(version -> version.schema).toList(), mode);
+                schema,
+                referenced.stream()
+                        .map(to -> new Referenced(to.subject, to.version, to.schema))
+                        .toList(),
+                mode);
         ParsedSchema cached = cache.get(source);
         if (cached != null) {
             return cached;
