@@ -197,6 +197,9 @@ final class SchemaRules {
         String subject = request.subject;
         int last = request.versions.size() - 1;
         SchemaVersion one = request.versions.get(last);
+        if (!one.subject.equals(subject)) {
+            throw invalid("the last of the versions has the subject " + one.subject + "; allowed: " + subject);
+        }
         Subjects.requireMayOffer(state, access, subject);
         requireMayImport(subject, one.id);
         if (one.deleted) {
