@@ -15,10 +15,31 @@ record Expectations(List<Entry> entries) {
 
     enum Kind {
         FAILS,
+        MAY_FAIL,
         NOT_APPLICABLE
     }
 
-    record Entry(TestId tests, Kind kind, String reason) {}
+    /**
+     * One indented line.
+     *
+     * @param message a part of the message with which the tests fail; empty if they do not run
+     */
+    record Entry(TestId tests, Kind kind, String reason, String message) {
+        Entry {
+            if (message.isEmpty() != (kind == Kind.NOT_APPLICABLE)) {
+                throw new IllegalArgumentException(FILE + " lists " + tests
+                        + (message.isEmpty() ? " without \"=> MESSAGE\"" : " with a message, but it does not run"));
+            }
+        }
+
+        boolean explains(Outcome outcome) {
+            return switch (outcome.result()) {
+                case PASSED -> kind == Kind.MAY_FAIL;
+                case FAILED -> kind != Kind.NOT_APPLICABLE && outcome.detail().contains(message);
+                case SKIPPED -> kind == Kind.NOT_APPLICABLE;
+            };
+        }
+    }
 
     static Expectations load() {
         return parse(lines(FILE));
@@ -41,18 +62,22 @@ record Expectations(List<Entry> entries) {
         Kind kind = null;
         String reason = "";
         for (String line : lines) {
-            if (line.matches("(fails|not applicable): \\S.*")) {
-                kind = line.startsWith("fails") ? Kind.FAILS : Kind.NOT_APPLICABLE;
+            if (line.matches("(fails|may fail|not applicable): \\S.*")) {
+                kind = line.startsWith("fails")
+                        ? Kind.FAILS
+                        : line.startsWith("may") ? Kind.MAY_FAIL : Kind.NOT_APPLICABLE;
                 reason = line.substring(line.indexOf(':') + 2);
             } else if (kind != null && line.startsWith(" ")) {
-                TestId tests = TestId.parse(line.strip());
+                String[] parts = line.split("=>", 2);
+                TestId tests = TestId.parse(parts[0].strip());
                 if (entries.stream().map(Entry::tests).anyMatch(t -> t.includes(tests) || tests.includes(t))) {
                     throw new IllegalArgumentException(FILE + " lists " + tests + " twice");
                 }
-                entries.add(new Entry(tests, kind, reason));
+                entries.add(new Entry(tests, kind, reason, parts.length == 2 ? parts[1].strip() : ""));
             } else {
-                throw new IllegalArgumentException(FILE + " has the line \"" + line
-                        + "\"; allowed: \"fails: REASON\" or \"not applicable: REASON\", and indented tests below it");
+                throw new IllegalArgumentException(
+                        FILE + " has the line \"" + line
+                                + "\"; allowed: \"fails: REASON\", \"may fail: REASON\" or \"not applicable: REASON\", and indented tests below it");
             }
         }
         return new Expectations(entries);

@@ -5,14 +5,17 @@ import io.minikafka.compatibility.suite.Expectations.Kind;
 import io.minikafka.compatibility.suite.Outcome.Result;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Compares the outcomes of a run with the expectations.
  *
+ * @param mayFail they count neither as passed nor as failed, however they have ended
  * @param problems each of them fails the run
  */
-record Verdict(int passed, int expectedFailures, int notApplicable, List<String> problems) {
+record Verdict(int passed, int expectedFailures, int mayFail, int notApplicable, List<String> problems) {
     /**
      * Judges a run.
      *
@@ -23,16 +26,16 @@ record Verdict(int passed, int expectedFailures, int notApplicable, List<String>
             Expectations expected, Collection<TestId> all, Collection<TestId> chosen, Collection<Outcome> outcomes) {
         List<String> problems = new ArrayList<>();
         int passed = 0;
-        int expectedFailures = 0;
-        int notApplicable = 0;
+        List<Kind> explained = new ArrayList<>();
         for (Outcome outcome : outcomes) {
-            Kind kind = expected.of(outcome.test()).map(Entry::kind).orElse(null);
-            if (kind == null && outcome.result() == Result.PASSED) {
+            Optional<Entry> entry = expected.of(outcome.test());
+            if (entry.isEmpty() && outcome.result() == Result.PASSED) {
                 passed++;
-            } else if (kind == Kind.FAILS && outcome.result() == Result.FAILED) {
-                expectedFailures++;
-            } else if (kind == Kind.NOT_APPLICABLE && outcome.result() == Result.SKIPPED) {
-                notApplicable++;
+            } else if (entry.isPresent() && entry.get().explains(outcome)) {
+                explained.add(entry.get().kind());
+            } else if (entry.isPresent() && outcome.result() == Result.FAILED) {
+                problems.add("unexpectedly " + outcome + "; " + Expectations.FILE + " has \""
+                        + entry.get().message() + "\"");
             } else {
                 problems.add("unexpectedly " + outcome);
             }
@@ -51,11 +54,16 @@ record Verdict(int passed, int expectedFailures, int notApplicable, List<String>
                 problems.add(Expectations.FILE + " lists " + entry.tests() + ", which is no test");
             }
         }
-        return new Verdict(passed, expectedFailures, notApplicable, problems);
+        return new Verdict(
+                passed,
+                Collections.frequency(explained, Kind.FAILS),
+                Collections.frequency(explained, Kind.MAY_FAIL),
+                Collections.frequency(explained, Kind.NOT_APPLICABLE),
+                problems);
     }
 
     String counts() {
-        return passed + " passed, " + expectedFailures + " expected failures, " + notApplicable + " not applicable, "
-                + problems.size() + " unexpected";
+        return passed + " passed, " + expectedFailures + " expected failures, " + mayFail + " that may fail, "
+                + notApplicable + " not applicable, " + problems.size() + " unexpected";
     }
 }
