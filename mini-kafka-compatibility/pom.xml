@@ -319,6 +319,8 @@
                 <skipCompatibilityTests>true</skipCompatibilityTests>
                 <!-- "quick", "all", or classes and methods with commas between them. -->
                 <kafkaTests>quick</kafkaTests>
+                <!-- How many processes run them. Without a number, there is one for each core. -->
+                <processes/>
             </properties>
             <build>
                 <plugins>
@@ -355,6 +357,7 @@
                                     <executable>${java.home}/bin/java</executable>
                                     <classpathScope>test</classpathScope>
                                     <arguments>
+                                        <argument>-Dprocesses=${processes}</argument>
                                         <argument>-classpath</argument>
                                         <classpath/>
                                         <argument>io.minikafka.compatibility.suite.KafkaSuite</argument>
