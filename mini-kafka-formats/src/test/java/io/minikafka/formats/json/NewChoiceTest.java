@@ -11,6 +11,7 @@ import io.minikafka.common.formats.ParsedSchema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -80,6 +81,7 @@ final class NewChoiceTest {
                 .forEach(r -> records.add(json(Stream.of("'p':" + p, "'q':" + q, "'r':" + r)
                         .filter(member -> !member.endsWith(":"))
                         .collect(Collectors.joining(",", "{", "}")))))));
+        AtomicInteger accepted = new AtomicInteger();
         forSeeds(400, random -> {
             String keywords = oneOf(
                     random,
@@ -93,11 +95,13 @@ final class NewChoiceTest {
                     ? union(keywords, a, b, choice(random))
                     : union(keywords, choice(random), b, a);
             if (after.whyNotReads(before).isEmpty()) {
+                accepted.incrementAndGet();
                 assertThat(records)
                         .as("%s after %s", after.text(), before.text())
                         .allMatch(record -> !accepts(before, record) || accepts(after, record));
             }
         });
+        assertThat(accepted).hasValueGreaterThanOrEqualTo(100);
     }
 
     private static String choice(Random random) {

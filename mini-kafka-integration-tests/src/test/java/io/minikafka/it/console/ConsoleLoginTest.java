@@ -266,12 +266,16 @@ final class ConsoleLoginTest {
                 "listeners=SASL_PLAINTEXT://127.0.0.1:0",
                 "inter.broker.listener.name=SASL_PLAINTEXT",
                 "listener.name.sasl_plaintext.user.cy=secret")) {
-            browser.open("http://" + TestBroker.addressOf(withUser) + "/#/access");
+            String console = "http://" + TestBroker.addressOf(withUser) + "/#/";
+            browser.open(console + "overview");
             logIn("cy", "secret");
+            browser.awaitText("#user", "cy");
+            browser.complaints(); // those of earlier tests, and of the requests before the login
+            browser.visit(console + "access");
 
             browser.awaitText("#configured-users tr[data-key=cy]", "SASL_PLAINTEXT");
             browser.open("about:blank");
-            browser.complaints();
+            browser.assertNoComplaints();
         }
     }
 

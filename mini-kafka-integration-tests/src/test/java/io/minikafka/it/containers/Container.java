@@ -62,10 +62,14 @@ record Container(Process process, String address, List<String> environment, Path
         return process.waitFor();
     }
 
-    /** Also ends what a command of the container has started. */
+    /** Also ends what a command of the container has started, and waits for that. */
     void kill() {
         List<ProcessHandle> started = process.descendants().toList();
         process.destroyForcibly().onExit().join();
         started.forEach(ProcessHandle::destroyForcibly);
+        // An orphan that has ended counts as alive until init collects it, but it has no command.
+        await().atMost(DEADLINE)
+                .until(() ->
+                        started.stream().noneMatch(each -> each.info().command().isPresent()));
     }
 }
