@@ -16,6 +16,7 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -120,6 +121,19 @@ final class KafkaHeartbeatTest {
 
         assertThat(assigned.assignment.orElseThrow()).hasSize(2).doesNotContainAnyElementsOf(kept);
         assertThat(assigned.heartbeatIntervalMs).isEqualTo(3_000);
+    }
+
+    @Test
+    void theHeartbeatIntervalOfTheGroupAppliesAlsoAboveThatOfTheBroker() {
+        harness = new GroupHarness(harness.config.with(new LiveSettings() {
+            @Override
+            public OptionalInt consumerHeartbeatIntervalMs(String groupId) {
+                return groupId.equals(GROUP) ? OptionalInt.of(10_000) : OptionalInt.empty();
+            }
+        }));
+
+        assertThat(join("a", topics("orders")).heartbeatIntervalMs).isEqualTo(10_000);
+        assertThat(beat("a", 2).heartbeatIntervalMs).isEqualTo(10_000);
     }
 
     private ConsumerGroupHeartbeat.Result owning(String memberId, int epoch, int... partitions) {
