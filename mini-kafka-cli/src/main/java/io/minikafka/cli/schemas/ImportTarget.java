@@ -3,6 +3,7 @@ package io.minikafka.cli.schemas;
 import io.minikafka.common.api.SchemaValidity;
 import io.minikafka.common.schema.SchemaVersion;
 import io.minikafka.common.schema.SubjectSettings;
+import java.util.List;
 
 /** Takes the steps of an import, or only tries them. A step fails with a {@code CliException} whose cause is the error of the registry. */
 interface ImportTarget {
@@ -17,4 +18,7 @@ interface ImportTarget {
 
     /** Gives the subjects of these versions their modes back. They are in the mode IMPORT from their first step on. */
     void restoreModes();
+
+    /** Lines that name the subjects whose steps have passed without the registry's check, and say why. */
+    List<String> unchecked();
 }

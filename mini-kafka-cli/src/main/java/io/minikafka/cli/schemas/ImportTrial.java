@@ -1,7 +1,9 @@
 package io.minikafka.cli.schemas;
 
 import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.failure.CliException;
 import io.minikafka.common.api.CheckSchemaImport;
+import io.minikafka.common.api.SchemaValidity;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.schema.SchemaMode;
 import io.minikafka.common.schema.SchemaOption;
@@ -14,6 +16,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** A dry run. The registry checks each step against what it holds, and this class keeps what the earlier steps would have added. */
@@ -28,6 +31,7 @@ final class ImportTrial implements ImportTarget {
     private final Set<String> withSettings = new HashSet<>();
     private final Set<String> withOnlyImportMode = new HashSet<>();
     private final Map<Integer, Long> bytesById = new HashMap<>();
+    private final Map<String, String> whyUnchecked = new LinkedHashMap<>(); // by subject
     private int addedEntries;
     private long addedBytes;
 
@@ -43,8 +47,7 @@ final class ImportTrial implements ImportTarget {
     @Override
     public void alter(String subject, SubjectSettings settings) {
         boolean isNew = !withSettings.contains(subject);
-        session.call(
-                new CheckSchemaImport.Request(subject, settings, List.of(), isNew ? addedEntries + 1 : 0, addedBytes));
+        ask(new CheckSchemaImport.Request(subject, settings, List.of(), isNew ? addedEntries + 1 : 0, addedBytes));
         if (withSettings.add(subject)) {
             addedEntries++;
         }
@@ -54,7 +57,8 @@ final class ImportTrial implements ImportTarget {
     public Added add(SchemaVersion one) {
         setImportMode(one.subject);
         long otherBytes = addedBytes - bytesById.getOrDefault(one.id, 0L);
-        CheckSchemaImport.Result result = check(one, addedEntries + 1, otherBytes);
+        CheckSchemaImport.Result result = check(one, addedEntries + 1, otherBytes)
+                .orElse(new CheckSchemaImport.Result(one.guid, 0, SchemaValidity.VALID));
         addedEntries++;
         addedBytes = otherBytes + result.bytes;
         bytesById.put(one.id, result.bytes);
@@ -80,6 +84,17 @@ final class ImportTrial implements ImportTarget {
         addedEntries -= withOnlyImportMode.size();
     }
 
+    @Override
+    public List<String> unchecked() {
+        Map<String, List<String>> byReason = new LinkedHashMap<>();
+        whyUnchecked.forEach((subject, reason) -> byReason.computeIfAbsent(reason, first -> new ArrayList<>())
+                .add(subject.isEmpty() ? "the global settings" : subject));
+        return byReason.entrySet().stream()
+                .map(same -> same.getKey() + "; so the dry run cannot tell what else the registry would refuse for "
+                        + String.join(", ", same.getValue()))
+                .toList();
+    }
+
     private void setImportMode(String subject) {
         if (!withSettings.contains(subject)) {
             alter(subject, IMPORT);
@@ -87,11 +102,29 @@ final class ImportTrial implements ImportTarget {
         }
     }
 
-    private CheckSchemaImport.Result check(SchemaVersion one, int entries, long bytes) {
+    private Optional<CheckSchemaImport.Result> check(SchemaVersion one, int entries, long bytes) {
         Map<String, SchemaVersion> needed = new LinkedHashMap<>();
         addWithReferences(one, needed);
-        return session.call(new CheckSchemaImport.Request(
+        return ask(new CheckSchemaImport.Request(
                 one.subject, IMPORT, List.copyOf(needed.values()), entries, bytes, options));
+    }
+
+    /** Empty if the registry does not check the subject. The step then passes, since whoever may read the schemas may see the plan. */
+    private Optional<CheckSchemaImport.Result> ask(CheckSchemaImport.Request request) {
+        if (whyUnchecked.containsKey(request.subject)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(session.call(request));
+        } catch (CliException e) {
+            String reason = switch (ImportRun.codeOf(e).orElseThrow(() -> e)) {
+                case TOPIC_AUTHORIZATION_FAILED, CLUSTER_AUTHORIZATION_FAILED -> e.getMessage();
+                case METHOD_NOT_FOUND -> "a broker is of an earlier release";
+                default -> throw e;
+            };
+            whyUnchecked.put(request.subject, reason);
+            return Optional.empty();
+        }
     }
 
     private void addWithReferences(SchemaVersion one, Map<String, SchemaVersion> needed) {

@@ -82,4 +82,9 @@ final class ImportWriter implements ImportTarget {
                         ? registry.alterSubject(subject, SubjectSettings.of(mode.get()))
                         : registry.alterSubject(subject, SubjectSettings.NONE, SchemaOption.RESET_MODE)));
     }
+
+    @Override
+    public List<String> unchecked() {
+        return List.of();
+    }
 }

@@ -8,7 +8,6 @@ import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Progress;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
-import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.schema.SchemaOption;
 import io.minikafka.common.schema.SubjectSettings;
@@ -68,21 +67,23 @@ public final class SchemasImport implements Callable<Integer> {
                 : Export.parse(InputFile.name(file), InputFile.read(streams, file, Export.MAX_BYTES));
         try (Session session = new Session(common)) {
             Export present = Export.of(session);
-            ImportPlan plan = ImportPlan.of(file == null ? sparingOwnSubjects(export, present) : export, present);
+            ImportPlan plan = ImportPlan.of(sparingOwnSubjects(export, present), present);
             List<SchemaOption> options = force ? List.of(SchemaOption.FORCE) : List.of();
+            ImportTarget target =
+                    dryRun ? new ImportTrial(session, plan.present(), options) : new ImportWriter(session, options);
             ImportRun run = new ImportRun(
-                    dryRun ? new ImportTrial(session, plan.present(), options) : new ImportWriter(session, options),
+                    target,
                     new Progress(streams),
                     dryRun ? "nothing was changed" : "what came before it is imported, and another import skips that");
-            take(run, plan);
+            take(run, target, plan);
             requireComplete(run, export.versions().size());
-            report(plan, export.versions().size() - plan.adds());
+            report(plan, export.versions().size() - plan.adds(), target.unchecked());
         }
         other.requireWholeConfigs();
         return ExitCode.OK;
     }
 
-    /** As for a mirror, the settings of another registry do not apply to a subject that has versions only here. */
+    /** As for a mirror, the settings of the source do not apply to a subject that has versions only here. */
     private Export sparingOwnSubjects(Export source, Export present) {
         Set<String> own = new TreeSet<>(source.settings().keySet());
         own.retainAll(present.subjectsWithVersions());
@@ -108,24 +109,16 @@ public final class SchemasImport implements Callable<Integer> {
     }
 
     /** Whatever ends the run, the user learns what it has met so far. */
-    private void take(ImportRun run, ImportPlan plan) {
+    private void take(ImportRun run, ImportTarget target, ImportPlan plan) {
         try {
             run.run(plan);
         } catch (RuntimeException e) {
-            ErrorCode code = ImportRun.codeOf(e).orElse(null);
-            boolean isDenied =
-                    code == ErrorCode.TOPIC_AUTHORIZATION_FAILED || code == ErrorCode.CLUSTER_AUTHORIZATION_FAILED;
-            if (dryRun && isDenied) { // whoever may read the schemas may see the plan
-                print(List.of(e.getMessage() + "; so the dry run cannot tell what else the registry would refuse"));
-            } else if (dryRun && code == ErrorCode.METHOD_NOT_FOUND) {
-                print(List.of("a broker is of an earlier release, so the dry run cannot tell what it would refuse"));
-            } else {
-                print(run.refusedVersions);
-                print(run.refusedSettings);
-                throw e;
-            }
+            print(run.refusedVersions);
+            print(run.refusedSettings);
+            throw e;
         } finally {
             print(run.notices);
+            print(target.unchecked());
             other.printLeftOut(streams.err());
         }
     }
@@ -154,7 +147,7 @@ public final class SchemasImport implements Callable<Integer> {
         lines.forEach(line -> streams.err().println(SafeText.of(line)));
     }
 
-    private void report(ImportPlan plan, long skipped) {
+    private void report(ImportPlan plan, long skipped, List<String> unchecked) {
         if (common.json()) {
             streams.out()
                     .json(JsonObject.EMPTY
@@ -162,7 +155,8 @@ public final class SchemasImport implements Callable<Integer> {
                             .with("deleted", plan.deletes())
                             .with("skipped", skipped)
                             .with("settings", (long) plan.settings().size())
-                            .with("dryRun", dryRun));
+                            .with("dryRun", dryRun)
+                            .with("checked", unchecked.isEmpty()));
             return;
         }
         plan.settings().forEach((subject, own) -> streams.out().line(SafeText.of(Export.describe(subject, own))));

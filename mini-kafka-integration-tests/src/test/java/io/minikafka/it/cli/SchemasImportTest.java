@@ -6,7 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.minikafka.broker.Broker;
 import io.minikafka.cli.terminal.Terminals;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import io.minikafka.doubles.RawClient;
+import io.minikafka.doubles.ScriptedServer;
+import io.minikafka.doubles.ScriptedTopics;
 import io.minikafka.it.TestBroker;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -14,10 +18,13 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which settings {@code schemas import} copies, and what it reports. */
 @Tag("slow")
@@ -57,8 +64,9 @@ final class SchemasImportTest extends CliTestBase {
         }
     }
 
-    @Test
-    void aSubjectKeepsItsSettingsIfItHasVersionsOnlyHere(@TempDir Path directory) throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSubjectKeepsItsSettingsIfItHasVersionsOnlyHere(boolean overHttp, @TempDir Path directory) throws IOException {
         try (Broker source = TestBroker.start(directory.resolve("source"));
                 Broker target = TestBroker.start(directory.resolve("target"))) {
             ok(schemas(target, version("ours", 1, "int") + version("agreed", 2, "long"), "import", "-"));
@@ -67,8 +75,11 @@ final class SchemasImportTest extends CliTestBase {
             ok(schemas(source, "", "set", "ours", "--compatibility", "none", "--mode", "readonly"));
             ok(schemas(source, "", "set", "agreed", "--compatibility", "full"));
             String before = ok(schemas(target, "", "export")).out();
+            String from = "--from=http://" + TestBroker.addressOf(source);
 
-            Ran ran = schemas(target, "", "import", "--from", "http://" + TestBroker.addressOf(source));
+            Ran ran = overHttp
+                    ? schemas(target, "", "import", from)
+                    : schemas(target, ok(schemas(target, "", "export", from)).out(), "import", "-");
 
             assertThat(ok(schemas(target, "", "export")).out()).isEqualTo(before);
             assertThat(ran.status()).isZero();
@@ -164,12 +175,16 @@ final class SchemasImportTest extends CliTestBase {
         }
     }
 
+    private static Broker startWithAcls(Path directory) throws IOException {
+        return TestBroker.start(
+                directory,
+                "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                "allow.everyone.if.no.acl.found=true");
+    }
+
     @Test
     void anotherErrorDoesNotHideTheRefusalsBeforeIt(@TempDir Path directory) throws IOException {
-        try (Broker target = TestBroker.start(
-                        directory,
-                        "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
-                        "allow.everyone.if.no.acl.found=true");
+        try (Broker target = startWithAcls(directory);
                 RawClient client = new RawClient(target.address())) {
             client.call("createAcls", "{acls:[{type:'TOPIC',name:'secret',principal:'User:ann',operation:'ALL'}]}")
                     .result();
@@ -184,6 +199,73 @@ final class SchemasImportTest extends CliTestBase {
             Ran withoutPermission = schemas(target, version("secret-value", 2, "int"), "import", "-", "--dry-run");
             assertThat(withoutPermission.err()).contains("cannot tell what else the registry would refuse", "secret");
             assertThat(withoutPermission.status()).isZero();
+        }
+    }
+
+    @Test
+    void aDryRunGoesOnAfterADenialAndNamesWhatItHasNotChecked(@TempDir Path directory) throws IOException {
+        try (Broker target = startWithAcls(directory);
+                RawClient client = new RawClient(target.address())) {
+            client.call(
+                            "createAcls",
+                            "{acls:[{type:'TOPIC',name:'secret',principal:'User:ann',operation:'ALL'},"
+                                    + "{type:'TOPIC',name:'viewed',principal:'User:*',operation:'DESCRIBE'}]}")
+                    .result();
+            String denied = version("secret-value", 1, "int")
+                    + with(version("viewed-value", 2, "long"), "\"guid\":\"" + new UUID(1, 2) + "\"")
+                    + referring(version("hidden", 3, "float"), "secret-value")
+                    + referring(version("open", 4, "double"), "viewed-value");
+            String invalid = referring(version("invalid", 5, "nothing"), "viewed-value");
+
+            Ran partly = schemas(target, denied, "import", "-", "--dry-run", "--json");
+            Ran refused = schemas(target, denied + invalid, "import", "-", "--dry-run");
+            Ran fully = schemas(target, version("open", 4, "int"), "import", "-", "--dry-run", "--json");
+
+            assertThat(partly.status()).isZero();
+            assertThat(partly.err().lines())
+                    .satisfiesExactly(
+                            line -> assertThat(line).contains("permission").endsWith(" for secret-value"),
+                            line -> assertThat(line).contains("permission").endsWith(" for viewed-value"),
+                            line -> assertThat(line).contains("permission").endsWith(" for hidden"));
+            assertThat(partly.out()).contains("\"imported\":4", "\"checked\":false");
+            assertThat(refused.status()).isEqualTo(1);
+            assertThat(refused.err()).contains(partly.err(), "invalid:1 (id 5): invalid AVRO schema");
+            assertThat(ok(fully).out()).contains("\"checked\":true");
+        }
+    }
+
+    @Test
+    void aDryRunOnlyShowsThePlanIfTheBrokerIsOfAnEarlierRelease() {
+        try (ScriptedServer old = new ScriptedServer()) {
+            new ScriptedTopics(old);
+            old.serveOthers(call -> {
+                String result = switch (call.method()) {
+                    case "listSchemas" -> "{\"versions\":[]}";
+                    case "describeSubjects" ->
+                        "{\"compatibility\":\"BACKWARD\",\"mode\":\"READWRITE\",\"subjects\":[],\"idJumpedAt\":0}";
+                    default -> throw new BrokerException(ErrorCode.METHOD_NOT_FOUND, call.method());
+                };
+                call.result(json -> json.writeRawValue(result));
+            });
+            old.listen();
+            String export = version("a", 1, "int") + version("b", 2, "long") + "{\"compatibility\":\"NONE\"}\n";
+
+            Ran ran = run(
+                    export,
+                    Terminals.NONE,
+                    "schemas",
+                    "import",
+                    "-",
+                    "--dry-run",
+                    "--json",
+                    "--bootstrap-server",
+                    old.address());
+
+            assertThat(ran.err())
+                    .contains("a broker is of an earlier release", "for the global settings, a, b")
+                    .hasLineCount(1);
+            assertThat(ran.out()).contains("\"imported\":2", "\"checked\":false");
+            assertThat(ran.status()).isZero();
         }
     }
 
