@@ -67,7 +67,7 @@ public final class SchemasImport implements Callable<Integer> {
                 : Export.parse(InputFile.name(file), InputFile.read(streams, file, Export.MAX_BYTES));
         try (Session session = new Session(common)) {
             Export present = Export.of(session);
-            ImportPlan plan = ImportPlan.of(sparingOwnSubjects(export, present), present);
+            ImportPlan plan = ImportPlan.of(file == null ? sparingOwnSubjects(export, present) : export, present);
             List<SchemaOption> options = force ? List.of(SchemaOption.FORCE) : List.of();
             ImportTarget target =
                     dryRun ? new ImportTrial(session, plan.present(), options) : new ImportWriter(session, options);
@@ -83,7 +83,7 @@ public final class SchemasImport implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** As for a mirror, the settings of the source do not apply to a subject that has versions only here. */
+    /** As for a mirror, the settings of another registry do not apply to a subject that has versions only here. */
     private Export sparingOwnSubjects(Export source, Export present) {
         Set<String> own = new TreeSet<>(source.settings().keySet());
         own.retainAll(present.subjectsWithVersions());

@@ -23,8 +23,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which settings {@code schemas import} copies, and what it reports. */
 @Tag("slow")
@@ -64,9 +62,20 @@ final class SchemasImportTest extends CliTestBase {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aSubjectKeepsItsSettingsIfItHasVersionsOnlyHere(boolean overHttp, @TempDir Path directory) throws IOException {
+    @Test
+    void aFileChangesTheSettingsOfASubjectThatHasVersionsOnlyHere(@TempDir Path directory) throws IOException {
+        try (Broker target = TestBroker.start(directory)) {
+            ok(schemas(target, version("ours", 1, "int"), "import", "-"));
+
+            Ran ran = ok(schemas(target, "{\"subject\":\"ours\",\"compatibility\":\"NONE\"}\n", "import", "-"));
+
+            assertThat(ran.out()).contains("ours", "NONE");
+            assertThat(ok(schemas(target, "", "export")).out()).contains("\"compatibility\":\"NONE\"");
+        }
+    }
+
+    @Test
+    void aSubjectKeepsItsSettingsIfItHasVersionsOnlyHere(@TempDir Path directory) throws IOException {
         try (Broker source = TestBroker.start(directory.resolve("source"));
                 Broker target = TestBroker.start(directory.resolve("target"))) {
             ok(schemas(target, version("ours", 1, "int") + version("agreed", 2, "long"), "import", "-"));
@@ -75,11 +84,8 @@ final class SchemasImportTest extends CliTestBase {
             ok(schemas(source, "", "set", "ours", "--compatibility", "none", "--mode", "readonly"));
             ok(schemas(source, "", "set", "agreed", "--compatibility", "full"));
             String before = ok(schemas(target, "", "export")).out();
-            String from = "--from=http://" + TestBroker.addressOf(source);
 
-            Ran ran = overHttp
-                    ? schemas(target, "", "import", from)
-                    : schemas(target, ok(schemas(target, "", "export", from)).out(), "import", "-");
+            Ran ran = schemas(target, "", "import", "--from", "http://" + TestBroker.addressOf(source));
 
             assertThat(ok(schemas(target, "", "export")).out()).isEqualTo(before);
             assertThat(ran.status()).isZero();
