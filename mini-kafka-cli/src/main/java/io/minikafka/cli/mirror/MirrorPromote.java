@@ -71,7 +71,9 @@ public final class MirrorPromote implements Runnable {
             }
             if (force && !before.state.hasEnded()) {
                 note(mirrors, before.missing);
-                consent.askIfTerminal(streams, "Leave this behind, and promote mirror " + name + " for good?");
+                if (streams.terminals().in()) {
+                    consent.ask(streams, "Leave this behind, and promote mirror " + name + " for good?");
+                }
             }
             note(mirrors, mirrors.alter(name, new MirrorChange(Action.PROMOTE).withForce(force)));
             if (noWait) {

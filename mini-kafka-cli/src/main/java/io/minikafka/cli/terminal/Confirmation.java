@@ -35,21 +35,27 @@ public final class Confirmation {
                     "nobody can be asked here, since standard input is not a terminal; nothing was changed",
                     "--yes does not ask, --dry-run only shows the effect");
         }
-        askOnTerminal(streams, question);
+        requireYes(streams, question);
     }
 
-    /** For a command that scripts have always run without {@code --yes}: it asks only on a terminal. */
+    /** For a command that scripts have always run without {@code --yes}: see {@link #askOnTerminal}. */
     public void askIfTerminal(Streams streams, String question) {
         if (!yes) {
             askOnTerminal(streams, question);
         }
     }
 
-    /** The same question for a command that scripts may run without {@code --yes}: only a person is asked. */
+    /**
+     * Asks only if standard input and standard error are terminals. A script that was started on a terminal with
+     * {@code 2>log} would otherwise wait for the answer to a question that nobody sees.
+     */
     public static void askOnTerminal(Streams streams, String question) {
-        if (!streams.terminals().in()) {
-            return;
+        if (streams.terminals().in() && streams.terminals().err()) {
+            requireYes(streams, question);
         }
+    }
+
+    private static void requireYes(Streams streams, String question) {
         streams.out().flush();
         streams.err().print(SafeText.of(question) + " [y/N] ");
         streams.err().flush();
