@@ -4,33 +4,53 @@ import io.minikafka.broker.dump.BrokerLock;
 import io.minikafka.broker.log.LogRepair;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.common.text.StandardStreams;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The command {@code accept-loss}, with which an operator gives up the damaged records in the log of a coordinator. */
 final class AcceptLoss {
     private static final String ONLY_COPY = "--only-copy";
     private static final String USAGE = """
-            Usage: mini-kafka broker accept-loss [--only-copy] DIRECTORY
+            Usage: mini-kafka broker accept-loss [--only-copy] [--dry-run] [-y | --yes] DIRECTORY
             Gives up the damaged or missing records of one partition of __consumer_offsets, __transaction_state or
             __schemas, so that its coordinator loads the others. DIRECTORY is that of the partition, such as
             data/broker-1/__consumer_offsets-3. The broker has to be stopped. In a cluster, --only-copy confirms
-            that no other broker has an intact replica.""";
+            that no other broker has an intact replica. --dry-run shows what it would give up, and changes nothing.
+            On a terminal it asks first, unless --yes is given.""";
 
     private AcceptLoss() {}
 
     /** Returns the exit status. */
     static int run(String[] args, PrintStream out, PrintStream err) {
+        boolean hasPerson = StandardStreams.isTerminal(0) && StandardStreams.isTerminal(2);
+        return run(
+                args,
+                hasPerson
+                        ? Optional.of(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)))
+                        : Optional.empty(),
+                out,
+                err);
+    }
+
+    /** @param terminal empty if nobody would see a question or could answer it */
+    static int run(String[] args, Optional<BufferedReader> terminal, PrintStream out, PrintStream err) {
         List<String> rest = new ArrayList<>(List.of(args));
         if (rest.contains("--help") || rest.contains("-h")) {
             out.println(USAGE);
             return 0;
         }
         boolean isOnlyCopy = rest.remove(ONLY_COPY);
+        boolean isDryRun = rest.remove("--dry-run");
+        boolean isConfirmed = rest.removeAll(List.of("-y", "--yes"));
         if (rest.size() != 1 || rest.get(0).startsWith("-")) {
             err.println(USAGE);
             return Main.EXIT_USAGE;
@@ -41,6 +61,16 @@ final class AcceptLoss {
             if (!isOnlyCopy && !Files.exists(partition.resolveSibling("topics.json"))) {
                 throw new IOException(partition + " belongs to a cluster. If another broker has an intact replica,"
                         + " delete this directory instead, and nothing is lost. Otherwise add " + ONLY_COPY);
+            }
+            if (isDryRun) {
+                List<String> losses = new LogRepair(FileSystem.local(), partition).preview();
+                losses.forEach(out::println);
+                out.println(losses.isEmpty() ? undamaged(partition) : "Nothing was changed.");
+                return 0;
+            }
+            if (!isConfirmed && terminal.isPresent()) {
+                ask(partition, terminal.get(), err);
+                requireStoppedCoordinator(partition); // a broker may have started while the question was open
             }
             repair(partition, out);
             return 0;
@@ -63,6 +93,25 @@ final class AcceptLoss {
         }
     }
 
+    /** Returns if the user agrees, or if nothing would be lost. */
+    private static void ask(Path partition, BufferedReader terminal, PrintStream err) throws IOException {
+        List<String> losses = new LogRepair(FileSystem.local(), partition).preview();
+        if (losses.isEmpty()) {
+            return;
+        }
+        losses.forEach(err::println);
+        err.print("Give up these records? [y/N] ");
+        err.flush();
+        String answer = terminal.readLine();
+        if (answer == null || !answer.strip().matches("(?i)y|yes")) {
+            throw new IOException("nothing was changed");
+        }
+    }
+
+    private static String undamaged(Path partition) {
+        return "Nothing in " + partition + " is damaged.";
+    }
+
     private static void repair(Path partition, PrintStream out) throws IOException {
         FileSystem files = FileSystem.local();
         List<String> changes = new LogRepair(files, partition).run();
@@ -74,7 +123,7 @@ final class AcceptLoss {
         changes.forEach(out::println);
         out.println(
                 changes.isEmpty()
-                        ? "Nothing in " + partition + " is damaged."
+                        ? undamaged(partition)
                         : "Start the broker. What the lost records had changed is in its earlier state again.");
     }
 }

@@ -52,7 +52,7 @@ final class CliDocTest {
 
             `topics delete`, `topics trim`, `groups delete`, `groups reset-offsets`, `queues delete`, `queues reset`, `queues discard`, `schemas delete`, `mirror delete` and `users remove` ask for confirmation.
             `--yes` does not ask, and `--dry-run` only shows the effect. A script has to use one of them.
-            `tokens remove`, `acls remove` and `context remove` have both options, too, but ask only on a terminal.
+            `tokens remove`, `acls remove`, `context remove`, `configs unset`, `quotas unset` and `broker accept-loss` have both options, too, but ask only if standard input and standard error are terminals.
 
             ## Decoded records
 
@@ -136,7 +136,8 @@ final class CliDocTest {
         List<CommandSpec> destroying = root().getSubcommands().values().stream()
                 .flatMap(group -> group.getSubcommands().values().stream())
                 .map(CommandLine::getCommandSpec)
-                .filter(command -> command.name().matches("delete|remove|trim|reset.*|abort|discard|purge"))
+                .filter(command ->
+                        command.name().matches("delete|remove|trim|reset.*|abort|discard|purge|unset|elect|promote"))
                 .toList();
 
         assertThat(destroying)

@@ -37,6 +37,11 @@ public final class LogRepair {
         }
     }
 
+    private enum Mode {
+        PREVIEW,
+        REPAIR
+    }
+
     /** @param folder of the partition */
     public LogRepair(FileSystem files, Path folder) {
         this.files = files;
@@ -45,6 +50,15 @@ public final class LogRepair {
 
     /** Returns a line for each segment that it has changed. If it is interrupted, it can be run again. */
     public List<String> run() throws IOException {
+        return visitSegments(Mode.REPAIR);
+    }
+
+    /** Returns a line for each segment that {@link #run} would change. Writes nothing. */
+    public List<String> preview() throws IOException {
+        return visitSegments(Mode.PREVIEW);
+    }
+
+    private List<String> visitSegments(Mode mode) throws IOException {
         SegmentSwap.requireNone(files, folder); // its segments only seem to be missing
         TreeSet<Long> baseOffsets = new TreeSet<>();
         for (Path file : files.list(folder)) {
@@ -53,13 +67,13 @@ public final class LogRepair {
         List<String> changes = new ArrayList<>();
         for (long baseOffset : baseOffsets) {
             Long next = baseOffsets.higher(baseOffset);
-            repair(baseOffset, next == null ? OptionalLong.empty() : OptionalLong.of(next), changes);
+            repair(baseOffset, next == null ? OptionalLong.empty() : OptionalLong.of(next), mode, changes);
         }
         return changes;
     }
 
     /** @param endOffset where the next segment begins */
-    private void repair(long baseOffset, OptionalLong endOffset, List<String> changes) throws IOException {
+    private void repair(long baseOffset, OptionalLong endOffset, Mode mode, List<String> changes) throws IOException {
         Path file = SegmentFiles.path(folder, baseOffset, SegmentFiles.LOG);
         Path copy = SegmentFiles.path(folder, baseOffset, SegmentFiles.DAMAGED);
         Path repaired = SegmentFiles.path(folder, baseOffset, SegmentFiles.LOG + ".tmp");
@@ -74,12 +88,17 @@ public final class LogRepair {
             if (lostBytes == 0 && missing == 0 && kept.equals(found)) {
                 return;
             }
+            String loss = lostBytes + " damaged bytes"
+                    + (missing > 0 ? " and the offsets " + nextOffset + " to " + (nextOffset + missing - 1) : "");
+            if (mode == Mode.PREVIEW) {
+                changes.add(file + ": would keep " + kept.size() + " batches, and give up " + loss);
+                return;
+            }
             new LossMark(files, folder).leave();
             SegmentFiles.copy(files, old, 0, bytes, copy);
             write(old, kept, nextOffset, missing, repaired);
-            changes.add(file + ": kept " + kept.size() + " batches, and gave up " + lostBytes + " damaged bytes"
-                    + (missing > 0 ? " and the offsets " + nextOffset + " to " + (nextOffset + missing - 1) : "")
-                    + "; the old file is " + copy.getFileName());
+            changes.add(file + ": kept " + kept.size() + " batches, and gave up " + loss + "; the old file is "
+                    + copy.getFileName());
         }
         files.delete(SegmentFiles.path(folder, baseOffset, SegmentFiles.INDEX)); // the next start builds them again
         files.delete(SegmentFiles.path(folder, baseOffset, SegmentFiles.TIME_INDEX));

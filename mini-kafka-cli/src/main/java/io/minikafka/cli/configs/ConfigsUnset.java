@@ -3,12 +3,12 @@ package io.minikafka.cli.configs;
 import io.minikafka.admin.ConfigChanges;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.Streams;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code configs unset}. */
@@ -24,8 +24,8 @@ public final class ConfigsUnset implements Callable<Integer> {
     @Mixin
     private BrokerOptions brokers;
 
-    @Option(names = "--dry-run", description = "Lets the broker check it, and changes nothing.")
-    private boolean dryRun;
+    @Mixin
+    private Confirmation confirmation;
 
     @Parameters(arity = "1..*", paramLabel = "[TOPIC] KEY", description = "The topic and the names of its configs.")
     private List<String> words;
@@ -44,6 +44,9 @@ public final class ConfigsUnset implements Callable<Integer> {
         if (changes.toUnset().isEmpty()) {
             throw CliException.usage("no config to remove", "add its name after the topic");
         }
-        return new ConfigChange(streams, common, dryRun).apply(target, changes);
+        if (!confirmation.isDryRun()) {
+            confirmation.askIfTerminal(streams, "Unset " + String.join(", ", target.rest()) + "?");
+        }
+        return new ConfigChange(streams, common, confirmation.isDryRun()).apply(target, changes);
     }
 }

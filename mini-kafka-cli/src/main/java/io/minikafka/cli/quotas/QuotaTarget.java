@@ -10,6 +10,7 @@ import io.minikafka.common.api.DescribeQuotas;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import picocli.CommandLine.Option;
 
 /** Whose quotas a command changes. */
@@ -29,30 +30,59 @@ final class QuotaTarget {
             description = "Limits this client id, together with --user only for this user; '*' as above.")
     private String clientId;
 
-    /** Prints the quotas that are left for this target. */
-    void change(Streams streams, CommonOptions common, Map<String, Double> set, List<String> remove) {
+    AlterQuotas.Change change(Map<String, Double> set, List<String> remove) {
         if (user == null && clientId == null) {
             throw CliException.usage("it is not clear whom the quota limits", "add --user, --client-id or both");
         }
-        AlterQuotas.Change change = new AlterQuotas.Change(name(user), name(clientId), set, remove);
+        return new AlterQuotas.Change(name(user), name(clientId), set, remove);
+    }
+
+    /** Prints the quotas that are left for the target of the change. */
+    static void apply(Streams streams, CommonOptions common, AlterQuotas.Change change) {
+        print(streams, common, send(common, change, false), "no quota is left for this user or client");
+    }
+
+    /** Lets the broker check the change, and prints the quotas that it would remove. */
+    static void previewRemoval(Streams streams, CommonOptions common, AlterQuotas.Change change) {
+        List<DescribeQuotas.Quotas> removed = send(common, change, true).stream()
+                .map(quotas -> {
+                    Map<String, Double> values = new TreeMap<>(quotas.values);
+                    values.keySet().retainAll(change.remove);
+                    return new DescribeQuotas.Quotas(quotas.user, quotas.clientId, values);
+                })
+                .filter(quotas -> !quotas.values.isEmpty())
+                .toList();
+        print(streams, common, removed, "this user or client has no such quota; nothing was changed");
+        if (!removed.isEmpty() && !common.json()) {
+            streams.out().line("this would be removed; nothing was changed");
+        }
+    }
+
+    /** Returns the quotas that the target has afterwards. */
+    private static List<DescribeQuotas.Quotas> send(
+            CommonOptions common, AlterQuotas.Change change, boolean validateOnly) {
         try (Session session = new Session(common)) {
-            session.call(new AlterQuotas.Request(List.of(change), false))
+            session.call(new AlterQuotas.Request(List.of(change), validateOnly))
                     .changes
                     .get(0)
                     .error
                     .ifPresent(error -> {
                         throw Failures.of(error.exception());
                     });
-            List<DescribeQuotas.Quotas> now = session.call(new DescribeQuotas.Request()).quotas.stream()
+            return session.call(new DescribeQuotas.Request()).quotas.stream()
                     .filter(quotas -> quotas.user.equals(change.user) && quotas.clientId.equals(change.clientId))
                     .toList();
-            if (common.json()) {
-                now.forEach(streams.out()::json);
-            } else if (now.isEmpty()) {
-                streams.out().line("no quota is left for this user or client");
-            } else {
-                QuotasList.print(streams, now);
-            }
+        }
+    }
+
+    private static void print(
+            Streams streams, CommonOptions common, List<DescribeQuotas.Quotas> quotas, String ifNone) {
+        if (common.json()) {
+            quotas.forEach(streams.out()::json);
+        } else if (quotas.isEmpty()) {
+            streams.out().line(ifNone);
+        } else {
+            QuotasList.print(streams, quotas);
         }
     }
 

@@ -46,7 +46,7 @@ public final class QuotasSet implements Callable<Integer> {
         }
         Map<String, Double> limits = new LinkedHashMap<>();
         quotas.forEach((quota, limit) -> limits.put(quota, number(quota, limit)));
-        target.change(streams, common, limits, List.of());
+        QuotaTarget.apply(streams, common, target.change(limits, List.of()));
         return ExitCode.OK;
     }
 

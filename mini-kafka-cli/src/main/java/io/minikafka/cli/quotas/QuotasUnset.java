@@ -2,7 +2,9 @@ package io.minikafka.cli.quotas;
 
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.api.AlterQuotas;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -21,6 +23,9 @@ public final class QuotasUnset implements Callable<Integer> {
     @Mixin
     private QuotaTarget target;
 
+    @Mixin
+    private Confirmation confirmation;
+
     @Parameters(arity = "1..*", paramLabel = "QUOTA", description = "Their names, for example producer_byte_rate.")
     private List<String> quotas;
 
@@ -30,7 +35,13 @@ public final class QuotasUnset implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        target.change(streams, common, Map.of(), quotas);
+        AlterQuotas.Change change = target.change(Map.of(), quotas);
+        if (confirmation.isDryRun()) {
+            QuotaTarget.previewRemoval(streams, common, change);
+        } else {
+            confirmation.askIfTerminal(streams, "Unset " + String.join(", ", quotas) + "?");
+            QuotaTarget.apply(streams, common, change);
+        }
         return ExitCode.OK;
     }
 }

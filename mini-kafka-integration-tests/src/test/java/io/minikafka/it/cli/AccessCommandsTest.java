@@ -82,6 +82,37 @@ final class AccessCommandsTest extends CliTestBase {
     }
 
     @Test
+    void unsettingAQuotaHasADryRunAndAsksOnATerminal() {
+        String all = ok(run("quotas", "set", "--user", "bob", "producer_byte_rate=1MB", "request_percentage=5"))
+                .out();
+
+        assertThat(ok(run("", PERSON, "quotas", "unset", "--user", "bob", "request_percentage", "--dry-run"))
+                        .out())
+                .containsPattern("bob +request_percentage +5\nthis would be removed; nothing was changed\n")
+                .doesNotContain("producer_byte_rate");
+        assertThat(ok(run("quotas", "unset", "--user", "bob", "consumer_byte_rate", "--dry-run"))
+                        .out())
+                .isEqualTo("this user or client has no such quota; nothing was changed\n");
+        assertThat(run("n\n", PERSON, "quotas", "unset", "--user", "bob", "request_percentage")
+                        .status())
+                .isEqualTo(ExitCode.DECLINED);
+        assertThat(ok(run("quotas", "list")).out()).isEqualTo(all);
+
+        assertThat(ok(run(
+                                "",
+                                PERSON,
+                                "quotas",
+                                "unset",
+                                "--user",
+                                "bob",
+                                "request_percentage",
+                                "producer_byte_rate",
+                                "--yes"))
+                        .out())
+                .isEqualTo("no quota is left for this user or client\n");
+    }
+
+    @Test
     void setsAndListsQuotas() {
         assertThat(ok(call("quotas", "set", "--user", "ann", "producer_byte_rate=1MB", "request_percentage=12.5"))
                         .out())

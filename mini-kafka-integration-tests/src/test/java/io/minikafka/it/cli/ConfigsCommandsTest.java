@@ -24,6 +24,23 @@ final class ConfigsCommandsTest extends CliTestBase {
     }
 
     @Test
+    void unsetAsksOnATerminalUnlessItHasYesOrDryRun() {
+        create("asked", 1);
+        ok(run("configs", "set", "asked", "retention.ms=7001"));
+
+        Ran declined = run("n\n", PERSON, "configs", "unset", "asked", "retention.ms");
+
+        assertThat(declined.status()).isEqualTo(5);
+        assertThat(declined.err()).startsWith("Unset retention.ms? [y/N] ");
+        assertThat(ok(run("", PERSON, "configs", "unset", "asked", "retention.ms", "--dry-run"))
+                        .out())
+                .contains("WOULD BE");
+        assertThat(ok(run("", PERSON, "configs", "unset", "asked", "retention.ms", "--yes"))
+                        .out())
+                .containsPattern("retention.ms +7001 .*604800000");
+    }
+
+    @Test
     void aDryRunIsCheckedAndChangesNothing() {
         create("dry", 1);
 
