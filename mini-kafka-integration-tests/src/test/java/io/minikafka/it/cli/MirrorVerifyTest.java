@@ -9,18 +9,26 @@ import io.minikafka.broker.Broker;
 import io.minikafka.broker.TestCluster;
 import io.minikafka.cli.terminal.Terminals;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.record.RecordBatch;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.it.TestBroker;
+import io.minikafka.it.clients.Clients;
+import io.minikafka.producer.MiniKafkaProducer;
+import io.minikafka.producer.ProducerRecord;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -200,6 +208,94 @@ final class MirrorVerifyTest extends CliTestBase {
     }
 
     @Test
+    void aStepEndsAfter64MiBDecompressedAndTheNextGoesOn() throws Exception {
+        ok(at(source, "topics", "create", "packed", "-p", "1", "--config", "cleanup.policy=compact"));
+        try (MiniKafkaProducer<String, String> producer =
+                new Clients(TestBroker.addressOf(source)).producer("compression.type", "gzip")) {
+            for (int key = 0; key < 40; key++) {
+                producer.send(new ProducerRecord<>("packed", "" + key, "x".repeat(1_000_000)))
+                        .get();
+            }
+        }
+        Path data = folder.resolve("inflating");
+        String step = "{name:'zip',topic:'packed',partition:0,offset:0,endOffset:40}";
+        try (Broker here = TestBroker.start(data, "offsets.topic.num.partitions=1")) {
+            at(here, "mirror", "create", "zip", "--from", TestBroker.addressOf(source), "--topics", "packed");
+            eventually(() -> assertThat(nextOffset(here, step)).isEqualTo(40)); // equal batches stay compressed
+        }
+        rewriteBatches(logOf(data, "packed"));
+
+        try (Broker here = TestBroker.start(data, "offsets.topic.num.partitions=1")) {
+            eventually(() -> assertThat(ok(at(here, "mirror", "verify", "zip")).out())
+                    .containsPattern("packed +equal +40 +0\n"));
+
+            assertThat(nextOffset(here, step)).isEqualTo(34); // each offset has 1 MB on each side
+        }
+    }
+
+    @Test
+    void aFifthStepAtOnceIsRefusedAndTheCommandTriesAgain() throws Exception {
+        write(source, "patient", "a\n");
+        List<RawClient> clients = new ArrayList<>();
+        try (Broker here = TestBroker.start(folder.resolve("busy"), "offsets.topic.num.partitions=1")) {
+            at(here, "mirror", "create", "patient", "--from", TestBroker.addressOf(source), "--topics", "patient");
+            eventually(() -> ok(at(here, "mirror", "verify", "patient")));
+            int port;
+            try (Broker gone = TestBroker.start(folder.resolve("gone"))) {
+                port = gone.address().getPort();
+                write(gone, "stuck", "a\n");
+                at(here, "mirror", "create", "stuck", "--from", TestBroker.addressOf(gone), "--topics", "stuck");
+                eventually(() -> ok(at(here, "mirror", "verify", "stuck")));
+            }
+            CompletableFuture<Ran> command;
+
+            try (ServerSocket silent = new ServerSocket()) {
+                silent.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+                String step = "{name:'stuck',topic:'stuck',partition:0,offset:0,endOffset:1}";
+                for (int i = 0; i < 5; i++) {
+                    RawClient client = new RawClient(here.address());
+                    clients.add(client);
+                    client.send("verifyMirror", step);
+                }
+                await().until(() -> !answered(clients).isEmpty());
+
+                command = CompletableFuture.supplyAsync(() -> at(here, "mirror", "verify", "patient"));
+
+                await().during(Duration.ofSeconds(1)).until(() -> !command.isDone());
+                assertThat(answered(clients)).hasSize(1);
+                assertThat(answered(clients).get(0).read().code()).isEqualTo(89);
+            }
+
+            assertThat(ok(command.get()).out()).containsPattern("patient +equal +1 +0\n");
+        } finally {
+            for (RawClient client : clients) {
+                client.close();
+            }
+        }
+    }
+
+    @Test
+    void onlyATerminalShowsAProgressBar() {
+        write(source, "paced", "x".repeat(30_000) + "\n"); // takes 0.3 s at this rate, and the bar appears after 0.1 s
+        run(
+                "mirror",
+                "create",
+                "paced",
+                "--from",
+                TestBroker.addressOf(source),
+                "--topics",
+                "paced",
+                "--rate",
+                "100KB");
+        eventually(() -> ok(run("mirror", "verify", "paced")));
+
+        Ran ran = run("", PERSON, "mirror", "verify", "paced");
+
+        assertThat(ran.status()).as(ran.err()).isZero();
+        assertThat(ran.err()).endsWith("[" + "=".repeat(24) + "] 100 %  paced-0\r\u001b[K");
+    }
+
+    @Test
     void aCreationThatTimesOutMayHaveSucceeded() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
             Ran ran =
@@ -258,6 +354,36 @@ final class MirrorVerifyTest extends CliTestBase {
                         .put(all, 0, size)
                         .put(all, 2 * size, size)
                         .array());
+    }
+
+    /** Gives each batch other bytes and the same records, so that the comparison has to decompress it. */
+    private static void rewriteBatches(Path log) throws IOException {
+        ByteBuffer all = ByteBuffer.wrap(Files.readAllBytes(log));
+        for (int at = 0; at < all.limit(); ) {
+            ByteBuffer batch = all.slice(at, RecordBatch.at(all, at).sizeInBytes());
+            batch.putLong(RecordBatch.MAX_TIMESTAMP_AT, batch.getLong(RecordBatch.MAX_TIMESTAMP_AT) + 1);
+            CRC32C crc = new CRC32C();
+            crc.update(batch.position(RecordBatch.ATTRIBUTES_AT));
+            batch.putInt(RecordBatch.CRC_AT, (int) crc.getValue());
+            at += batch.limit();
+        }
+        Files.write(log, all.array());
+    }
+
+    private static List<RawClient> answered(List<RawClient> clients) throws IOException {
+        List<RawClient> answered = new ArrayList<>();
+        for (RawClient client : clients) {
+            if (client.hasUnread()) {
+                answered.add(client);
+            }
+        }
+        return answered;
+    }
+
+    private static long nextOffset(Broker broker, String step) throws IOException {
+        try (RawClient client = new RawClient(broker.address())) {
+            return client.call("verifyMirror", step).result().get("nextOffset").asLong();
+        }
     }
 
     private static Path logOf(Path data, String topic) throws IOException {
