@@ -67,6 +67,19 @@ final class QueuesCommandsTest extends CliTestBase {
     }
 
     @Test
+    void createSaysHowAnExistingTopicCanDeleteFinishedRecords() {
+        create("invoices", 1);
+
+        assertThat(ok(run("queues", "create", "printers", "invoices")).out())
+                .endsWith("topic invoices keeps its retention settings, so finishing a record does not delete it;"
+                        + " if only this queue reads the topic, you can change that with"
+                        + " mini-kafka configs set invoices retention.consumed.by=printers\n");
+
+        ok(run("configs", "set", "invoices", "retention.consumed.by=printers"));
+        assertThat(ok(run("queues", "create", "printers", "invoices")).out()).hasLineCount(1);
+    }
+
+    @Test
     void wrongInputIsNamedAndCreatesNothing() {
         create("read", 1);
         ok(run("groups", "reset-offsets", "readers", "-t", "read", "--to", "earliest", "--yes"));
