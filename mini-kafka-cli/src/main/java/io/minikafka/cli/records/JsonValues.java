@@ -7,6 +7,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import io.minikafka.cli.failure.CliException;
+import io.minikafka.common.formats.ParsedSchema;
+import io.minikafka.common.formats.SchemaType;
 import io.minikafka.common.text.UserText;
 import io.minikafka.producer.ProducerRecord;
 import java.io.ByteArrayOutputStream;
@@ -32,19 +34,30 @@ final class JsonValues implements RecordSource {
     private final JsonParser parser;
     private final RecordTemplate template;
     private final InputWarnings warnings;
+    private final ParsedSchema schema;
     private final Predicate<String> fitsSchema;
+
+    /** Is {@link #parser}, except while it gives what {@link #firstArrayFits} has read ahead. */
+    private JsonParser source;
 
     private boolean isFirst = true;
     private boolean hasLists;
     private long count;
     private Place place = new Place("line", 0);
 
-    JsonValues(Lines lines, RecordTemplate template, InputWarnings warnings, Predicate<String> fitsSchema)
+    JsonValues(
+            Lines lines,
+            RecordTemplate template,
+            InputWarnings warnings,
+            ParsedSchema schema,
+            Predicate<String> fitsSchema)
             throws IOException {
         this.text = new Text(lines);
         this.parser = FACTORY.createParser(text);
+        this.source = parser;
         this.template = template;
         this.warnings = warnings;
+        this.schema = schema;
         this.fitsSchema = fitsSchema;
     }
 
@@ -56,8 +69,8 @@ final class JsonValues implements RecordSource {
                 return Optional.empty();
             }
             isInRecord = true;
-            byte[] value = copy(parser);
-            if (parser.getParsingContext().inRoot()) {
+            byte[] value = copy(source);
+            if (source.getParsingContext().inRoot()) {
                 requireOneRecord(value);
             }
             return Optional.of(template.with(null, null, value, List.of()));
@@ -74,14 +87,16 @@ final class JsonValues implements RecordSource {
     }
 
     private boolean toNextValue() throws IOException {
-        JsonToken token = parser.nextToken();
+        JsonToken token = nextToken();
+        long line = text.lines.lineNumber();
         if (isFirst) {
-            // A JSON Schema may take arrays although it refuses the empty one.
-            hasLists = token == JsonToken.START_ARRAY && !fitsSchema.test("[]") && !fitsSchema.test(text.line);
+            hasLists = token == JsonToken.START_ARRAY
+                    && !fitsSchema.test("[]")
+                    && !(mayTakeSomeArrays() && firstArrayFits());
             isFirst = false;
         }
         while (hasLists && (token == JsonToken.END_ARRAY || beginsOuterArray(token))) {
-            token = parser.nextToken();
+            token = nextToken();
         }
         if (token == null) {
             if (hasLists && count == 0) {
@@ -90,13 +105,62 @@ final class JsonValues implements RecordSource {
             return false;
         }
         count++;
-        place = hasLists ? new Place("record", count) : new Place("line", text.lines.lineNumber());
+        place = hasLists ? new Place("record", count) : new Place("line", line);
         return true;
+    }
+
+    private JsonToken nextToken() throws IOException {
+        JsonToken token = source.nextToken();
+        if (token == null && source != parser) {
+            source = parser;
+            return parser.nextToken();
+        }
+        return token;
+    }
+
+    /** Only a JSON Schema may take arrays although it refuses the empty one. A list for a schema of objects is not read ahead. */
+    private boolean mayTakeSomeArrays() throws IOException {
+        if (schema.type() != SchemaType.JSON) {
+            return false;
+        }
+        boolean isOfObjects = false;
+        try (JsonParser keywords = FACTORY.createParser(schema.text())) {
+            keywords.nextToken();
+            for (String name = keywords.nextFieldName(); name != null; name = keywords.nextFieldName()) {
+                String value = keywords.nextTextValue();
+                if (name.equals("$ref")) {
+                    return true; // up to draft 7, the keywords beside it do not count
+                } else if (name.equals("type")) {
+                    isOfObjects = "object".equals(value);
+                }
+                keywords.skipChildren();
+            }
+        }
+        return !isOfObjects;
+    }
+
+    /** Reads the array that has just begun, or as many elements as show that it is too long for a record. {@link #source} repeats them. */
+    private boolean firstArrayFits() throws IOException {
+        ByteArrayOutputStream array = new ByteArrayOutputStream();
+        array.write('[');
+        for (long number = 1;
+                array.size() < ParsedSchema.MAX_JSON_BYTES && parser.nextToken() != JsonToken.END_ARRAY;
+                number++) {
+            if (number > 1) {
+                array.write(',');
+            }
+            place = new Place("record", number);
+            array.writeBytes(copy(parser));
+        }
+        array.write(']');
+        source = FACTORY.createParser(array.toByteArray());
+        source.nextToken();
+        return array.size() <= ParsedSchema.MAX_JSON_BYTES && fitsSchema.test(array.toString(StandardCharsets.UTF_8));
     }
 
     private boolean beginsOuterArray(JsonToken token) {
         return token == JsonToken.START_ARRAY
-                && parser.getParsingContext().getParent().inRoot();
+                && source.getParsingContext().getParent().inRoot();
     }
 
     private void requireOneRecord(byte[] value) throws IOException {

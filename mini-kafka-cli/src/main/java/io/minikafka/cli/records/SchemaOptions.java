@@ -6,6 +6,7 @@ import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.schemas.ParsedSchemas;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.formats.FormatException;
+import io.minikafka.common.formats.ParsedSchema;
 import io.minikafka.common.formats.SchemaType;
 import io.minikafka.common.formats.WireFormat;
 import io.minikafka.common.record.Header;
@@ -104,6 +105,11 @@ final class SchemaOptions {
 
     boolean encodesValues() {
         return value;
+    }
+
+    /** Only for a reader that {@link #encoding} has returned. */
+    ParsedSchema valueSchema() {
+        return values.found.schema();
     }
 
     /** Whether the JSON is a value of the schema. Only for a reader that {@link #encoding} has returned. */

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.cli.terminal.Terminals;
 import java.io.IOException;
+import java.io.Writer;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What {@code produce --schema} reads, and the advice for a user who has mixed up an option, a subject or a field. */
@@ -68,6 +72,55 @@ final class SchemaInputTest extends CliTestBase {
         assertThat(records("lists")).isEqualTo("[1,2] [] 3 ");
         assertThat(records("pairs")).isEqualTo("[[1,2],[3.50,4]] ");
         assertThat(records("texts")).isEqualTo("['a','b'] ");
+    }
+
+    @Test
+    void lineBreaksDoNotTurnAnArrayThatAJsonSchemaTakesIntoAList() throws IOException {
+        topic("points", "json", "{'type':'array','minItems':2}");
+        topic("counts", "json", "{'type':'array','items':{'type':'integer'},'minItems':1}");
+
+        assertFails(
+                encode("points", "\n[\n [1,2],\n [3,4]\n]\n"),
+                2,
+                "produce: line 2 begins an array that may be one record or a list");
+        ok(encode("points", "[\n 1,\n 2.50\n]\n"));
+        ok(encode("counts", "[\n 1,\n 2\n]\n[\n 3\n]\n"));
+        ok(encode("counts", "[\n [4],\n [5,6]\n]\n[[7]]\n"));
+        assertFails(encode("counts", "[8] [9]"), 2, "produce: line 1 has more text");
+
+        assertThat(records("points")).isEqualTo("[1,2.50] ");
+        assertThat(records("counts")).isEqualTo("[1,2] [3] [4] [5,6] [7] ");
+    }
+
+    @Test
+    @Tag("slow")
+    void aListThatIsTooLongForOneRecordKeepsAllItsElements() throws IOException {
+        topic("long", "json", "{'type':['object','null']}");
+        Path list = folder.resolve("long-list.json");
+        String padding = "x".repeat(500_000);
+        try (Writer out = Files.newBufferedWriter(list)) {
+            for (int n = 0; n < 40; n++) {
+                out.write((n == 0 ? "[" : ",") + "\n{\"n\":" + n + ",\"padding\":\"" + padding + "\"}");
+            }
+            out.write("\n]\n");
+        }
+
+        ok(run("produce", "long", "--schema", "-F", list.toString()));
+
+        assertThat(ok(run("consume", "long")).out().lines())
+                .map(line -> line.replace("\"padding\":\"" + padding + "\"", ""))
+                .isEqualTo(IntStream.range(0, 40)
+                        .mapToObj(n -> "{\"n\":" + n + ",}")
+                        .toList());
+    }
+
+    @Test
+    void aListForAJsonSchemaOfObjectsIsWrittenAsItComes() throws IOException {
+        topic("things", "json", "{'properties':{'type':{'type':'array'}},'type':'object'}");
+
+        assertFails(encode("things", "[\n{'n':1},\n{'n':2},\n"), 2, "produce: line 4: not JSON");
+
+        assertThat(records("things")).isEqualTo("{'n':1} {'n':2} ");
     }
 
     @Test
