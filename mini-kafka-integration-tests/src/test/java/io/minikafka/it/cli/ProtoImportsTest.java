@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How {@code schemas add} finds the imports of a {@code .proto} file. */
 final class ProtoImportsTest extends CliTestBase {
@@ -65,6 +69,32 @@ final class ProtoImportsTest extends CliTestBase {
                         .out())
                 .contains("version 1 of shop/line.proto")
                 .doesNotContain("money");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void filesWithAByteOrderMarkAndCrlfAreTheSameSchemasAsPlainOnes(String charset) throws IOException {
+        String price = charset + "/price.proto";
+        String item = charset + "/item.proto";
+        String cart = proto("cart.proto", "import '" + item + "'; message Cart { Item item = 1; }");
+        List<String> files = List.of(
+                proto(price, "// in \u20ac\r\nmessage Price { int32 cents = 1; }\r\n"),
+                proto(item, "// its price\r\nimport\r\n'" + price + "';\r\nmessage Item { Price price = 1; }\r\n"));
+        for (String file : files) {
+            Files.writeString(Path.of(file), "\uFEFF" + Files.readString(Path.of(file)), Charset.forName(charset));
+        }
+
+        assertThat(ok(add(charset + "-value", cart)).out()).contains("version 1 of " + price, "version 1 of " + item);
+        assertThat(ok(run("schemas", "show", price)).out()).contains("\u20ac").doesNotContain("\uFEFF", "\r");
+        produce(charset, "{\"item\":{\"price\":{\"cents\":5}}}", "--create", "--schema");
+
+        String before = registry();
+        for (String file : files) {
+            String saved = Files.readString(Path.of(file), Charset.forName(charset));
+            Files.writeString(Path.of(file), saved.substring(1).replace("\r", ""));
+        }
+        assertThat(ok(add(charset + "-value", cart)).out()).doesNotContain("added");
+        assertThat(registry()).isEqualTo(before);
     }
 
     @Test
