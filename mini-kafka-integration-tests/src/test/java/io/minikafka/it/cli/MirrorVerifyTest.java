@@ -261,7 +261,9 @@ final class MirrorVerifyTest extends CliTestBase {
 
                 command = CompletableFuture.supplyAsync(() -> at(here, "mirror", "verify", "patient"));
 
-                await().during(Duration.ofSeconds(1)).until(() -> !command.isDone());
+                await().during(Duration.ofSeconds(1))
+                        .atMost(Duration.ofSeconds(9))
+                        .until(() -> !command.isDone());
                 assertThat(answered(clients)).hasSize(1);
                 assertThat(answered(clients).get(0).read().code()).isEqualTo(89);
             }
