@@ -105,11 +105,14 @@ final class SchemaCalls implements SchemaAdmin {
 
     @Override
     public CompletableFuture<List<Integer>> deleteSchemas(String subject, int version, SchemaOption... options) {
-        String what = "deleting schemas of " + subject;
-        DeleteSchemas.Request request = new DeleteSchemas.Request(subject, version, options);
-        // A repeated request for the latest version could delete the one before it, too.
-        return (version == SchemaVersion.LATEST ? calls.callOnce(what, request) : calls.call(what, request))
-                .thenApply(result -> result.versions);
+        return delete(new DeleteSchemas.Request(subject, version, options));
+    }
+
+    @Override
+    public CompletableFuture<List<Integer>> deleteSchemas(
+            String subject, int version, SchemaVersion last, SchemaOption... options) {
+        OptionalInt lastVersion = version == SchemaVersion.ALL ? OptionalInt.of(last.version) : OptionalInt.empty();
+        return delete(new DeleteSchemas.Request(subject, version, lastVersion, OptionalInt.of(last.id), options));
     }
 
     @Override
@@ -127,6 +130,13 @@ final class SchemaCalls implements SchemaAdmin {
             String subject, SubjectSettings settings, SchemaOption... options) {
         return calls.call("changing settings of schemas", new AlterSubjects.Request(subject, settings, options))
                 .thenApply(result -> result.before);
+    }
+
+    private CompletableFuture<List<Integer>> delete(DeleteSchemas.Request request) {
+        String what = "deleting schemas of " + request.subject;
+        // A repeated request for the latest version could delete the one before it, too.
+        return (request.version == SchemaVersion.LATEST ? calls.callOnce(what, request) : calls.call(what, request))
+                .thenApply(result -> result.versions);
     }
 
     private CompletableFuture<SchemaVersion> getSchema(GetSchema.Request request) {

@@ -56,6 +56,7 @@ record SubjectRules(SchemaState state, Access access, long maxBytes) {
         request.lastVersion.ifPresent(last -> requireNoneAfter(last, all));
         boolean isWhole = request.version == SchemaVersion.ALL;
         List<Version> named = isWhole ? all : List.of(reads.version(subject, request.version, true));
+        request.lastId.ifPresent(id -> requireId(id, named.get(named.size() - 1)));
         List<Version> live = named.stream().filter(state::isLive).toList();
         String name = isWhole ? "subject " + subject : named.get(0).text();
         if (permanent && !live.isEmpty()) {
@@ -77,6 +78,13 @@ record SubjectRules(SchemaState state, Access access, long maxBytes) {
                 throw SchemaRules.notPermitted(version.text() + " was added after version " + last
                         + ", the last one that the request expects");
             }
+        }
+    }
+
+    private static void requireId(int id, Version last) {
+        if (last.id() != id) {
+            throw SchemaRules.notPermitted(last.text() + " has the id " + last.id() + ", but the request expects " + id
+                    + " for the last version to delete, so the subject has changed");
         }
     }
 

@@ -120,7 +120,8 @@ async function factsOf(target, signal) {
 }
 
 /**
- * The registry deletes permanently only what is soft-deleted. With `lastVersion`, it refuses if a version was added in the meantime.
+ * The registry deletes permanently only what is soft-deleted. With `lastVersion` and `lastId`, it refuses if a version was added or replaced
+ * in the meantime.
  *
  * @param {Facts} facts
  * @param {boolean} permanent
@@ -128,8 +129,9 @@ async function factsOf(target, signal) {
  */
 function callsFor({ target, versions, named }, permanent) {
     const lastVersion = versions.at(-1)?.version;
+    const lastId = named.at(-1)?.id;
     return [...named.some((each) => !each.deleted) ? [target] : [], ...permanent ? [{ ...target, permanent }] : []]
-        .map((params) => ({ method: 'deleteSchemas', params: { ...params, lastVersion } }));
+        .map((params) => ({ method: 'deleteSchemas', params: { ...params, lastVersion, lastId } }));
 }
 
 /**

@@ -8,12 +8,10 @@ import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.AclOperation;
-import io.minikafka.common.api.DeleteSchemas;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.schema.SchemaOption;
 import io.minikafka.common.schema.SchemaVersion;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -55,9 +53,9 @@ public final class SchemasDelete implements Callable<Integer> {
     public Integer call() {
         try (Session session = new Session(common, AclOperation.DELETE)) {
             SchemaAdmin registry = session.admin().schemas();
-            OptionalInt last = version == null ? lastVersion(session) : OptionalInt.empty();
+            SchemaVersion last = lastVersion(session);
             List<SchemaVersion> found = version != null
-                    ? List.of(Versions.get(session, subject, Versions.number(version)))
+                    ? List.of(last)
                     : Versions.await(
                             session,
                             subject,
@@ -71,12 +69,12 @@ public final class SchemasDelete implements Callable<Integer> {
                 consent.ask(
                         streams,
                         "Delete " + what + (permanent ? " for good, although records may need the schema?" : "?"));
-                int number = version == null ? SchemaVersion.ALL : found.get(0).version;
+                int number = version == null ? SchemaVersion.ALL : last.version;
                 if (!permanent || found.stream().anyMatch(one -> !one.deleted)) {
-                    session.call(new DeleteSchemas.Request(subject, number, last));
+                    session.get(registry.deleteSchemas(subject, number, last));
                 }
                 if (permanent) {
-                    session.call(new DeleteSchemas.Request(subject, number, last, SchemaOption.PERMANENT));
+                    session.get(registry.deleteSchemas(subject, number, last, SchemaOption.PERMANENT));
                 }
             }
             String done = permanent ? "deleted for good" : "soft-deleted";
@@ -100,14 +98,15 @@ public final class SchemasDelete implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** With it, the registry deletes nothing if somebody adds a version while the user is asked. */
-    private OptionalInt lastVersion(Session session) {
-        return Versions.await(
-                        session,
-                        subject,
-                        session.admin().schemas().listSchemas(Versions.checked(subject), SchemaOption.DELETED))
-                .stream()
-                .mapToInt(one -> one.version)
-                .max();
+    /** The last of the versions to delete. With it, the registry deletes nothing if somebody adds or replaces one while the user is asked. */
+    private SchemaVersion lastVersion(Session session) {
+        if (version != null) {
+            return Versions.get(session, subject, Versions.number(version));
+        }
+        List<SchemaVersion> all = Versions.await(
+                session,
+                subject,
+                session.admin().schemas().listSchemas(Versions.checked(subject), SchemaOption.DELETED));
+        return all.get(all.size() - 1);
     }
 }

@@ -17,15 +17,19 @@ public final class DeleteSchemas {
         public final int version;
         /** If the subject has a version with a higher number, nothing is deleted. */
         public final OptionalInt lastVersion;
+        /** If the last of the versions to delete has another id, nothing is deleted. A permanent delete lets a number be used again. */
+        public final OptionalInt lastId;
 
         public Request(String subject, int version, SchemaOption... options) {
-            this(subject, version, OptionalInt.empty(), options);
+            this(subject, version, OptionalInt.empty(), OptionalInt.empty(), options);
         }
 
-        public Request(String subject, int version, OptionalInt lastVersion, SchemaOption... options) {
+        public Request(
+                String subject, int version, OptionalInt lastVersion, OptionalInt lastId, SchemaOption... options) {
             super(ApiMethod.DELETE_SCHEMAS, subject, options);
             this.version = version;
             this.lastVersion = lastVersion;
+            this.lastId = lastId;
         }
 
         static Request read(JsonObject in) {
@@ -34,6 +38,7 @@ public final class DeleteSchemas {
                     in.string("subject"),
                     version(in, SchemaVersion.ALL),
                     last > 0 ? OptionalInt.of(last) : OptionalInt.empty(),
+                    in.has("lastId") ? OptionalInt.of(in.int32("lastId")) : OptionalInt.empty(),
                     options(in));
         }
 
@@ -48,6 +53,9 @@ public final class DeleteSchemas {
             writeVersion(out, version);
             if (lastVersion.isPresent()) {
                 out.writeNumberField("lastVersion", lastVersion.getAsInt());
+            }
+            if (lastId.isPresent()) {
+                out.writeNumberField("lastId", lastId.getAsInt());
             }
         }
     }

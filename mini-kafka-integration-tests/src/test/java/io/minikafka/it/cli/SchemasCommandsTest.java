@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -92,25 +93,47 @@ final class SchemasCommandsTest extends CliTestBase {
         assertFails(run("schemas", "list", "gone", "--deleted"), 4, "schemas list: there is no subject gone");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"raced", "raced-for-good --permanent"})
+    void aVersionThatIsAddedDuringTheQuestionIsNotDeleted(String arguments) throws Exception {
+        String subject = arguments.split(" ", 2)[0];
+        add(subject, "a.avsc", FIRST);
+
+        Ran ran = deleteAfter(() -> add(subject, "a.avsc", SECOND), arguments);
+
+        assertThat(ran.status()).isEqualTo(1);
+        assertThat(ran.err()).contains("was added after version 1");
+        assertThat(ok(run("schemas", "list", subject, "--json")).json()).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"reused", "reused-for-good --permanent", "reused-one 1", "reused-last latest --permanent"})
+    void aVersionThatIsReplacedDuringTheQuestionIsNotDeleted(String arguments) throws Exception {
+        String subject = arguments.split(" ", 2)[0];
+        add(subject, "a.avsc", FIRST);
+
+        Ran ran = deleteAfter(
+                () -> {
+                    ok(run("schemas", "delete", subject, "--permanent", "-y"));
+                    return add(subject, "a.avsc", SECOND);
+                },
+                arguments);
+
+        assertThat(ran.status()).isEqualTo(1);
+        assertThat(ran.err()).contains("version 1 of subject " + subject + " has the id");
+        assertThat(ok(run("schemas", "show", subject)).out()).isEqualToIgnoringWhitespace(SECOND);
+    }
+
     @Test
-    void aVersionThatIsAddedDuringTheQuestionIsNotDeleted() throws Exception {
-        add("raced", "a.avsc", FIRST);
-        ByteArrayOutputStream screen = new ByteArrayOutputStream();
-        PipedOutputStream keyboard = new PipedOutputStream();
-        PipedInputStream typed = new PipedInputStream(keyboard);
-        CompletableFuture<Ran> deleting = CompletableFuture.supplyAsync(
-                () -> runAsIs(typed, PERSON, new Interrupts(), screen, "schemas", "delete", "raced", "-b", address()),
-                task -> new Thread(task).start());
+    void oneVersionIsDeletedAlthoughAnotherIsAddedDuringTheQuestion() throws Exception {
+        add("grown", "a.avsc", FIRST);
 
-        try (keyboard) {
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> screen.toString(StandardCharsets.UTF_8).contains("[y/N]"));
-            add("raced", "a.avsc", SECOND);
-            keyboard.write("y\n".getBytes(StandardCharsets.UTF_8));
-        }
+        Ran ran = deleteAfter(() -> add("grown", "a.avsc", SECOND), "grown latest --permanent");
 
-        assertThat(deleting.get().err()).contains("was added after version 1");
-        assertThat(ok(run("schemas", "list", "raced", "--json")).json()).hasSize(2);
+        assertThat(ran.status()).isZero();
+        assertThat(ok(run("schemas", "list", "grown", "--deleted", "--json")).json())
+                .map(one -> one.get("version").asInt())
+                .containsExactly(2);
     }
 
     @ParameterizedTest
@@ -367,6 +390,23 @@ final class SchemasCommandsTest extends CliTestBase {
 
         assertFails(ran, 2, "schemas export: --from is not http://HOST:PORT");
         assertThat(ran.err()).doesNotContain("secret");
+    }
+
+    /** Runs {@code schemas delete}, and answers yes when {@code meanwhile} has run during its question. */
+    private static Ran deleteAfter(Callable<Ran> meanwhile, String arguments) throws Exception {
+        String[] args = ("schemas delete " + arguments + " -b " + address()).split(" ");
+        ByteArrayOutputStream screen = new ByteArrayOutputStream();
+        PipedOutputStream keyboard = new PipedOutputStream();
+        PipedInputStream typed = new PipedInputStream(keyboard);
+        CompletableFuture<Ran> deleting = CompletableFuture.supplyAsync(
+                () -> runAsIs(typed, PERSON, new Interrupts(), screen, args), task -> new Thread(task).start());
+        try (keyboard) {
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> screen.toString(UTF_8).contains("[y/N]"));
+            meanwhile.call();
+            keyboard.write("y\n".getBytes(UTF_8));
+        }
+        return deleting.get();
     }
 
     private static void assertImportFails(String export, int status, String reason) {
