@@ -99,8 +99,12 @@ abstract class CliTestBase {
         return new Ran(status, out.toString(UTF_8), err.toString(UTF_8));
     }
 
+    interface Meanwhile {
+        void run() throws IOException;
+    }
+
     /** On a terminal. Runs {@code meanwhile} when the command has asked its question, and then answers with yes. */
-    static Ran runWithYesAfter(Runnable meanwhile, String... args) throws IOException {
+    static Ran runWithYesAfter(Meanwhile meanwhile, String... args) throws IOException {
         List<String> all = new ArrayList<>(List.of(args));
         addOptions(all, "--bootstrap-server", address());
         ByteArrayOutputStream screen = new ByteArrayOutputStream();

@@ -2,28 +2,20 @@ package io.minikafka.it.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import io.minikafka.broker.Broker;
-import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.Terminals;
 import io.minikafka.it.TestBroker;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PipedInputStream;
-import java.io.PipedOutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -115,7 +107,7 @@ final class SchemasCommandsTest extends CliTestBase {
         Ran ran = deleteAfter(
                 () -> {
                     ok(run("schemas", "delete", subject, "--permanent", "-y"));
-                    return add(subject, "a.avsc", SECOND);
+                    add(subject, "a.avsc", SECOND);
                 },
                 arguments);
 
@@ -393,20 +385,8 @@ final class SchemasCommandsTest extends CliTestBase {
     }
 
     /** Runs {@code schemas delete}, and answers yes when {@code meanwhile} has run during its question. */
-    private static Ran deleteAfter(Callable<Ran> meanwhile, String arguments) throws Exception {
-        String[] args = ("schemas delete " + arguments + " -b " + address()).split(" ");
-        ByteArrayOutputStream screen = new ByteArrayOutputStream();
-        PipedOutputStream keyboard = new PipedOutputStream();
-        PipedInputStream typed = new PipedInputStream(keyboard);
-        CompletableFuture<Ran> deleting = CompletableFuture.supplyAsync(
-                () -> runAsIs(typed, PERSON, new Interrupts(), screen, args), task -> new Thread(task).start());
-        try (keyboard) {
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> screen.toString(UTF_8).contains("[y/N]"));
-            meanwhile.call();
-            keyboard.write("y\n".getBytes(UTF_8));
-        }
-        return deleting.get();
+    private static Ran deleteAfter(Meanwhile meanwhile, String arguments) throws IOException {
+        return runWithYesAfter(meanwhile, ("schemas delete " + arguments).split(" "));
     }
 
     private static void assertImportFails(String export, int status, String reason) {
