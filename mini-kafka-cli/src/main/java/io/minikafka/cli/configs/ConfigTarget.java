@@ -52,6 +52,17 @@ final class ConfigTarget {
         }
     }
 
+    /** For a question to the user. */
+    String described() {
+        if (!isBroker()) {
+            return isTopic() ? "topic " + topic : "group " + brokers.group;
+        }
+        if (isAllBrokers()) {
+            return "all brokers";
+        }
+        return brokers.id == null ? "the broker" : "broker " + brokers.id;
+    }
+
     /** The parameters after the topic. */
     List<String> rest() {
         return rest;

@@ -45,7 +45,8 @@ public final class ConfigsUnset implements Callable<Integer> {
             throw CliException.usage("no config to remove", "add its name after the topic");
         }
         if (!confirmation.isDryRun()) {
-            confirmation.askIfTerminal(streams, "Unset " + String.join(", ", target.rest()) + "?");
+            confirmation.askIfTerminal(
+                    streams, "Unset " + String.join(", ", target.rest()) + " of " + target.described() + "?");
         }
         return new ConfigChange(streams, common, confirmation.isDryRun()).apply(target, changes);
     }

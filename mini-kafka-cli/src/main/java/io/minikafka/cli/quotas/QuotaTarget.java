@@ -37,6 +37,14 @@ final class QuotaTarget {
         return new AlterQuotas.Change(name(user), name(clientId), set, remove);
     }
 
+    /** For a question to the user. */
+    String described() {
+        if (user == null) {
+            return "client id " + clientId;
+        }
+        return "user " + user + (clientId == null ? "" : " with client id " + clientId);
+    }
+
     /** Prints the quotas that are left for the target of the change. */
     static void apply(Streams streams, CommonOptions common, AlterQuotas.Change change) {
         print(streams, common, send(common, change, false), "no quota is left for this user or client");

@@ -39,7 +39,8 @@ public final class QuotasUnset implements Callable<Integer> {
         if (confirmation.isDryRun()) {
             QuotaTarget.previewRemoval(streams, common, change);
         } else {
-            confirmation.askIfTerminal(streams, "Unset " + String.join(", ", quotas) + "?");
+            confirmation.askIfTerminal(
+                    streams, "Unset " + String.join(", ", quotas) + " of " + target.described() + "?");
             QuotaTarget.apply(streams, common, change);
         }
         return ExitCode.OK;

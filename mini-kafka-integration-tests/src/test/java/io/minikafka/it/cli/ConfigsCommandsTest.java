@@ -31,7 +31,7 @@ final class ConfigsCommandsTest extends CliTestBase {
         Ran declined = run("n\n", PERSON, "configs", "unset", "asked", "retention.ms");
 
         assertThat(declined.status()).isEqualTo(5);
-        assertThat(declined.err()).startsWith("Unset retention.ms? [y/N] ");
+        assertThat(declined.err()).startsWith("Unset retention.ms of topic asked? [y/N] ");
         assertThat(ok(run("", PERSON, "configs", "unset", "asked", "retention.ms", "--dry-run"))
                         .out())
                 .contains("WOULD BE");

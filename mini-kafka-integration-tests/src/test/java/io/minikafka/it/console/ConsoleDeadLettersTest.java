@@ -351,7 +351,8 @@ final class ConsoleDeadLettersTest {
     }
 
     private String position(String group, String topic) {
-        String params = "{'groupId':'" + group + ".redrive','requireStable':true,'partitions':[{'topic':'dlq." + topic
+        String params = "{'groupId':'" + group
+                + ".redrive','requireStable':true,'knowsSettled':true,'partitions':[{'topic':'dlq." + topic
                 + "','partition':0}]}";
         call("offsetFetch", params);
         JsonNode position = rpc.call("offsetFetch", params).at("/partitions/0");
