@@ -7,6 +7,7 @@ import io.minikafka.common.ConsumerGroupMetadata;
 import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.RedrivePosition;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.Metadata;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.serialization.ByteArraySerializer;
@@ -14,6 +15,7 @@ import io.minikafka.consumer.ConsumerRecord;
 import io.minikafka.producer.MiniKafkaProducer;
 import io.minikafka.producer.ProducerRecord;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +52,24 @@ final class LetterTransactions implements AutoCloseable {
         this.topic = topic;
         this.letters = letters;
         this.producer = new MiniKafkaProducer<>(producerSettings, bytes, bytes);
+    }
+
+    /**
+     * Fails if a mirror copies one of these topics. A position that is changed here would no longer follow the source, so a dead letter
+     * that is retried there would be retried again after the promotion.
+     */
+    static void requireNotMirrored(Session session, Collection<String> topics) {
+        for (Metadata.Topic topic :
+                session.call(new Metadata.Request(Optional.of(List.copyOf(topics)), false)).topics) {
+            if (topic.mirror.isPresent()) {
+                throw new CliException(
+                        ExitCode.FAILED,
+                        "topic " + topic.name + " is read-only while mirror " + topic.mirror.get()
+                                + " copies it; nothing was changed",
+                        "retry or discard dead letters at the source, or after mini-kafka mirror promote "
+                                + topic.mirror.get());
+            }
+        }
     }
 
     /** For a dry run: fails if the broker would refuse a list of the plan as too long, provided that the user may see its limit. */

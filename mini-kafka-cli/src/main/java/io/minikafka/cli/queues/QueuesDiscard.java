@@ -8,6 +8,7 @@ import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.Streams;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -52,6 +53,7 @@ public final class QueuesDiscard implements Callable<Integer> {
                 ShownRecords records = new ShownRecords(common, streams, "queues discard")) {
             QueueQuery.describe(session, groupId);
             DeadLetterTopic topic = DeadLetterTopic.of(session, groupId);
+            LetterTransactions.requireNotMirrored(session, List.of(topic.name()));
             try (WaitingLetters letters = new WaitingLetters(common, topic, selection, records)) {
                 LetterPlan plan = show(session, letters, new LetterTable(records));
                 if (plan.size() > 0 && consent.isDryRun()) {

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -93,6 +94,13 @@ public final class QueuesRedrive implements Callable<Integer> {
                 LetterTable table = new LetterTable(shown);
                 LetterPlan plan = letters.plan(session, letter -> choose(letter, read, table));
                 sources.forEach(source -> requireVisible(session, source));
+                if (records > 0) {
+                    LetterTransactions.requireNotMirrored(
+                            session,
+                            Stream.concat(targets.stream(), Stream.of(topic.name()))
+                                    .distinct()
+                                    .toList());
+                }
                 if (records > 0 && !force) {
                     requireNoOtherReaders(session);
                 }

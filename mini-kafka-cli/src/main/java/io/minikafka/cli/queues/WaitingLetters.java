@@ -163,11 +163,11 @@ final class WaitingLetters implements AutoCloseable {
             throw e.code() == ErrorCode.INVALID_PARAMS ? new CliException(ExitCode.USAGE, e.getMessage(), "", e) : e;
         }
         return filter.inThisProcess()
-                .and(letter -> found.get(letter.topicPartition()).contains(letter.offset()))
-                .and(letter -> isTestable(letter, WireFormat.KEY) && isTestable(letter, WireFormat.VALUE));
+                .and(letter -> isTestable(letter, WireFormat.KEY) && isTestable(letter, WireFormat.VALUE))
+                .and(letter -> found.get(letter.topicPartition()).contains(letter.offset()));
     }
 
-    /** The broker takes each field of what it cannot decode as null, so a condition with != would be true for it. */
+    /** The broker takes each field of what it cannot decode as null, so its result for such a record means nothing. */
     private boolean isTestable(ConsumerRecord<byte[], byte[]> letter, WireFormat part) {
         if (!selection.filter().mayRead(part) || !records.isUndecodable(letter, part)) {
             return true;

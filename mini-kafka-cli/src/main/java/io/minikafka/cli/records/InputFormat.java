@@ -93,7 +93,7 @@ final class InputFormat {
             }
             Lines lines = raw ? new LineReader(bytes, RecordSource.MAX_BYTES) : new TextLines(name, bytes, warnings);
             return schemas.encodesValues() && between == null && !tombstone
-                    ? new JsonValues(lines, template, warnings, schemas.valueSchema(), schemas::fitsValue)
+                    ? new JsonValues(lines, template, warnings, schemas::valueSchema, schemas::fitsValue)
                     : new LineRecords(lines, template, between, kind);
         };
     }

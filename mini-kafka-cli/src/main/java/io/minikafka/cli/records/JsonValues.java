@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The values of {@code produce --schema}: JSON values that each begin on a line of their own and may take several lines, or the elements of
@@ -34,7 +35,7 @@ final class JsonValues implements RecordSource {
     private final JsonParser parser;
     private final RecordTemplate template;
     private final InputWarnings warnings;
-    private final ParsedSchema schema;
+    private final Supplier<ParsedSchema> schema;
     private final Predicate<String> fitsSchema;
 
     /** Is {@link #parser}, except while it gives what {@link #firstArrayFits} has read ahead. */
@@ -49,7 +50,7 @@ final class JsonValues implements RecordSource {
             Lines lines,
             RecordTemplate template,
             InputWarnings warnings,
-            ParsedSchema schema,
+            Supplier<ParsedSchema> schema,
             Predicate<String> fitsSchema)
             throws IOException {
         this.text = new Text(lines);
@@ -120,11 +121,11 @@ final class JsonValues implements RecordSource {
 
     /** Only a JSON Schema may take arrays although it refuses the empty one. A list for a schema of objects is not read ahead. */
     private boolean mayTakeSomeArrays() throws IOException {
-        if (schema.type() != SchemaType.JSON) {
+        if (schema.get().type() != SchemaType.JSON) {
             return false;
         }
         boolean isOfObjects = false;
-        try (JsonParser keywords = FACTORY.createParser(schema.text())) {
+        try (JsonParser keywords = FACTORY.createParser(schema.get().text())) {
             keywords.nextToken();
             for (String name = keywords.nextFieldName(); name != null; name = keywords.nextFieldName()) {
                 String value = keywords.nextTextValue();

@@ -81,7 +81,11 @@ final class DeadLetterCommandsTest extends CliTestBase {
         die("pay", "{\"total\":1}\n{\"total\":2}\n{\"total\":3}\n", "--schema");
         die("pay", "{\"value\":{\"base64\":\"AAAAA+cC\"}}\n", "--json"); // schema 999 does not exist
 
-        assertThat(queues("dead-letters pay --where value.total==2"))
+        assertFails(
+                run("queues", "dead-letters", "pay", "--where", "value.total == 2"),
+                1,
+                "queues dead-letters: --where cannot test the dead letter at 0:3");
+        assertThat(queues("dead-letters pay --where value.total==2 --skip-untestable"))
                 .hasLineCount(2)
                 .contains("{\"total\":2}");
         assertFails(

@@ -64,6 +64,39 @@ final class MirrorCommandsTest extends CliTestBase {
     }
 
     @Test
+    void deadLettersAreSettledHereOnlyAfterThePromotion() {
+        ok(run("queues", "create", "mailers", "mails", "--bootstrap-server", at(source)));
+        produce(
+                "dlq.mails",
+                "a\nb\n",
+                "-H",
+                "__dlq.errors.group=mailers",
+                "-H",
+                "__dlq.errors.topic=mails",
+                "-H",
+                "__dlq.errors.partition=0",
+                "--bootstrap-server",
+                at(source));
+        succeeds(run("mirror", "create", "standby", "--from", at(source), "--topics", "mails|dlq.mails"));
+        await().atMost(LONG)
+                .untilAsserted(() -> assertThat(
+                                run("queues", "dead-letters", "mailers").out())
+                        .contains("0:1"));
+
+        assertFails(
+                run("queues", "discard", "mailers", "--at", "0:1", "--yes"),
+                1,
+                "queues discard: topic dlq.mails is read-only while mirror standby copies it");
+        await().atMost(LONG)
+                .untilAsserted(() -> assertThat(
+                                run("queues", "redrive", "mailers", "--dry-run").err())
+                        .contains("is read-only while mirror standby copies it"));
+
+        succeeds(run("mirror", "promote", "standby"));
+        assertThat(ok(run("queues", "redrive", "mailers")).out()).startsWith("2 dead letters copied");
+    }
+
+    @Test
     void programsGetOneDescriptionFromEachCommand() {
         write(source, "bills", "a\n");
 
