@@ -77,7 +77,7 @@ final class MirrorCommandsTest extends CliTestBase {
                 "__dlq.errors.partition=0",
                 "--bootstrap-server",
                 at(source));
-        succeeds(run("mirror", "create", "standby", "--from", at(source), "--topics", "mails|dlq.mails"));
+        succeeds(run("mirror", "create", "letters", "--from", at(source), "--topics", "mails|dlq.mails"));
         await().atMost(LONG)
                 .untilAsserted(() -> assertThat(
                                 run("queues", "dead-letters", "mailers").out())
@@ -86,13 +86,13 @@ final class MirrorCommandsTest extends CliTestBase {
         assertFails(
                 run("queues", "discard", "mailers", "--at", "0:1", "--yes"),
                 1,
-                "queues discard: topic dlq.mails is read-only while mirror standby copies it");
+                "queues discard: topic dlq.mails is read-only while mirror letters copies it");
         await().atMost(LONG)
                 .untilAsserted(() -> assertThat(
                                 run("queues", "redrive", "mailers", "--dry-run").err())
-                        .contains("is read-only while mirror standby copies it"));
+                        .contains("is read-only while mirror letters copies it"));
 
-        succeeds(run("mirror", "promote", "standby"));
+        succeeds(run("mirror", "promote", "letters"));
         assertThat(ok(run("queues", "redrive", "mailers")).out()).startsWith("2 dead letters copied");
     }
 
