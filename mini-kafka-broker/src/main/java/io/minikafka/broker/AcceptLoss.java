@@ -5,11 +5,9 @@ import io.minikafka.broker.log.LogRepair;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.text.StandardStreams;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
+import java.io.InputStream;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,17 +30,11 @@ final class AcceptLoss {
     /** Returns the exit status. */
     static int run(String[] args, PrintStream out, PrintStream err) {
         boolean hasPerson = StandardStreams.isTerminal(0) && StandardStreams.isTerminal(2);
-        return run(
-                args,
-                hasPerson
-                        ? Optional.of(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)))
-                        : Optional.empty(),
-                out,
-                err);
+        return run(args, hasPerson ? Optional.of(System.in) : Optional.empty(), out, err);
     }
 
     /** @param terminal empty if nobody would see a question or could answer it */
-    static int run(String[] args, Optional<BufferedReader> terminal, PrintStream out, PrintStream err) {
+    static int run(String[] args, Optional<InputStream> terminal, PrintStream out, PrintStream err) {
         List<String> rest = new ArrayList<>(List.of(args));
         if (rest.contains("--help") || rest.contains("-h")) {
             out.println(USAGE);
@@ -94,7 +86,7 @@ final class AcceptLoss {
     }
 
     /** Returns if the user agrees, or if nothing would be lost. */
-    private static void ask(Path partition, BufferedReader terminal, PrintStream err) throws IOException {
+    private static void ask(Path partition, InputStream terminal, PrintStream err) throws IOException {
         List<String> losses = new LogRepair(FileSystem.local(), partition).preview();
         if (losses.isEmpty()) {
             return;
@@ -102,8 +94,8 @@ final class AcceptLoss {
         losses.forEach(err::println);
         err.print("Give up these records? [y/N] ");
         err.flush();
-        String answer = terminal.readLine();
-        if (answer == null || !answer.strip().matches("(?i)y|yes")) {
+        String answer = StandardStreams.readLine(terminal).orElse("");
+        if (!answer.strip().matches("(?i)y|yes")) {
             throw new IOException("nothing was changed");
         }
     }

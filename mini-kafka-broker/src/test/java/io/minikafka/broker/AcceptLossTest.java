@@ -3,11 +3,11 @@ package io.minikafka.broker;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
-import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -86,11 +86,11 @@ final class AcceptLossTest {
         assertThat(segment.getParent().toFile().list()).hasSize(1);
     }
 
-    private static Optional<BufferedReader> typed(String answer) {
-        return Optional.of(new BufferedReader(new StringReader(answer)));
+    private static Optional<InputStream> typed(String answer) {
+        return Optional.of(new ByteArrayInputStream(answer.getBytes(UTF_8)));
     }
 
-    private int run(Optional<BufferedReader> terminal, String... options) {
+    private int run(Optional<InputStream> terminal, String... options) {
         String[] args = Stream.concat(
                         Stream.of(options), Stream.of(segment.getParent().toString()))
                 .toArray(String[]::new);

@@ -1,6 +1,6 @@
 package io.minikafka.cli.terminal;
 
-import java.io.ByteArrayOutputStream;
+import io.minikafka.common.text.StandardStreams;
 import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
@@ -27,18 +26,10 @@ public record Streams(InputStream in, Output out, PrintStream err, Terminals ter
 
     /** Reads a line that a person types, and nothing after it. Empty at the end of the input. */
     public Optional<String> readLine() {
-        ByteArrayOutputStream line = new ByteArrayOutputStream();
         try {
-            int next = in.read();
-            if (next < 0) {
-                return Optional.empty();
-            }
-            for (; next >= 0 && next != '\n'; next = in.read()) {
-                line.write(next);
-            }
+            return StandardStreams.readLine(in);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return Optional.of(line.toString(StandardCharsets.UTF_8));
     }
 }
