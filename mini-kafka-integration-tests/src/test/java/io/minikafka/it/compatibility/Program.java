@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -81,12 +82,19 @@ final class Program {
 
         private Ran await(String input) throws IOException, InterruptedException {
             try (this) {
-                process.getOutputStream().write(input.getBytes(UTF_8));
-                process.getOutputStream().close();
+                send(input);
                 assertThat(process.waitFor(60, TimeUnit.SECONDS))
                         .as(words + " ends; it said " + Files.readString(output) + Files.readString(errors))
                         .isTrue();
                 return new Ran(process.exitValue(), Files.readString(output), Files.readString(errors));
+            }
+        }
+
+        private void send(String input) throws IOException {
+            try (OutputStream in = process.getOutputStream()) {
+                in.write(input.getBytes(UTF_8));
+            } catch (IOException e) {
+                throw new IOException(words + " has ended before its input: " + Files.readString(errors), e);
             }
         }
 
