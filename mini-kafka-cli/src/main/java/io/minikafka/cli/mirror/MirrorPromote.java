@@ -71,9 +71,7 @@ public final class MirrorPromote implements Runnable {
             }
             if (force && !before.state.hasEnded()) {
                 note(mirrors, before.missing);
-                if (streams.terminals().in()) {
-                    consent.ask(streams, "Leave this behind, and promote mirror " + name + " for good?");
-                }
+                consent.askIfTerminal(streams, "Leave this behind, and promote mirror " + name + " for good?");
             }
             note(mirrors, mirrors.alter(name, new MirrorChange(Action.PROMOTE).withForce(force)));
             if (noWait) {

@@ -208,6 +208,17 @@ final class MirrorCommandsTest extends CliTestBase {
     }
 
     @Test
+    void aScriptThatLogsItsErrorsIsNotAskedBeforeAFailover() {
+        write(source, "scripted", "a\n");
+        succeeds(run("mirror", "create", "scripted", "--from", at(source), "--topics", "scripted"));
+
+        succeeds(run("", new Terminals(true, true, false), "mirror", "promote", "scripted", "--force"));
+
+        assertThat(state("scripted")).isEqualTo("PROMOTED");
+        succeeds(run("mirror", "delete", "scripted", "--yes"));
+    }
+
+    @Test
     void aSkippedTopicFailsAPromotionUntilItIsAccepted() {
         write(source, "pay", "a\n");
         write(source, "clash", "theirs\n");
