@@ -78,10 +78,12 @@ record ImportPlan(List<Step> steps, Map<String, SubjectSettings> settings, Expor
         return configs;
     }
 
-    /** The other settings. The global ones come last, because their mode READONLY would refuse those of the subjects. */
+    /** The other settings. The global mode READONLY refuses those of the subjects, so it is lifted first or set last. */
     Map<String, SubjectSettings> settingsAfter() {
+        boolean isGlobalLast = !isReadOnly("");
         Map<String, SubjectSettings> rest =
-                new TreeMap<>(Comparator.comparing(String::isEmpty).thenComparing(name -> name));
+                new TreeMap<>(Comparator.comparing((String name) -> isGlobalLast && name.isEmpty())
+                        .thenComparing(name -> name));
         settings.forEach((subject, own) -> {
             if (own.mode.isPresent() || isReadOnly(subject)) {
                 rest.put(subject, own);

@@ -11,13 +11,16 @@ import io.minikafka.common.schema.SubjectSettings;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Takes the steps of a plan. It goes on after a step that the registry refuses. Any other failure ends it, and its lists remain. */
 final class ImportRun {
     final List<String> refusedVersions = new ArrayList<>();
     final List<String> refusedSettings = new ArrayList<>();
+    final Map<String, SubjectSettings> changedSettings = new TreeMap<>();
     /** What is wrong with versions that are imported all the same. */
     final List<String> notices = new ArrayList<>();
 
@@ -55,9 +58,10 @@ final class ImportRun {
     }
 
     private void alter(String subject, SubjectSettings settings) {
-        attempt(
-                        subject.isEmpty() ? "the global settings" : "the settings of " + subject,
-                        () -> target.alter(subject, settings))
+        attempt(subject.isEmpty() ? "the global settings" : "the settings of " + subject, () -> {
+                    target.alter(subject, settings);
+                    changedSettings.merge(subject, settings, SubjectSettings::or);
+                })
                 .filter(refusal -> !refusedSettings.contains(refusal))
                 .ifPresent(refusedSettings::add);
     }

@@ -29,9 +29,11 @@ final class ImportTrial implements ImportTarget {
     private final Map<String, List<String>> referrers = new HashMap<>(); // names, by the name of their reference
     private final Set<String> live = new HashSet<>();
     private final Set<String> withSettings = new HashSet<>();
+    private final Set<String> withOwnMode = new HashSet<>();
     private final Set<String> withOnlyImportMode = new HashSet<>();
     private final Map<Integer, Long> bytesById = new HashMap<>();
     private final Map<String, String> whyUnchecked = new LinkedHashMap<>(); // by subject
+    private boolean isGloballyOpened; // an earlier step has set a global mode other than READONLY
     private int addedEntries;
     private long addedBytes;
 
@@ -41,13 +43,21 @@ final class ImportTrial implements ImportTarget {
         this.options = options.toArray(SchemaOption[]::new);
         present.versions().forEach(one -> remember(one, !one.deleted));
         withSettings.addAll(present.settings().keySet());
+        present.settings().forEach((subject, own) -> own.mode.ifPresent(mode -> withOwnMode.add(subject)));
         withSettings.add(""); // the global ones take no room
     }
 
     @Override
     public void alter(String subject, SubjectSettings settings) {
         boolean isNew = !withSettings.contains(subject);
-        ask(new CheckSchemaImport.Request(subject, settings, List.of(), isNew ? addedEntries + 1 : 0, addedBytes));
+        // The registry still has the old global mode, so the check gives the subject a writable one.
+        SubjectSettings checked = isGloballyOpened && !withOwnMode.contains(subject)
+                ? settings.or(SubjectSettings.of(SchemaMode.READWRITE))
+                : settings;
+        ask(new CheckSchemaImport.Request(subject, checked, List.of(), isNew ? addedEntries + 1 : 0, addedBytes));
+        if (subject.isEmpty()) {
+            settings.mode.ifPresent(mode -> isGloballyOpened = mode != SchemaMode.READONLY);
+        }
         if (withSettings.add(subject)) {
             addedEntries++;
         }

@@ -117,6 +117,10 @@ public final class SchemasImport implements Callable<Integer> {
             print(run.refusedSettings);
             throw e;
         } finally {
+            if (!common.json()) {
+                run.changedSettings.forEach(
+                        (subject, own) -> streams.out().line(SafeText.of(Export.describe(subject, own))));
+            }
             print(run.notices);
             print(target.unchecked());
             other.printLeftOut(streams.err());
@@ -159,7 +163,6 @@ public final class SchemasImport implements Callable<Integer> {
                             .with("checked", unchecked.isEmpty()));
             return;
         }
-        plan.settings().forEach((subject, own) -> streams.out().line(SafeText.of(Export.describe(subject, own))));
         streams.out()
                 .line(Amount.count(plan.adds(), "version")
                         + (dryRun ? " would be imported" : " imported")

@@ -63,6 +63,31 @@ final class SchemasImportTest extends CliTestBase {
     }
 
     @Test
+    void aFileThatLiftsTheGlobalModeReadOnlyAlsoChangesSubjects(@TempDir Path directory) throws IOException {
+        String export = "{\"mode\":\"READWRITE\"}\n{\"subject\":\"a\",\"compatibility\":\"NONE\"}\n";
+        try (Broker target = TestBroker.start(directory)) {
+            ok(schemas(target, "", "set", "--mode", "readonly"));
+
+            ok(schemas(target, export, "import", "-", "--dry-run"));
+            ok(schemas(target, export, "import", "-"));
+
+            assertThat(ok(schemas(target, "", "export")).out()).contains("\"compatibility\":\"NONE\"");
+        }
+    }
+
+    @Test
+    void aRefusedVersionDoesNotHideTheChangedSettings(@TempDir Path directory) throws IOException {
+        String export = version("invalid", 1, "nothing") + "{\"subject\":\"ours\",\"compatibility\":\"NONE\"}\n";
+        try (Broker target = TestBroker.start(directory)) {
+            for (Ran ran : List.of(
+                    schemas(target, export, "import", "-", "--dry-run"), schemas(target, export, "import", "-"))) {
+                assertThat(ran.status()).isEqualTo(1);
+                assertThat(ran.out()).contains("ours", "NONE");
+            }
+        }
+    }
+
+    @Test
     void aFileChangesTheSettingsOfASubjectThatHasVersionsOnlyHere(@TempDir Path directory) throws IOException {
         try (Broker target = TestBroker.start(directory)) {
             ok(schemas(target, version("ours", 1, "int"), "import", "-"));
