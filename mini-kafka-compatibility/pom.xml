@@ -329,7 +329,7 @@
                         <artifactId>maven-surefire-plugin</artifactId>
                         <executions>
                             <execution>
-                                <!-- The tests of the code that runs Kafka's tests and judges their results. -->
+                                <!-- The tests of the code that runs Kafka's tests and judges their results, and one with Kafka's tools. -->
                                 <id>suite</id>
                                 <goals>
                                     <goal>test</goal>
@@ -338,6 +338,7 @@
                                     <skipTests>false</skipTests>
                                     <includes>
                                         <include>**/suite/*Test.java</include>
+                                        <include>**/OffsetsFormatterTest.java</include>
                                     </includes>
                                 </configuration>
                             </execution>

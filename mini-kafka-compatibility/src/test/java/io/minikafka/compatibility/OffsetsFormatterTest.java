@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.minikafka.broker.Broker;
 import io.minikafka.doubles.RawClient;
-import io.minikafka.it.TestBroker;
+import io.minikafka.it.clients.RestartedBroker;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -30,12 +29,13 @@ import org.junit.jupiter.api.io.TempDir;
 final class OffsetsFormatterTest {
     @Test
     void itPrintsACommitAndItsDeletion(@TempDir Path directory) throws Exception {
-        try (Broker broker = TestBroker.start(directory, "offsets.topic.num.partitions=1");
-                Admin admin = Admin.create(Map.of("bootstrap.servers", TestBroker.addressOf(broker)));
+        try (RestartedBroker broker = new RestartedBroker(directory, "offsets.topic.num.partitions=1");
+                Admin admin = Admin.create(Map.of("bootstrap.servers", broker.address()));
                 KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(
-                        Map.of("bootstrap.servers", TestBroker.addressOf(broker), "auto.offset.reset", "earliest"),
+                        Map.of("bootstrap.servers", broker.address(), "auto.offset.reset", "earliest"),
                         new ByteArrayDeserializer(),
                         new ByteArrayDeserializer())) {
+            broker.start();
             admin.createTopics(List.of(new NewTopic("orders", 2, (short) 1)))
                     .all()
                     .get();
