@@ -1,5 +1,5 @@
 # Built in the folder of the unpacked archive: docker build -t mini-kafka -f config/Dockerfile .
-# docs/containers.md explains it.
+# docs/operate/containers.md explains it.
 FROM eclipse-temurin:17-jre
 RUN useradd --uid 10001 --no-create-home mini-kafka
 # A new volume gets the owner of the directory at which it is mounted. Other images of Kafka have their volumes at these.

@@ -1,6 +1,6 @@
 # Three brokers: docker compose -f config/compose-cluster.yaml up --wait
 # Programs on the host connect to localhost:9092,localhost:9093,localhost:9094, other containers to
-# kafka-1:19092,kafka-2:19092,kafka-3:19092. docs/containers.md says how to build the image.
+# kafka-1:19092,kafka-2:19092,kafka-3:19092. docs/operate/containers.md says how to build the image.
 name: mini-kafka-cluster
 
 x-broker: &broker

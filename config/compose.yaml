@@ -1,5 +1,5 @@
 # One broker: docker compose -f config/compose.yaml up --wait
-# Programs on the host connect to localhost:9092, other containers to kafka:19092. docs/containers.md says how to build the image.
+# Programs on the host connect to localhost:9092, other containers to kafka:19092. docs/operate/containers.md says how to build the image.
 name: mini-kafka
 services:
   kafka:

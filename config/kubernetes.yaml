@@ -1,5 +1,5 @@
 # Three brokers in Kubernetes 1.28 or newer: kubectl apply -f config/kubernetes.yaml
-# Clients in the cluster connect to kafka:9092. docs/containers.md explains this file.
+# Clients in the cluster connect to kafka:9092. docs/operate/containers.md explains this file.
 apiVersion: v1
 kind: Service
 metadata:

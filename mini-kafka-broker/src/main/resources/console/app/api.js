@@ -3,7 +3,7 @@ import { missed, reached } from './connection.js';
 import { currentUser, toLogin } from './session.js';
 
 /**
- * Calls of the broker: JSON-RPC by `POST /rpc`, all methods of docs/protocol.md. Nothing in this console talks to the broker
+ * Calls of the broker: JSON-RPC by `POST /rpc`, all methods of docs/reference/json-rpc.md. Nothing in this console talks to the broker
  * in another way, but for the streams of records (stream.js) and `/health/ready`.
  *
  * @typedef {{method: string, params: object, broker?: string}} Call `broker` is the id of the one that has to answer; without it, a

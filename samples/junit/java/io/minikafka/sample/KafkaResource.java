@@ -4,7 +4,7 @@ import io.minikafka.test.MiniKafka;
 import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
 import java.util.Map;
 
-/** Gives tests of a Quarkus application a broker. This is the example of docs/testing.md. */
+/** Gives tests of a Quarkus application a broker. This is the example of docs/guides/testing.md. */
 public class KafkaResource implements QuarkusTestResourceLifecycleManager {
     private MiniKafka kafka;
 

@@ -273,7 +273,7 @@ public interface Admin extends AutoCloseable {
             Optional<String> user, Optional<String> clientId, Map<String, Double> set, Collection<String> remove);
 
     /**
-     * Begins to copy topics from another cluster, with their offsets; see docs/mirror.md. The broker first tries address, login
+     * Begins to copy topics from another cluster, with their offsets; see docs/operate/migrate.md. The broker first tries address, login
      * and permissions at the source, and fails with what is wrong there.
      */
     default CompletableFuture<CreatedMirror> createMirror(NewMirror mirror) {
@@ -301,7 +301,7 @@ public interface Admin extends AutoCloseable {
     }
 
     /**
-     * Calls any method of docs/protocol.md, once and without retries. Attachments are neither sent nor returned: {@code
+     * Calls any method of docs/reference/json-rpc.md, once and without retries. Attachments are neither sent nor returned: {@code
      * produce} takes records as JSON, and {@code fetch} returns them with {@code "format":"json"}.
      *
      * @param params a JSON object

@@ -25,7 +25,7 @@ public final class AdminConfig {
             Parser.int32(1, Integer.MAX_VALUE),
             "Longest time for one call with all its retries, in ms");
 
-    /** All settings, in the order of {@code docs/config.md}. */
+    /** All settings, in the order of {@code docs/reference/settings.md}. */
     public static final List<Key<?>> KEYS = Stream.concat(ClientConfig.KEYS.stream(), Stream.of(DEFAULT_API_TIMEOUT_MS))
             .collect(Collectors.toUnmodifiableList());
 

@@ -37,7 +37,7 @@ public final class NewTopic {
 
     /**
      * Returns the same topic with these configs, for example {@code retention.ms}. The chapter "Topic" of
-     * docs/config.md lists all.
+     * docs/reference/settings.md lists all.
      */
     public NewTopic withConfigs(Map<String, String> newConfigs) {
         return new NewTopic(name, partitions, replicationFactor, newConfigs);

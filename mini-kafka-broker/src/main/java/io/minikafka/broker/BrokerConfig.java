@@ -221,7 +221,7 @@ public record BrokerConfig(
             Parser.int64(0, Long.MAX_VALUE),
             "Most bytes of all schemas, which the leader of __schemas keeps in memory; each version and each subject with settings counts 256");
 
-    /** All settings, in the order of {@code docs/config.md}. */
+    /** All settings, in the order of {@code docs/reference/settings.md}. */
     public static final List<Key<?>> KEYS = Stream.<List<Key<?>>>of(
                     List.of(
                             BROKER_ID,

@@ -202,7 +202,7 @@ record CommandLineOptions(
     /** Only some settings are options, but each can be given with {@code --set}. */
     private static String hint(String word, Set<String> options) {
         if (word.equals(DAEMON)) {
-            return "; the broker stays in the foreground, and docs/operations.md says how to run it as a service";
+            return "; the broker stays in the foreground, and docs/operate/running.md says how to run it as a service";
         }
         String setting = word.replaceFirst("^-+", "").replaceFirst("=.*", "").replace('-', '.');
         if (BrokerConfig.KEYS.stream().anyMatch(key -> key.name().equals(setting))

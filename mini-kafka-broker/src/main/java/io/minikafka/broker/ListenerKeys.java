@@ -70,7 +70,7 @@ final class ListenerKeys {
             "How clients may log in with SASL. None means SCRAM, and where nobody else can read the connection also the"
                     + " others");
 
-    /** In the order of {@code docs/config.md}. */
+    /** In the order of {@code docs/reference/settings.md}. */
     static final List<Key<?>> KEYS = List.of(
             LISTENERS, ADVERTISED, PROTOCOL_MAP, INTER_BROKER_NAME, INTER_BROKER_PROTOCOL, MECHANISMS, MAX_REAUTH_MS);
 

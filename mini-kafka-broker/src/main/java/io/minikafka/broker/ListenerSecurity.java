@@ -67,7 +67,7 @@ final class ListenerSecurity {
                             + "; with SASL, " + ListenerKeys.MECHANISMS.name() + ", "
                             + ListenerKeys.MAX_REAUTH_MS.name() + ", " + ListenerLogins.PLAIN_JAAS
                             + " and " + ListenerLogins.USER + "NAME"
-                            + ". See docs/listeners.md");
+                            + ". See docs/operate/listeners.md");
         }
         if (all.get(0).isNamed()
                 && all.stream().noneMatch(listener -> listener.protocol().hasTls())) {

@@ -94,7 +94,7 @@ public final class Main {
             origins.addTo(e.getMessage()).lines().forEach(line -> System.err.println("  " + line));
             SettingText.advice(e.getMessage()).ifPresent(advice -> System.err.println("Note: " + advice + "."));
             System.err.println(
-                    "Try --help, or docs/config.md for all settings, and docs/kafka-settings.md for those of Kafka.");
+                    "Try --help, or docs/reference/settings.md for all settings, and docs/reference/kafka-settings.md for those of Kafka.");
             return EXIT_USAGE;
         } catch (IOException | RuntimeException e) {
             Logger log = LoggerFactory.getLogger(Main.class);

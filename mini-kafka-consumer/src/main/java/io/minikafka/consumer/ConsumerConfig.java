@@ -138,7 +138,7 @@ public final class ConsumerConfig {
             Parser.bool(),
             "Whether a subscribed topic that does not exist is created, if the broker allows it");
 
-    /** All settings, in the order of {@code docs/config.md}. */
+    /** All settings, in the order of {@code docs/reference/settings.md}. */
     public static final List<Key<?>> KEYS = Stream.concat(
                     ClientConfig.KEYS.stream(),
                     Stream.of(

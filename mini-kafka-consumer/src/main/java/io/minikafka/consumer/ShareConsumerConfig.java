@@ -27,7 +27,7 @@ public final class ShareConsumerConfig {
             Parser.oneOf("batch_optimized", "record_limit"),
             "record_limit: a poll gives at most max.poll.records; batch_optimized: it goes on to the end of a batch");
 
-    /** All settings, in the order of {@code docs/config.md}. */
+    /** All settings, in the order of {@code docs/reference/settings.md}. */
     public static final List<Key<?>> KEYS = Stream.concat(
                     ClientConfig.KEYS.stream(),
                     Stream.of(

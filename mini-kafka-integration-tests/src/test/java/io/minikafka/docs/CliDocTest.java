@@ -21,7 +21,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 final class CliDocTest {
-    private static final String FILE = "docs/cli.md";
+    private static final String FILE = "docs/reference/cli.md";
 
     private static final String HEAD = """
             # The command line

@@ -44,7 +44,7 @@ final class CodeNamesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"docs/architecture.md", "docs/overload.md", "docs/threads.md"})
+    @ValueSource(strings = {"docs/internals/architecture.md", "docs/internals/overload.md", "docs/internals/threads.md"})
     void whatAPageNamesExists(String page) throws IOException {
         List<String> names = new ArrayList<>(find(IN_TEXT, Papers.read(page)));
         Papers.blocks(page, "text").forEach(diagram -> names.addAll(find(IN_DIAGRAM, diagram)));
@@ -63,7 +63,7 @@ final class CodeNamesTest {
 
     @Test
     void eachLimitNamesItsClassAndItsTest() throws IOException {
-        String page = Papers.read("docs/overload.md");
+        String page = Papers.read("docs/internals/overload.md");
 
         List<String> rows = page.substring(page.indexOf("\n## "))
                 .lines()

@@ -19,7 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class ConfigDocTest {
-    private static final String FILE = "docs/config.md";
+    private static final String FILE = "docs/reference/settings.md";
 
     private static final String HEAD = """
             # Settings

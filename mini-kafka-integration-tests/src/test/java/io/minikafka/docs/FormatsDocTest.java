@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The tables of docs/storage.md have every format of the data directory and of the metadata. */
+/** The tables of docs/internals/file-formats.md have every format of the data directory and of the metadata. */
 final class FormatsDocTest {
     private static List<String> rows(String header) throws IOException {
-        return Papers.read("docs/storage.md")
+        return Papers.read("docs/internals/file-formats.md")
                 .lines()
                 .dropWhile(line -> !line.startsWith("| " + header + " |"))
                 .takeWhile(line -> line.startsWith("|"))

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The table of APIs, against what a broker offers to a client. */
 @Timeout(60)
 final class KafkaDocTest {
-    private static final String FILE = "docs/kafka.md";
+    private static final String FILE = "docs/reference/kafka-compatibility.md";
     private static final String BEGIN = "<!-- the table that a test compares with what a broker offers -->\n";
 
     @TempDir

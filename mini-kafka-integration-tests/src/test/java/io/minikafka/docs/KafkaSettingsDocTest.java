@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** The table at the end of the page is made from the broker's own. People write the text before it. */
 final class KafkaSettingsDocTest {
-    private static final String FILE = "docs/kafka-settings.md";
+    private static final String FILE = "docs/reference/kafka-settings.md";
     private static final String HEAD = "| configs | of | fate | notes |\n|---|---|---|---|\n";
 
     @Test

@@ -35,11 +35,11 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compares docs/metrics.md and the dashboard with the metrics of a running broker. */
+/** Compares docs/reference/metrics.md and the dashboard with the metrics of a running broker. */
 @Timeout(60)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class MetricsDocTest {
-    private static final String FILE = "docs/metrics.md";
+    private static final String FILE = "docs/reference/metrics.md";
     private static final String BEGIN = "<!-- the table that a test compares with a broker's metrics -->\n";
     private static final Pattern METRIC = Pattern.compile("\\b(?:minikafka|jvm|process|system)_[a-z_]+");
     private static final Pattern LABEL = Pattern.compile("([a-z_]+)=\"");

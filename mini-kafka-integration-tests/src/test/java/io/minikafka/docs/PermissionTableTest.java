@@ -60,7 +60,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Timeout(60)
 final class PermissionTableTest {
-    private static final String FILE = "docs/permissions.md";
+    private static final String FILE = "docs/reference/permissions.md";
 
     private static final String HEAD = """
             # Permissions

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 final class ProtocolDocTest {
-    private static final String FILE = "docs/protocol.md";
+    private static final String FILE = "docs/reference/json-rpc.md";
 
     @TempDir
     Path folder;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands and programs of README.md, docs/tour.md, docs/queues.md, docs/schemas.md and docs/testing.md do what is said there. */
+/** The commands and programs of README.md, docs/tour.md, docs/guides/queues.md, docs/guides/schemas.md and docs/guides/testing.md do what is said there. */
 @Timeout(180)
 final class ReadmeTest {
     private static final String README = "README.md";
@@ -46,7 +46,7 @@ final class ReadmeTest {
 
     @Test
     void theTransactionOfTheClientsPageWritesEachBillOnce() throws Exception {
-        String shown = Papers.blocks("docs/clients.md", "java").stream()
+        String shown = Papers.blocks("docs/guides/java-clients.md", "java").stream()
                 .filter(block -> block.contains("beginTransaction"))
                 .findFirst()
                 .orElseThrow();
@@ -73,7 +73,7 @@ final class ReadmeTest {
 
     @Test
     void theResourceForQuarkusIsThatOfTheSample() throws IOException {
-        List<String> blocks = Papers.blocks("docs/testing.md", "java");
+        List<String> blocks = Papers.blocks("docs/guides/testing.md", "java");
 
         assertThat(unindented(Papers.read("samples/junit/java/io/minikafka/sample/KafkaResource.java")))
                 .contains(unindented(blocks.get(blocks.size() - 1)));
@@ -101,7 +101,7 @@ final class ReadmeTest {
         assumeTrue(runs("curl", "--json", "{}", "--version"), "curl 7.82 or newer is not installed");
         try (Broker broker = TestBroker.start(folder.resolve("data/broker-1"))) {
             ShownCommands commands = new ShownCommands(folder, broker.address());
-            commands.of("docs/queues.md");
+            commands.of("docs/guides/queues.md");
             commands.run();
         }
     }
@@ -112,7 +112,7 @@ final class ReadmeTest {
         assumeTrue(runs("curl", "--version"), "curl is not installed");
         try (Broker broker = TestBroker.start(folder.resolve("data/broker-1"))) {
             ShownCommands commands = new ShownCommands(folder, broker.address());
-            commands.of("docs/schemas.md");
+            commands.of("docs/guides/schemas.md");
             commands.run();
         }
     }

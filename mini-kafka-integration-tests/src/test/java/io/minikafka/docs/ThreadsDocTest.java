@@ -38,7 +38,7 @@ final class ThreadsDocTest {
     @Test
     void theTablesNameTheThreadsThatRun() throws IOException {
         Set<String> named = new TreeSet<>();
-        Matcher row = ROW.matcher(Papers.read("docs/threads.md"));
+        Matcher row = ROW.matcher(Papers.read("docs/internals/threads.md"));
         while (row.find()) {
             named.add(row.group(1));
         }

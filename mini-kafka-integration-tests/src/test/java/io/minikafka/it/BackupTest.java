@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What docs/operations.md promises of {@code config/backup.sh}. */
+/** What docs/operate/durability.md promises of {@code config/backup.sh}. */
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
 final class BackupTest {
     private static final Path SCRIPT = Path.of("..", "config", "backup.sh").toAbsolutePath();

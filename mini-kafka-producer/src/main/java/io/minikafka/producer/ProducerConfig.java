@@ -121,7 +121,7 @@ public final class ProducerConfig {
             Parser.int32(1, Integer.MAX_VALUE),
             "The broker aborts a transaction that is open for longer, in ms");
 
-    /** All settings, in the order of {@code docs/config.md}. */
+    /** All settings, in the order of {@code docs/reference/settings.md}. */
     public static final List<Key<?>> KEYS = Stream.concat(
                     ClientConfig.KEYS.stream(),
                     Stream.of(

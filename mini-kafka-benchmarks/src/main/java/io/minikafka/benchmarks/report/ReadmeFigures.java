@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 
 /** Writes some results into README.md, between two comments. */
 final class ReadmeFigures {
-    private static final String BEGIN = "<!-- figures of docs/benchmarks.md: begin -->\n";
-    private static final String END = "<!-- figures of docs/benchmarks.md: end -->";
+    private static final String BEGIN = "<!-- figures of docs/reference/benchmarks.md: begin -->\n";
+    private static final String END = "<!-- figures of docs/reference/benchmarks.md: end -->";
 
     private static final String KAFKA = "Kafka's";
     private static final String OWN = "each one's own";

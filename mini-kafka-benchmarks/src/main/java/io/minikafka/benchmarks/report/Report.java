@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Collectors;
 
-/** Writes {@code docs/benchmarks.md}. It contains measured values only, and says which goals were not reached. */
+/** Writes {@code docs/reference/benchmarks.md}. It contains measured values only, and says which goals were not reached. */
 public final class Report {
     private final Map<String, Results.Entry> entries;
     private final Results.Entry run;

@@ -1,2 +1,2 @@
-/** Writes docs/benchmarks.md and its charts. */
+/** Writes docs/reference/benchmarks.md and its charts. */
 package io.minikafka.benchmarks.report;

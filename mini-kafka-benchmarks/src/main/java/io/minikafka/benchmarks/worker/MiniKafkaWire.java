@@ -3,7 +3,7 @@ package io.minikafka.benchmarks.worker;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** Writes requests as described in docs/protocol.md. */
+/** Writes requests as described in docs/reference/json-rpc.md. */
 final class MiniKafkaWire implements Wire {
     @Override
     public ByteBuffer produce(String topic, int partition, ByteBuffer batch) {

@@ -24,7 +24,7 @@ final class ReportTest {
         Path docs = folder.resolve("docs");
         Path readme = Files.writeString(
                 folder.resolve("README.md"),
-                "<!-- figures of docs/benchmarks.md: begin -->\n<!-- figures of docs/benchmarks.md: end -->\n");
+                "<!-- figures of docs/reference/benchmarks.md: begin -->\n<!-- figures of docs/reference/benchmarks.md: end -->\n");
         Results results = Results.empty(docs.resolve("benchmarks.json"));
         results.put(
                 "send-to-receipt",

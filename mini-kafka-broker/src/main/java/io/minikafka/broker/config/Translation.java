@@ -66,7 +66,7 @@ public final class Translation {
     public List<String> notes() {
         List<String> notes = new ArrayList<>(overrides);
         if (!withoutEffect.isEmpty()) {
-            notes.add("These settings of Kafka have no effect here (docs/kafka-settings.md says why): "
+            notes.add("These settings of Kafka have no effect here (docs/reference/kafka-settings.md says why): "
                     + String.join(", ", withoutEffect));
         }
         formerByReason.forEach((reason, names) ->
@@ -108,7 +108,7 @@ public final class Translation {
 
     private String hint(String name) {
         if (KafkaTable.topic().find(name).isPresent()) {
-            return "; it is a config of topics, and docs/config.md names the setting for its default";
+            return "; it is a config of topics, and docs/reference/settings.md names the setting for its default";
         }
         Set<String> names = new HashSet<>(keys.keySet());
         KafkaTable.broker().rows().forEach(row -> names.add(row.name()));

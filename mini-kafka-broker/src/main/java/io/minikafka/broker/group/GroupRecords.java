@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** How groups are written. {@link GroupLoader} reads it; {@code docs/storage.md} describes it. */
+/** How groups are written. {@link GroupLoader} reads it; {@code docs/internals/file-formats.md} describes it. */
 final class GroupRecords {
     static final String OFFSET = "offset";
     static final String PENDING_OFFSET = "pendingOffset";

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** How share groups are written and read; {@code docs/storage.md} describes it. */
+/** How share groups are written and read; {@code docs/internals/file-formats.md} describes it. */
 final class QueueRecords {
     private QueueRecords() {}
 

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Serves Apache Kafka's protocol: {@code docs/kafka.md}. */
+/** Serves Apache Kafka's protocol: {@code docs/reference/kafka-compatibility.md}. */
 public final class KafkaService implements ProtocolService {
     private final KafkaHandlers handlers;
     private final int maxRequestBytes;

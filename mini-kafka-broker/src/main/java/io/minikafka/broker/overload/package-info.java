@@ -10,6 +10,6 @@
  *   <li><b>Budget</b>: a bound on memory or on a rate. {@link Budget}, {@link HeapBudgets}, {@link TokenBucket}.
  * </ul>
  *
- * <p>{@link ClientKey} says what counts as one client. {@code docs/overload.md} lists each limit, with its test.
+ * <p>{@link ClientKey} says what counts as one client. {@code docs/internals/overload.md} lists each limit, with its test.
  */
 package io.minikafka.broker.overload;

@@ -13,7 +13,7 @@ import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.RpcRequest;
 import io.netty.channel.Channel;
 
-/** Serves JSON-RPC in length-prefixed frames: {@code docs/protocol.md}. */
+/** Serves JSON-RPC in length-prefixed frames: {@code docs/reference/json-rpc.md}. */
 public final class RpcService implements ProtocolService {
     /** A longer request ends its connection. */
     public static final int MAX_ENVELOPE_BYTES = 4 << 20;

@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 
-/** The records of {@code __schemas}, which {@code docs/storage.md} describes. */
+/** The records of {@code __schemas}, which {@code docs/internals/file-formats.md} describes. */
 final class SchemaRecords {
     private static final String SCHEMA = "schema";
     private static final String VERSION = "version";

@@ -51,7 +51,7 @@ public record JwtConfig(
             Parser.int32(0, Integer.MAX_VALUE),
             "How far the clock of the issuer may differ from that of the broker, in seconds");
 
-    /** In the order of {@code docs/config.md}. */
+    /** In the order of {@code docs/reference/settings.md}. */
     public static final List<Key<?>> KEYS = List.of(KEYS_URL, REFRESH_MS, AUDIENCE, ISSUER, USER_CLAIM, SKEW_SECONDS);
 
     /** Returns empty if there are no such tokens. */

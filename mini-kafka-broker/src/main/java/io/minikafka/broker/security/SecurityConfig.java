@@ -52,7 +52,7 @@ public record SecurityConfig(
             "Password of the first user, at least 12 characters; without it, the broker chooses one and writes it to"
                     + " admin-password in the data folder. Has no effect once there are users");
 
-    /** In the order of {@code docs/config.md}. */
+    /** In the order of {@code docs/reference/settings.md}. */
     public static final List<Key<?>> KEYS =
             List.of(AUTHENTICATION, AUTHORIZATION, SUPER_USERS, ALLOW_WITHOUT_ACLS, ADMIN_PASSWORD);
 

@@ -5,7 +5,7 @@ package io.minikafka.broker.storage;
  * folder whose format it does not know.
  *
  * <p>A feature that stores something new adds a row with the format of its release, and calls {@link DataFolder#require}
- * before it writes. docs/storage.md gets a row that begins with its description. A release that adds rows takes the next number. The number of a row never changes.
+ * before it writes. docs/internals/file-formats.md gets a row that begins with its description. A release that adds rows takes the next number. The number of a row never changes.
  */
 public enum FolderFeature {
     CLUSTER(2, "the metadata of a cluster"),

@@ -133,7 +133,7 @@ public final class ClusterKey {
     public void logAdvice() {
         if (admitted.size() > 1) {
             LOG.warn(
-                    "{} admits brokers with another key, too. That ends with step 3 of rotate-cluster-key; see docs/cluster.md",
+                    "{} admits brokers with another key, too. That ends with step 3 of rotate-cluster-key; see docs/operate/cluster.md",
                     file);
         } else if (certificate().getKeyUsage() == null) {
             LOG.info(

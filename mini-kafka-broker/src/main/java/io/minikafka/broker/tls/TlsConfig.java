@@ -116,7 +116,7 @@ public record TlsConfig(
             "In a cluster with TLS: file with the key by which its brokers know each other, the same for all. This makes it:"
                     + " mini-kafka broker new-cluster-key cluster.p12");
 
-    /** In the order of {@code docs/config.md}. */
+    /** In the order of {@code docs/reference/settings.md}. */
     public static final List<Key<?>> KEYS = List.of(
             MODE,
             REQUIRED,

@@ -1,2 +1,2 @@
-/** Certificates, and TLS with them: {@code docs/operations.md}. */
+/** Certificates, and TLS with them: {@code docs/operate/security.md}. */
 package io.minikafka.broker.tls;

@@ -29,7 +29,7 @@ public final class DynamicKeys {
                     GroupDefaults.PREFIX + key.name(), key.defaultText(), GroupConfigKeys.NOT_NEGATIVE, key.meaning()))
             .toList();
 
-    /** Those that are not among the settings in {@code docs/config.md}. */
+    /** Those that are not among the settings in {@code docs/reference/settings.md}. */
     static final List<Key<?>> EXTRA =
             Stream.concat(THROTTLES.stream(), ASSIGNMENT_INTERVALS.stream()).toList();
 

@@ -86,7 +86,7 @@ public final class GroupConfigKeys {
     static final List<Key<Integer>> ASSIGNMENT_INTERVALS =
             List.of(SHARE_ASSIGNMENT_MS, CONSUMER_ASSIGNMENT_MS, STREAMS_ASSIGNMENT_MS);
 
-    /** In the order of {@code docs/config.md}. */
+    /** In the order of {@code docs/reference/settings.md}. */
     public static final List<Key<?>> ALL = List.of(
             OFFSET_RESET,
             ISOLATION,

@@ -20,7 +20,7 @@ import java.util.TreeSet;
 
 /**
  * How a transactional id is written to {@code __transaction_state}: JSON with the content of Kafka's {@code
- * TransactionLogValue}. {@code docs/storage.md} describes it.
+ * TransactionLogValue}. {@code docs/internals/file-formats.md} describes it.
  */
 final class TransactionRecords {
     private static final String TYPE = "transaction";

@@ -22,7 +22,7 @@ final class HeapBudgetsTest {
     @Test
     void theSharesOverbookTheHeapByWhatIsDecided() {
         assertThat(sum(largestFirst))
-                .as("the sum that HeapBudgets and docs/overload.md state; take a new share from the others")
+                .as("the sum that HeapBudgets and docs/internals/overload.md state; take a new share from the others")
                 .isEqualTo(19.0 / 16);
     }
 

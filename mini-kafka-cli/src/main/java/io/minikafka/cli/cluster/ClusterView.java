@@ -52,7 +52,7 @@ public record ClusterView(DescribeCluster.Result cluster, List<Replicated> parti
                 .orElseThrow(() -> new CliException(
                         ExitCode.FAILED,
                         "this broker does not belong to a cluster",
-                        "docs/cluster.md says how to make one of it"));
+                        "docs/operate/cluster.md says how to make one of it"));
     }
 
     /** @throws CliException if the broker does not belong to a cluster */

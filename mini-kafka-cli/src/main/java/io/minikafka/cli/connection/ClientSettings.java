@@ -16,7 +16,7 @@ public final class ClientSettings {
             paramLabel = "KEY=VALUE",
             description =
                     "A setting of the client, for example acks=1, linger.ms=1s or batch.size=64KiB. May be repeated."
-                            + " docs/config.md lists all settings.")
+                            + " docs/reference/settings.md lists all settings.")
     private Map<String, String> set = new LinkedHashMap<>();
 
     /**
@@ -30,7 +30,7 @@ public final class ClientSettings {
             if (!names.contains(name)) {
                 throw CliException.usage(
                         "--set: there is no setting " + name,
-                        Nearest.settingHint(name, names, "docs/config.md lists all settings"));
+                        Nearest.settingHint(name, names, "docs/reference/settings.md lists all settings"));
             }
         }
         Map<String, String> settings = common.clientSettings(own);

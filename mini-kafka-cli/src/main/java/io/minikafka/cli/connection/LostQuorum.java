@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  */
 public record LostQuorum(int asked, List<DescribeCluster.Broker> unreachable) {
     /** What to do about it. */
-    public static final String REMEDY = "start them again, or see docs/cluster.md if they are lost for good";
+    public static final String REMEDY = "start them again, or see docs/operate/cluster.md if they are lost for good";
 
     /** Empty if the cluster has a controller, or will soon elect one. */
     public static Optional<LostQuorum> of(DescribeCluster.Result cluster) {

@@ -141,7 +141,7 @@ final class BrokerChecks {
                         "replicas",
                         "fewer replicas than asked for: " + String.join(", ", fewer),
                         "a single broker has one copy, so a lost disk loses the records: back up its folder, or make a cluster of"
-                                + " three brokers (docs/cluster.md)"));
+                                + " three brokers (docs/operate/cluster.md)"));
     }
 
     private Collection<TopicDescription> describe(List<TopicListing> topics) {

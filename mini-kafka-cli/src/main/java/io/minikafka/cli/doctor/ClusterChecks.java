@@ -66,11 +66,11 @@ final class ClusterChecks {
             findings.add(Finding.warn(
                     CHECK,
                     Amount.count(mayVote.size(), voter) + ": if the wrong one fails, nobody can elect new leaders",
-                    "add " + voter + "s until there are three: docs/cluster.md"));
+                    "add " + voter + "s until there are three: docs/operate/cluster.md"));
         }
         if (hasRoles && brokers == 1) {
             findings.add(Finding.warn(
-                    CHECK, "1 broker: if it fails, no partition has a leader", "add brokers: docs/cluster.md"));
+                    CHECK, "1 broker: if it fails, no partition has a leader", "add brokers: docs/operate/cluster.md"));
         }
         findings.addAll(racks(cluster, topics));
         String behind = names(

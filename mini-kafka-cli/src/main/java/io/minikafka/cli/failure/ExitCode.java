@@ -1,6 +1,6 @@
 package io.minikafka.cli.failure;
 
-/** The exit codes of all commands. docs/cli.md documents them, so their meaning must not change. */
+/** The exit codes of all commands. docs/reference/cli.md documents them, so their meaning must not change. */
 public final class ExitCode {
     /** Success. Also if the reader of standard output has gone, or if Ctrl-C has ended a command with --follow. */
     public static final int OK = 0;

@@ -109,7 +109,7 @@ public final class Failures {
     }
 
     private static String aboutSettings(String message) {
-        return SettingText.advice(message).orElse("docs/config.md lists all settings");
+        return SettingText.advice(message).orElse("docs/reference/settings.md lists all settings");
     }
 
     /** How to raise the limit that the message names. */

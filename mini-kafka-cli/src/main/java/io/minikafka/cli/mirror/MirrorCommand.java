@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "mirror",
         addMethodSubcommands = false,
-        description = "Copies topics from a running Kafka, with the same offsets. docs/mirror.md leads through a move.",
+        description = "Copies topics from a running Kafka, with the same offsets. docs/operate/migrate.md leads through a move.",
         footer = {
             "Example:",
             "  mini-kafka mirror create move --from kafka-1:9092",

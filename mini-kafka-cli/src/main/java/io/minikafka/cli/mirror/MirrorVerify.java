@@ -152,7 +152,7 @@ final class MirrorVerify {
                     "mirror " + name + (differs ? " differs from its source: " : " is not verified: ") + failed + " of "
                             + Amount.count(topics.size(), "topic") + " failed",
                     differs
-                            ? "docs/mirror.md says what to do, under \"Verifying a copy\""
+                            ? "docs/operate/migrate.md says what to do, under \"Verifying a copy\""
                             : "the reasons are listed above, and mini-kafka mirror describe " + name
                                     + " shows the state of each topic");
         }

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "rpc",
         description = {
-            "Calls any method of docs/protocol.md and prints its result. On a terminal the result has line breaks, unless"
+            "Calls any method of docs/reference/json-rpc.md and prints its result. On a terminal the result has line breaks, unless"
                     + " --json is set.",
             "Without METHOD it lists the methods of the broker."
         })

@@ -43,7 +43,7 @@ public final class DescribeTransactions {
     /** The latest transaction of a transactional id. */
     public static final class Transaction implements ApiMessage {
         public final TransactionalProducer producer;
-        /** One of the states of docs/protocol.md, such as {@code ongoing}; empty if the element failed. */
+        /** One of the states of docs/reference/json-rpc.md, such as {@code ongoing}; empty if the element failed. */
         public final String state;
 
         public final int transactionTimeoutMs;

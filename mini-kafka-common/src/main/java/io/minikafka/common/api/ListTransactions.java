@@ -40,7 +40,7 @@ public final class ListTransactions {
     /** A transactional id, and the state of its latest transaction. */
     public static final class Transaction implements ApiMessage {
         public final String transactionalId;
-        /** One of the states of docs/protocol.md, such as {@code ongoing}. */
+        /** One of the states of docs/reference/json-rpc.md, such as {@code ongoing}. */
         public final String state;
 
         public final long producerId;

@@ -53,7 +53,7 @@ public final class ClientConfig {
             Parser.int32(1 << 20, Integer.MAX_VALUE),
             "Longest frame that is received or sent, in bytes");
 
-    /** In the order in which {@code docs/config.md} shows them. */
+    /** In the order in which {@code docs/reference/settings.md} shows them. */
     public static final List<Key<?>> KEYS = withSecurity(List.of(
             BOOTSTRAP_SERVERS,
             CLIENT_ID,

@@ -38,7 +38,7 @@ public final class Credentials {
             Parser.secret(),
             "User and password as Apache Kafka's clients have them: MODULE required username=\"ann\" password=\"...\";");
 
-    /** In the order of {@code docs/config.md}. */
+    /** In the order of {@code docs/reference/settings.md}. */
     static final List<Key<?>> KEYS = Stream.concat(
                     Stream.of(USER, PASSWORD, MECHANISM, JAAS), TokenSource.KEYS.stream())
             .collect(Collectors.toUnmodifiableList());

@@ -31,7 +31,7 @@ final class TokenSource {
             "For OAUTHBEARER, instead of a file: class that implements java.util.function.Supplier and gives a JSON"
                     + " web token as text. It is asked at each login and may take its time");
 
-    /** In the order of {@code docs/config.md}. */
+    /** In the order of {@code docs/reference/settings.md}. */
     static final List<Key<?>> KEYS = List.of(URL, RETRIEVER);
 
     private TokenSource() {}

@@ -2,7 +2,7 @@ package io.minikafka.common.config;
 
 import java.util.List;
 
-/** Prints keys as a Markdown table for {@code docs/config.md}. */
+/** Prints keys as a Markdown table for {@code docs/reference/settings.md}. */
 public final class ConfigTable {
     private ConfigTable() {}
 

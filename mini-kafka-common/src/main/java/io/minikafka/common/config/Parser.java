@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 
-/** Parses the text of a setting, and says what is allowed: in errors and in {@code docs/config.md}. */
+/** Parses the text of a setting, and says what is allowed: in errors and in {@code docs/reference/settings.md}. */
 public final class Parser<T> {
     private final String type;
     private final String allowed;

@@ -32,7 +32,7 @@ public final class SchemaSettings {
             Parser.text(),
             "Without effect: these classes ask the brokers of bootstrap.servers, with the client's TLS and login");
 
-    /** In the order of {@code docs/config.md}. */
+    /** In the order of {@code docs/reference/settings.md}. */
     public static final List<Key<?>> KEYS =
             List.of(AUTO_REGISTER_SCHEMAS, USE_LATEST_VERSION, SPECIFIC_AVRO_READER, JSON_SCHEMA, SCHEMA_REGISTRY_URL);
 

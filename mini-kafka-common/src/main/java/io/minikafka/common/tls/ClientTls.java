@@ -69,7 +69,7 @@ public final class ClientTls {
             Parser.text(),
             "https checks that the certificate names the broker's host; empty checks no name");
 
-    /** In the order of {@code docs/config.md}. */
+    /** In the order of {@code docs/reference/settings.md}. */
     public static final List<Key<?>> KEYS = List.of(
             SECURITY_PROTOCOL,
             TRUSTSTORE,

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three brokers with Ratis change their key as docs/cluster.md says. */
+/** Three brokers with Ratis change their key as docs/operate/cluster.md says. */
 @Timeout(400)
 @Tag("slow")
 final class KeyRotationTest {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The Dockerfile, the compose files and the StatefulSet work as docs/containers.md says. Skipped without user namespaces. */
+/** The Dockerfile, the compose files and the StatefulSet work as docs/operate/containers.md says. Skipped without user namespaces. */
 @Timeout(600)
 final class ContainersTest {
     private static final String ALL_READ = "each record once";

@@ -193,7 +193,7 @@ final class KafkaSettingsTest {
         }
     }
 
-    /** docs/kafka-settings.md shows both defaults of each. */
+    /** docs/reference/kafka-settings.md shows both defaults of each. */
     @Test
     void theDefaultsThatDifferAreKnown() {
         Side broker = sides().get(0);

@@ -65,7 +65,7 @@ final class ClientsApiTest {
 
     @Test
     void theDocsNameWhatIsCompared() throws IOException {
-        String page = Files.readString(Path.of("../docs/upgrading.md"));
+        String page = Files.readString(Path.of("../docs/reference/stability.md"));
 
         PACKAGES.forEach(member -> assertThat(page).contains("`" + member.getPackageName() + "`"));
         CLASSES.forEach(type -> assertThat(page).contains("`" + type.getName() + "`"));
