@@ -78,58 +78,59 @@ public record BrokerConfig(
     static final Key<Integer> BROKER_ID = new Key<>(
             "broker.id", null, Parser.int32(0, Integer.MAX_VALUE), "Id of this broker, for example --broker-id 1");
     static final Key<String> HOST =
-            new Key<>("host", "127.0.0.1", Parser.word(), "Address to listen at; 0.0.0.0 for all, see protected.mode");
-    static final Key<Integer> PORT = new Key<>("port", "9092", Parser.int32(0, 65_535), "TCP port; 0 takes a free one");
+            new Key<>("host", "127.0.0.1", Parser.word(), "Address to listen on. 0.0.0.0 means all interfaces; see also protected.mode");
+    static final Key<Integer> PORT = new Key<>("port", "9092", Parser.int32(0, 65_535), "TCP port to listen on; 0 selects a free port");
     static final Key<Boolean> PROTECTED_MODE = new Key<>(
             "protected.mode",
             "true",
             Parser.bool(),
-            "Whether a broker without logins refuses to start where other machines could reach it");
+            "Whether a broker without authentication refuses to start on an address that other machines can reach");
     static final Key<String> ADVERTISED_HOST = new Key<>(
             "advertised.host",
             "",
             AdvertisedAddress.hostParser(),
-            "Host that clients get for this broker; none means the address at which they reached it");
+            "Host that the broker advertises to clients. If unset, each client is given the address that it connected to");
     static final Key<Integer> ADVERTISED_PORT = new Key<>(
             "advertised.port",
             "0",
             Parser.int32(0, 65_535),
-            "Port that clients get for this broker; 0 means the port at which they reached it");
+            "Port that the broker advertises to clients. With 0, each client is given the port that it connected to");
     static final Key<String> DATA_DIR =
-            new Key<>("data.dir", "", Parser.text(), "Folder for all data; none means data/broker-ID");
+            new Key<>("data.dir", "", Parser.text(), "Directory for all data. If unset, the broker uses data/broker-ID");
     static final Key<Integer> NETWORK_THREADS = new Key<>(
             "num.network.threads",
             "2",
             Parser.int32(1, Integer.MAX_VALUE),
-            "Number of event loops; they share all connections");
+            "Number of event loop threads, among which the connections are distributed");
     static final Key<Integer> REQUEST_MAX_BYTES = new Key<>(
             "socket.request.max.bytes",
             "104857600",
             Parser.int32(1, Integer.MAX_VALUE),
-            "Largest request, also after its batches are decompressed, and largest JSON answer, in bytes");
+            "Maximum size of a request or a JSON response, in bytes. The limit also applies after the batches of a"
+                    + " request are decompressed");
     static final Key<Long> QUEUED_MAX_BYTES = new Key<>(
             "queued.max.request.bytes",
             "-1",
             Parser.int64(Long.MIN_VALUE, Long.MAX_VALUE),
-            "Memory outside the heap for requests that are read and for answers that clients have not read, in bytes; 0 or less for"
-                    + " two thirds of what the Java virtual machine may use (-XX:MaxDirectMemorySize, or as much as the heap)."
-                    + " When it is used up, further requests wait, and clients that hold it and do not go on are"
-                    + " disconnected");
+            "Off-heap memory for incoming requests and unread responses, in bytes; 0 or less means two thirds of the"
+                    + " JVM's limit (-XX:MaxDirectMemorySize, by default the heap size). When it is exhausted, new requests wait,"
+                    + " and stalled clients that hold memory are disconnected");
     static final Key<Integer> MAX_CONNECTIONS = new Key<>(
             "max.connections",
             "10000",
             Parser.int32(0, Integer.MAX_VALUE),
-            "Most connections at once; a further one replaces one of the address that has the most, or is closed");
+            "Maximum number of open connections. At the limit, a new connection either replaces one from the address"
+                    + " with the most connections, or is closed");
     static final Key<Integer> MAX_CONNECTIONS_PER_IP = new Key<>(
             "max.connections.per.ip",
             "2147483647",
             Parser.int32(0, Integer.MAX_VALUE),
-            "Most connections at once from one IP address, or from one IPv6 network (/64); further ones are closed");
+            "Maximum number of open connections from one IP address or one IPv6 network (/64). Additional connections are closed");
     static final Key<Long> MAX_IDLE_MS = new Key<>(
             "connections.max.idle.ms",
             "600000",
             Parser.int64(Long.MIN_VALUE, Long.MAX_VALUE),
-            "An idle connection is closed after this time, in ms; a negative number for never");
+            "Time after which an idle connection is closed, in ms. A negative value disables the timeout");
     static final Key<Boolean> AUTO_CREATE = new Key<>(
             "auto.create.topics.enable",
             "true",
@@ -139,41 +140,43 @@ public record BrokerConfig(
             "delete.topic.enable",
             "true",
             Parser.bool(),
-            "Whether clients can delete topics. In a cluster, both the broker that is asked and the controller must allow it");
+            "Whether clients can delete topics. In a cluster, it must be true on both the controller and the broker"
+                    + " that receives the request");
     static final Key<String> CREATE_TOPICS = new Key<>(
             "create.topics",
             "",
             Parser.text(),
-            "Topics that the broker creates at each start if they are missing, separated by semicolons, for example"
-                    + " orders:3:1;prices:1:1:compact. Each has its name, partitions, replicas and cleanup policy");
+            "Topics to create at startup if they do not exist, separated by semicolons. Each entry gives the name,"
+                    + " partitions, replicas and optional cleanup policy, as in orders:3:1;prices:1:1:compact");
     static final Key<Integer> NUM_PARTITIONS = new Key<>(
-            "num.partitions", "1", Parser.int32(1, 10_000), "Number of partitions of new topics that do not set it");
+            "num.partitions", "1", Parser.int32(1, 10_000), "Default number of partitions for new topics");
     static final Key<String> TOPIC_NAME_TEMPLATE = new Key<>(
             "topic.name.template",
             "",
             TopicNameRule.templateParser(),
-            "Rule for the names of new topics, for example <env>.<team>.<application>.<type>; other names are refused, but for"
-                    + " those that Kafka Streams makes (-changelog, -repartition)");
+            "Template that the names of new topics must match, for example <env>.<team>.<application>.<type>. The"
+                    + " internal topics of Kafka Streams (-changelog, -repartition) are exempt");
     static final Key<String> TOPIC_NAME_CASE = new Key<>(
             "topic.name.case",
             "kebab-case",
             TopicNameRule.caseParser(),
-            "With topic.name.template: how each <part> is written");
+            "Naming style required for each variable part of topic.name.template");
     static final Key<Long> CHECKPOINT_MS = new Key<>(
             "log.flush.offset.checkpoint.interval.ms",
             "5000",
             Parser.int64(0, Integer.MAX_VALUE),
-            "How often all logs are synced to disk and their recovery points are written, in ms; less than 10 counts as 10");
+            "How often all logs are synced to disk and their recovery points are written, in ms. Values below 10 are treated as 10");
     static final Key<Long> WATCHDOG_TIMEOUT_MS = new Key<>(
             "watchdog.timeout.ms",
             "120000",
             Parser.int64(10, 3_600_000),
-            "How late a periodic task of the broker may be, such as the sync of all logs, before /health/ready says so, in ms");
+            "How long a periodic task, such as syncing all logs, may be overdue before /health/ready reports it, in ms");
     static final Key<Integer> FLUSH_THREADS = new Key<>(
             "num.flush.threads",
             "4",
             Parser.int32(1, 256),
-            "Threads that sync topics with flush.messages, flush.ms, or flush policy interval or commit; they only start if there is such a topic");
+            "Number of threads that sync topics which use flush.messages, flush.ms, or the flush policy interval or"
+                    + " commit. The threads start only if such a topic exists");
     static final Key<Long> RETENTION_CHECK_MS = new Key<>(
             "log.retention.check.interval.ms",
             "300000",
@@ -183,17 +186,17 @@ public record BrokerConfig(
             "log.cleaner.dedupe.buffer.size",
             "8388608",
             Parser.int64(1024, Long.MAX_VALUE),
-            "Memory for the keys of the log that is being compacted, in bytes; only used during compaction, and at most 2 GiB");
+            "Memory for deduplicating keys during compaction, in bytes. It is used only while compaction runs, and is capped at 2 GiB");
     static final Key<Double> CLEANER_IO_BYTES = new Key<>(
             "log.cleaner.io.max.bytes.per.second",
             "1.7976931348623157E308",
             Parser.float64(1, Double.MAX_VALUE),
-            "Most bytes that compaction reads and writes in a second");
+            "Maximum rate at which compaction reads and writes, in bytes per second");
     static final Key<Long> CLEANER_BACKOFF_MS = new Key<>(
             "log.cleaner.backoff.ms",
             "15000",
             Parser.int64(0, Long.MAX_VALUE),
-            "How long compaction waits when no log is dirty enough, in ms; less than 10 counts as 10");
+            "How long the log cleaner sleeps when no log needs compaction, in ms. Values below 10 are treated as 10");
     static final Key<Long> PRODUCER_ID_EXPIRATION_MS = new Key<>(
             "producer.id.expiration.ms",
             "86400000",
@@ -208,18 +211,21 @@ public record BrokerConfig(
             "offsets.topic.segment.bytes",
             "104857600",
             Parser.int32(1, Integer.MAX_VALUE),
-            "log.segment.bytes of __consumer_offsets; less than 1024 counts as 1024");
+            "Segment size of __consumer_offsets, in bytes. Values below 1024 are treated as 1024");
     static final Key<Integer> OFFSETS_REPLICAS = new Key<>(
             "offsets.topic.replication.factor",
             "-1",
             Parser.int32Or(-1, 1, Short.MAX_VALUE),
-            "In a cluster: replicas of __consumer_offsets, as far as there are brokers; -1 for 3, or for default.replication.factor if that is more. Only used at the first start; a single broker that grows into a cluster gets 3");
+            "Replication factor of __consumer_offsets, capped at the number of brokers; -1 means the larger of 3 and"
+                    + " default.replication.factor. It is read only at the first start, and a single broker that later grows into"
+                    + " a cluster uses 3");
 
     static final Key<Long> SCHEMAS_MAX_BYTES = new Key<>(
             "schema.registry.max.bytes",
             "33554432",
             Parser.int64(0, Long.MAX_VALUE),
-            "Most bytes of all schemas, which the leader of __schemas keeps in memory; each version and each subject with settings counts 256");
+            "Maximum total size of all schemas, which the leader of __schemas keeps in memory, in bytes. Each version,"
+                    + " and each subject with its own settings, adds 256 bytes");
 
     /** All settings, in the order of {@code docs/reference/settings.md}. */
     public static final List<Key<?>> KEYS = Stream.<List<Key<?>>>of(

@@ -26,65 +26,67 @@ final class ClusterKeys {
     static final Key<String> BROKERS = new Key<>(
             "cluster.brokers",
             "",
-            new Parser<>("HOST:PORT,… or HOST:PORT,…/NAME, or nothing", text -> {
+            new Parser<>("HOST:PORT,… or HOST:PORT,…/NAME, or empty", text -> {
                 addresses(text);
                 return text;
             }),
-            "Brokers of the cluster to which this one belongs, as --cluster: the same list for each. A name after a slash"
-                    + " keeps brokers of different clusters apart. None means a single broker");
+            "Addresses of the cluster's brokers (same as --cluster), optionally followed by a slash and a name that"
+                    + " prevents joining the wrong cluster. Give every broker the same list, or leave it unset for a single"
+                    + " broker");
     static final Key<String> TAG = new Key<>(
             "cluster.tag",
             "",
             Parser.text(),
-            "In a cluster: a new broker refuses to join brokers that have another tag. The variable CLUSTER_ID of Kafka's images"
-                    + " sets it. It is not the id that clients get");
+            "Label that prevents a new broker from joining a cluster with a different label. The CLUSTER_ID variable"
+                    + " of Kafka's images sets it, but it is not the cluster id that clients see");
     static final Key<Integer> SESSION_TIMEOUT_MS = new Key<>(
             "broker.session.timeout.ms",
             "3000",
             Parser.int32(100, Integer.MAX_VALUE),
-            "In a cluster: how long the others wait for a broker that does not answer, in ms. They notice at once if its"
-                    + " process has ended. It is also the shortest session timeout of a group member, if it is above group.min.session.timeout.ms");
+            "Time after which a cluster treats an unresponsive broker as failed, in ms; a process that exits is"
+                    + " detected immediately. If it exceeds group.min.session.timeout.ms, it is also the minimum session timeout"
+                    + " of group members");
     static final Key<Integer> REPLICATION_FACTOR = new Key<>(
             "default.replication.factor",
             "-1",
             Parser.int32Or(-1, 1, Short.MAX_VALUE),
-            "In a cluster: replicas of new topics that do not set their number; -1 for as many as there are brokers, 3 at"
-                    + " most, also when brokers join later");
+            "Default replication factor for new topics in a cluster. With -1, a topic has one replica per broker, up"
+                    + " to 3, and gains replicas as brokers join");
     static final Key<Long> LAG_MAX_MS = new Key<>(
             "replica.lag.time.max.ms",
             "5000",
             Parser.int64(10, Long.MAX_VALUE),
-            "In a cluster: a replica that has not caught up for so long leaves the in-sync replicas, in ms");
+            "Time after which a follower that has not caught up with its leader is removed from the in-sync replicas, in ms");
 
     static final Key<Integer> FETCHERS = new Key<>(
             "num.replica.fetchers",
             "1",
             Parser.int32(1, Integer.MAX_VALUE),
-            "In a cluster: how many threads copy records from other brokers; at most " + MOST_FETCHERS + " start");
+            "Number of threads that replicate records from other brokers, capped at " + MOST_FETCHERS);
     static final Key<Long> MOVE_BYTES = new Key<>(
             "replica.move.bytes.per.second",
             "9223372036854775807",
             Parser.int64(1, Long.MAX_VALUE),
-            "In a cluster: most bytes that this broker copies in a second for partitions that move to it. More than is"
-                    + " written to them, or they never arrive");
+            "Maximum rate at which this broker copies partitions that are being moved to it, in bytes per second. It"
+                    + " must exceed the write rate of those partitions, or the move never finishes");
 
     static final Key<Boolean> REBALANCE = new Key<>(
             "auto.leader.rebalance.enable",
             "true",
             Parser.bool(),
-            "In a cluster: whether the first replica of a partition leads again once it has been in sync for 10 s. The"
-                    + " controller's value counts");
+            "Whether leadership returns to the preferred (first) replica of a partition once that replica has been in"
+                    + " sync for 10 s. Only the value on the controller applies");
     static final Key<Boolean> CONTROLLED_SHUTDOWN = new Key<>(
             "controlled.shutdown.enable",
             "true",
             Parser.bool(),
-            "In a cluster: whether this broker hands its partitions over before it stops. With false, the controller elects"
-                    + " new leaders after it has stopped");
+            "Whether this broker transfers leadership of its partitions before it stops. With false, the controller"
+                    + " elects new leaders after the broker has stopped");
     static final Key<String> RACK = new Key<>(
             "broker.rack",
             "",
             Parser.text(),
-            "In a cluster: where this broker is, such as a data centre. Consumers with the same client.rack read from it");
+            "Location of this broker, such as a rack or data centre. Consumers with a matching client.rack read from its replicas");
     static final List<Key<?>> KEYS = List.of(
             BROKERS,
             TAG,

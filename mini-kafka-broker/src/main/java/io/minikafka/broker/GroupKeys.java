@@ -18,8 +18,8 @@ final class GroupKeys {
             "offsets.retention.minutes",
             "10080",
             Parser.int32(1, Integer.MAX_VALUE),
-            "How long committed offsets are kept, in minutes, counted from the commit or from the moment when the group became"
-                    + " empty, whichever is later");
+            "How long committed offsets are kept, in minutes. The period starts at the commit or when the group"
+                    + " becomes empty, whichever is later");
     private static final Key<Long> OFFSETS_CHECK_MS = new Key<>(
             "offsets.retention.check.interval.ms",
             "600000",
@@ -34,8 +34,9 @@ final class GroupKeys {
             "group.min.session.timeout.ms",
             "1000",
             Parser.int32(Integer.MIN_VALUE, Integer.MAX_VALUE),
-            "Shortest session timeout that a group member may request, in ms; less than 1 counts as 1. In a cluster it is at least"
-                    + " broker.session.timeout.ms, so that no session ends during a failover");
+            "Minimum session timeout that a group member may request, in ms; values below 1 are treated as 1. In a"
+                    + " cluster, the minimum is at least broker.session.timeout.ms, so that sessions do not expire during a"
+                    + " failover");
     private static final Key<Integer> MAX_SESSION_MS = new Key<>(
             "group.max.session.timeout.ms",
             "1800000",
@@ -45,14 +46,14 @@ final class GroupKeys {
             "group.consumer.session.timeout.ms",
             "45000",
             Parser.int32(1, Integer.MAX_VALUE),
-            "Session timeout of members that request none, as Kafka's clients with group.protocol=consumer do, in ms");
+            "Session timeout for members that do not request one, such as Kafka's clients with group.protocol=consumer, in ms");
     private static final Key<Integer> HEARTBEAT_MS = new Key<>(
             "group.consumer.heartbeat.interval.ms",
             "5000",
             Parser.int32(1, Integer.MAX_VALUE),
             "Heartbeat interval of group members, in ms; at most a third of their session timeout");
     private static final Key<Integer> GROUP_MAX_SIZE =
-            new Key<>("group.max.size", "1000", Parser.int32(1, Integer.MAX_VALUE), "Most members of a group");
+            new Key<>("group.max.size", "1000", Parser.int32(1, Integer.MAX_VALUE), "Maximum number of members in a group");
     private static final Key<Integer> INITIAL_REBALANCE_DELAY_MS = new Key<>(
             "group.initial.rebalance.delay.ms",
             "100",
@@ -62,15 +63,15 @@ final class GroupKeys {
             "group.memory.max.bytes",
             "0",
             Parser.int64(0, Long.MAX_VALUE),
-            "Memory for the members and offsets of all groups, in bytes, of which one group may take a quarter; 0 for a"
-                    + " quarter of the heap");
+            "Memory for the members and offsets of all groups, in bytes; 0 means a quarter of the heap. A single group"
+                    + " may use a quarter of this memory");
 
     private static final Key<List<String>> PROTOCOLS = new Key<>(
             "group.coordinator.rebalance.protocols",
             "classic,consumer,streams",
             Parser.listOf(Parser.oneOf("classic", "consumer", "share", "streams")),
-            "The group protocols that Kafka's consumers may use. The list must contain classic. Without consumer, the broker"
-                    + " refuses clients with group.protocol=consumer. The values share and streams change nothing");
+            "Group protocols that Kafka's consumers may use: classic is required, and consumer allows clients with"
+                    + " group.protocol=consumer. The values share and streams have no effect");
 
     private static final Key<MigrationPolicy> MIGRATION_POLICY = new Key<>(
             "group.consumer.migration.policy",
@@ -78,22 +79,24 @@ final class GroupKeys {
             new Parser<>(
                     "one of bidirectional, upgrade, downgrade, disabled",
                     text -> MigrationPolicy.valueOf(text.toUpperCase(Locale.ROOT))),
-            "Whether a classic group with members may become a consumer group (upgrade), and the reverse (downgrade). With"
-                    + " disabled, classic members cannot join a consumer group either. An empty group can always change");
+            "Whether a non-empty classic group may be converted to a consumer group (upgrade) or back (downgrade); an"
+                    + " empty group can always be converted. The value disabled also prevents classic members from joining a"
+                    + " consumer group");
 
     private static final Key<Integer> SHARE_MAX_SIZE =
-            new Key<>("group.share.max.size", "1000", Parser.int32(1, 1000), "Most members of a share group");
+            new Key<>("group.share.max.size", "1000", Parser.int32(1, 1000), "Maximum number of members in a share group");
     private static final Key<Integer> SHARE_SESSIONS = new Key<>(
             "group.share.max.share.sessions",
             "2000",
             Parser.int32(1, Integer.MAX_VALUE),
-            "Most share sessions of Kafka's clients on this broker, of which one address may have half");
+            "Maximum number of share sessions that Kafka's clients may open on this broker. A single client address"
+                    + " may use half of them");
     private static final Key<Long> QUEUE_MEMORY_BYTES = new Key<>(
             "queue.memory.max.bytes",
             "0",
             Parser.int64(0, Long.MAX_VALUE),
-            "Memory for the unfinished records of all queues, in bytes, of which one group may take a quarter; 0 for an"
-                    + " eighth of the heap");
+            "Memory for tracking the unfinished records of all queues, in bytes; 0 means an eighth of the heap. A"
+                    + " single group may use a quarter of this memory");
 
     static final List<Key<?>> KEYS = List.of(
             OFFSETS_RETENTION_MINUTES,

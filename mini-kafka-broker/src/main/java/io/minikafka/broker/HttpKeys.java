@@ -16,31 +16,31 @@ final class HttpKeys {
             "http.max.header.bytes",
             "16384",
             Parser.int32(256, 1 << 20),
-            "Largest headers of an HTTP request, and longest first line, in bytes");
+            "Maximum size of the headers of an HTTP request, and of its request line, in bytes");
     private static final Key<Integer> HTTP_BODY_BYTES = new Key<>(
             "http.max.body.bytes", "4194304", Parser.int32(1024, 1 << 30), "Largest body of an HTTP request, in bytes");
     private static final Key<Long> HTTP_REQUEST_TIMEOUT_MS = new Key<>(
             "http.request.timeout.ms",
             "30000",
             Parser.int64(10, Integer.MAX_VALUE),
-            "Longest time from the first byte of an HTTP request to its last, in ms");
+            "Maximum time that a client may take to send an HTTP request, from the first byte to the last, in ms");
     private static final Key<Integer> HTTP_MAX_STREAMS = new Key<>(
             "http.max.streams",
             "32",
             Parser.int32(0, 100_000),
-            "Most record streams over HTTP at once; each may hold one batch in memory");
+            "Maximum number of concurrent HTTP record streams. Each stream may hold one batch in memory");
     private static final Key<Long> HTTP_HEARTBEAT_MS = new Key<>(
             "http.stream.heartbeat.ms",
             "15000",
             Parser.int64(10, Integer.MAX_VALUE),
-            "How often an idle record stream sends a comment, in ms");
+            "How often an idle HTTP record stream sends a keep-alive comment, in ms");
     private static final Key<String> HTTP_ALLOWED_HOSTS = new Key<>(
             "http.allowed.hosts",
             "",
             Parser.text(),
-            "Further names of this broker that HTTP clients may use, separated by commas. localhost, host, advertised.host and"
-                    + " the address that the client reached need not be listed. * allows any name, which gives up the"
-                    + " protection against DNS rebinding; with logins, it is refused");
+            "Comma-separated host names that HTTP clients may use in addition to localhost, host, advertised.host and"
+                    + " the address that they connected to. The value * allows any name and disables DNS rebinding protection; it"
+                    + " is rejected if authentication is on");
 
     static final List<Key<?>> KEYS = List.of(
             HTTP_HEADER_BYTES,

@@ -34,41 +34,42 @@ final class ListenerKeys {
             "listeners",
             "",
             ENDPOINTS,
-            "Named addresses to listen at, such as INSIDE://:29092,OUTSIDE://:9092; without HOST, all of the machine."
-                    + " Each serves all protocols. None means one listener at host and port");
+            "Named addresses to listen on, such as INSIDE://:29092,OUTSIDE://:9092; an empty HOST means all"
+                    + " interfaces, and every listener serves all protocols. If unset, the broker has one listener, given by host"
+                    + " and port");
     static final Key<List<Endpoint>> ADVERTISED = new Key<>(
             "advertised.listeners",
             "",
             ENDPOINTS,
-            "The address that the clients of each listener get for this broker, if it is not the one in listeners");
+            "Address to advertise to the clients of each listener, if it differs from the address in listeners");
     static final Key<Map<String, SecurityProtocol>> PROTOCOL_MAP = new Key<>(
             "listener.security.protocol.map",
             "SASL_SSL:SASL_SSL,PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_PLAINTEXT:SASL_PLAINTEXT",
             new Parser<>("NAME:PROTOCOL,… with each name once; a protocol is " + PROTOCOLS, ListenerKeys::protocols),
-            "What each listener demands of its clients: nothing, TLS, a login, or both");
+            "Security protocol of each listener, which determines whether its clients need TLS, authentication, both or neither");
     static final Key<String> INTER_BROKER_NAME = new Key<>(
             "inter.broker.listener.name",
             "",
             Parser.text(),
-            "In a cluster: the listener at whose advertised address the brokers reach each other; none means the one that"
-                    + " security.inter.broker.protocol names, or the only one");
+            "Listener whose advertised address the brokers of a cluster use to connect to each other. If unset, they"
+                    + " use the listener named by security.inter.broker.protocol, or the only listener");
     static final Key<SecurityProtocol> INTER_BROKER_PROTOCOL = new Key<>(
             "security.inter.broker.protocol",
             "PLAINTEXT",
             new Parser<>(PROTOCOLS, text -> SecurityProtocol.valueOf(normal(text))),
-            "In place of inter.broker.listener.name: the listener that has the name of this protocol");
+            "Alternative to inter.broker.listener.name that selects the listener named after this protocol");
     static final Key<Long> MAX_REAUTH_MS = new Key<>(
             "connections.max.reauth.ms",
             "0",
             Parser.int64(Long.MIN_VALUE, Long.MAX_VALUE),
-            "How long a login with SASL is valid in Kafka's protocol, in ms; 0 or less for no limit. Kafka's clients log in again"
-                    + " on the same connection; a later request of another client closes it");
+            "How long a SASL session is valid in Kafka's protocol, in ms; 0 or less means no limit. Kafka's clients"
+                    + " re-authenticate on the same connection, and a client that does not is disconnected at its next request");
     static final Key<List<String>> MECHANISMS = new Key<>(
             "sasl.enabled.mechanisms",
             "",
             Parser.anyNumberOf(Parser.oneOf(ALL_MECHANISMS.toArray(String[]::new))),
-            "How clients may log in with SASL. None means SCRAM, and where nobody else can read the connection also the"
-                    + " others");
+            "SASL mechanisms that clients may use. If unset, SCRAM is always enabled, and PLAIN and OAUTHBEARER are"
+                    + " enabled on TLS and loopback connections");
 
     /** In the order of {@code docs/reference/settings.md}. */
     static final List<Key<?>> KEYS = List.of(

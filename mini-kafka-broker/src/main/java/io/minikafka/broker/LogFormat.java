@@ -10,7 +10,7 @@ final class LogFormat {
             "log.format",
             "text",
             Parser.oneOf("text", "json"),
-            "How the broker's process prints its log and its ready line; with json, each line is a JSON object");
+            "Format of the broker's log output, including the line that reports it as ready. With json, each line is a JSON object");
 
     private LogFormat() {}
 

@@ -21,8 +21,8 @@ final class QuorumKeys {
             "process.roles",
             "",
             Parser.anyNumberOf(Parser.oneOf(BROKER, CONTROLLER)),
-            "In a cluster: a broker has partitions, and a controller may vote. Clients are not told of a node that is only a"
-                    + " controller. None means both");
+            "Roles of this node, by default both: a broker stores partitions, and a controller may vote in the"
+                    + " metadata quorum. Controller-only nodes are not advertised to clients");
     static final Key<List<Voter>> VOTERS = new Key<>(
             "controller.quorum.voters",
             "",
@@ -33,18 +33,19 @@ final class QuorumKeys {
             "controller.quorum.bootstrap.servers",
             "",
             Parser.anyNumberOf(new Parser<>("HOST:PORT", ClusterKeys::address)),
-            "The same as controller.quorum.voters, without ids. If both are set, that one counts");
+            "Same as controller.quorum.voters, but without ids. If both are set, controller.quorum.voters takes precedence");
     static final Key<List<String>> LISTENER_NAMES = new Key<>(
             "controller.listener.names",
             "",
             Parser.anyNumberOf(Parser.word()),
-            "The listeners at which the other nodes find this controller. Clients are not told of them");
+            "Listeners on which other nodes discover this controller. They are not advertised to clients");
     static final Key<Boolean> JOINABLE = new Key<>(
             "cluster.joinable",
             "false",
             Parser.bool(),
-            "Whether a broker that is the only controller in its list founds a cluster, which other brokers can join. It also"
-                    + " does if default.replication.factor is above 1, and if its data folder belongs to a cluster");
+            "Whether a broker that lists only itself as a controller starts a cluster that other brokers can join."
+                    + " This is implied if default.replication.factor is above 1, or if the data directory already belongs to a"
+                    + " cluster");
 
     record Voter(int id, InetSocketAddress address) {
         static Voter parse(String text) {

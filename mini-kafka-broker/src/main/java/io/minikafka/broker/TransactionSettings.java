@@ -34,19 +34,19 @@ record TransactionSettings(
             "transaction.state.log.num.partitions",
             "16",
             Parser.int32(1, 1000),
-            "Number of partitions of __transaction_state; only used by the first transactional producer, which creates the"
-                    + " topic");
+            "Number of partitions of __transaction_state. It is read only when the topic is created for the first"
+                    + " transactional producer");
     static final Key<Integer> STATE_SEGMENT_BYTES = new Key<>(
             "transaction.state.log.segment.bytes",
             "104857600",
             Parser.int32(1, Integer.MAX_VALUE),
-            "log.segment.bytes of __transaction_state; less than 1024 counts as 1024");
+            "Segment size of __transaction_state, in bytes. Values below 1024 are treated as 1024");
     static final Key<Integer> STATE_REPLICAS = new Key<>(
             "transaction.state.log.replication.factor",
             "-1",
             Parser.int32Or(-1, 1, Short.MAX_VALUE),
-            "In a cluster: replicas of __transaction_state, as far as there are brokers; -1 for 3, or for default.replication.factor if that is more. Only used when the topic is"
-                    + " created");
+            "Replication factor of __transaction_state, capped at the number of brokers; -1 means the larger of 3 and"
+                    + " default.replication.factor. It is read only when the topic is created");
     static final Key<Integer> STATE_MIN_INSYNC = new Key<>(
             "transaction.state.log.min.isr",
             "-1",
@@ -61,8 +61,8 @@ record TransactionSettings(
             "transactional.id.expiration.ms",
             "604800000",
             Parser.int64(1, Long.MAX_VALUE),
-            "How long the broker remembers a transactional id that nobody uses, in ms. It looks for such ids"
-                    + " ten times in this period, and at least once an hour");
+            "Time after which an unused transactional id expires, in ms. The broker checks for expired ids ten times"
+                    + " per period, and at least once an hour");
 
     static final List<Key<?>> KEYS = List.of(
             STATE_PARTITIONS, STATE_SEGMENT_BYTES, STATE_REPLICAS, STATE_MIN_INSYNC, MAX_TIMEOUT_MS, ID_EXPIRATION_MS);

@@ -109,7 +109,7 @@ final class CommandLineOptionsTest {
         assertThatThrownBy(() -> CommandLineOptions.parse(new String[] {"-daemon", file.toString()}, Map.of()))
                 .hasMessageContaining("-daemon is not an option; the broker stays in the foreground")
                 .hasMessageContaining(
-                        "zookeeper.connect is \"zk:2181\"; allowed: nothing. As in Kafka 4, there is no ZooKeeper")
+                        "zookeeper.connect is \"zk:2181\"; allowed: an empty value. As in Kafka 4, there is no ZooKeeper")
                 .hasMessageNotContaining("broker.id");
     }
 }

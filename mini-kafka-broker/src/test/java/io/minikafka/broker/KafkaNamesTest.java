@@ -83,7 +83,7 @@ final class KafkaNamesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            log.dirs=/a,/b                        | log.dirs is "/a,/b"; allowed: one folder
+            log.dirs=/a,/b                        | log.dirs is "/a,/b"; allowed: one directory
             log.retention.hours=0                 | log.retention.hours is "0"; allowed: integer from 1
             log.retention.hours=week              | log.retention.hours is "week"; allowed: integer from 1
             broker.id=5                           | broker.id=5 and node.id=4 contradict each other
@@ -91,7 +91,7 @@ final class KafkaNamesTest {
             remote.log.storage.system.enable=true | allowed: false. There is no tiered storage.
             authorizer.class.name=my.Authorizer   | authorizer.class.name is "my.Authorizer"; allowed: org.apache
             principal.builder.class=my.Names      | The broker loads no plugins
-            delegation.token.secret.key=hush      | delegation.token.secret.key is set; allowed: nothing.
+            delegation.token.secret.key=hush      | delegation.token.secret.key is set; allowed: an empty value.
             log.retention.hour=1                  | log.retention.hour is not a setting; did you mean log.retention.hours?
             """)
     void whatWouldPromiseTooMuchIsRefusedWithItsOwnName(String settings, String message) {

@@ -29,17 +29,18 @@ import org.slf4j.LoggerFactory;
 /** The settings of a consumer, with Kafka's names and defaults. Immutable. */
 public final class ConsumerConfig {
     public static final Key<String> GROUP_ID = new Key<>(
-            "group.id", "", Parser.text(), "The group to share partitions with; needed to subscribe and to commit");
+            "group.id", "", Parser.text(), "Consumer group to join. It is required to subscribe to topics and to commit offsets");
     public static final Key<String> GROUP_INSTANCE_ID = new Key<>(
             "group.instance.id",
             "",
             Parser.text(),
-            "Makes this a static member, which keeps its partitions if it restarts within its session");
+            "Id that makes the consumer a static member, which keeps its partitions if it restarts within the session timeout");
     public static final Key<String> AUTO_OFFSET_RESET = new Key<>(
             "auto.offset.reset",
             "latest",
             Parser.oneOf("latest", "earliest", "none"),
-            "Where to start without a committed offset, or if it is out of range; none throws an exception");
+            "Where to start reading if there is no committed offset or the offset is out of range. With none, the"
+                    + " consumer throws an exception");
     public static final Key<Boolean> ENABLE_AUTO_COMMIT = new Key<>(
             "enable.auto.commit",
             "true",
@@ -49,14 +50,14 @@ public final class ConsumerConfig {
             "auto.commit.interval.ms",
             "5000",
             Parser.int32(0, Integer.MAX_VALUE),
-            "Time between two auto commits, in ms; rebalances and close() commit too");
+            "Interval between automatic commits, in ms. The consumer also commits during a rebalance and in close()");
     public static final Key<Integer> MAX_POLL_RECORDS = new Key<>(
-            "max.poll.records", "500", Parser.int32(1, Integer.MAX_VALUE), "Most records that one poll gives");
+            "max.poll.records", "500", Parser.int32(1, Integer.MAX_VALUE), "Maximum number of records that one poll returns");
     public static final Key<Integer> MAX_POLL_INTERVAL_MS = new Key<>(
             "max.poll.interval.ms",
             "300000",
             Parser.int32(1, Integer.MAX_VALUE),
-            "Longest time between two polls, in ms; after it the consumer leaves the group");
+            "Maximum time between two polls, in ms. A consumer that exceeds it leaves the group");
     public static final Key<Integer> SESSION_TIMEOUT_MS = new Key<>(
             "session.timeout.ms",
             "45000",
@@ -66,14 +67,14 @@ public final class ConsumerConfig {
             "group.remote.assignor",
             "uniform",
             Parser.oneOf("uniform", "range"),
-            "How the broker assigns partitions; the choice of most members counts");
+            "Assignor that the broker uses for the group. If members disagree, the most common choice applies");
     public static final Key<Integer> FETCH_MIN_BYTES = new Key<>(
             "fetch.min.bytes",
             "1",
             Parser.int32(0, Integer.MAX_VALUE),
-            "The broker answers a fetch as soon as it has this many bytes");
+            "Number of bytes that the broker waits for before it responds to a fetch");
     public static final Key<Integer> FETCH_MAX_BYTES = new Key<>(
-            "fetch.max.bytes", "52428800", Parser.int32(0, Integer.MAX_VALUE), "Most that one fetch returns, in bytes");
+            "fetch.max.bytes", "52428800", Parser.int32(0, Integer.MAX_VALUE), "Maximum amount of data that one fetch returns, in bytes");
     public static final Key<Integer> MAX_PARTITION_FETCH_BYTES = new Key<>(
             "max.partition.fetch.bytes",
             "1048576",
@@ -100,38 +101,40 @@ public final class ConsumerConfig {
             "default.api.timeout.ms",
             "60000",
             Parser.int32(0, Integer.MAX_VALUE),
-            "Longest wait of calls without a timeout argument, in ms");
+            "Timeout for calls that have no timeout argument, in ms");
     public static final Key<String> ISOLATION_LEVEL = new Key<>(
             "isolation.level",
             "read_uncommitted",
             Parser.oneOf("read_uncommitted", "read_committed"),
-            "Which records of transactions are read: read_committed waits for the end of each transaction and skips "
-                    + "aborted ones, read_uncommitted reads all");
+            "With read_committed, the consumer waits for each transaction to end and skips aborted records. With"
+                    + " read_uncommitted, it reads all records");
     public static final Key<String> CLIENT_RACK = new Key<>(
             "client.rack",
             "",
             Parser.text(),
-            "Where this consumer is: it reads from a replica whose broker.rack is the same; without it, from leaders");
+            "Location of this consumer, which then reads from a replica with a matching broker.rack. If unset, it"
+                    + " reads from the leaders");
     public static final Key<String> FETCH_SEARCH = new Key<>(
             "fetch.search",
             "",
             Parser.text(),
-            "The leaders send only records whose key, value or headers contain this text; the position passes the others");
+            "Broker-side filter that returns only records whose key, value or headers contain this text. The"
+                    + " consumer's position advances past the other records");
     public static final Key<String> FETCH_WHERE = new Key<>(
             "fetch.where",
             "",
             Parser.text(),
-            "The leaders send only records that meet this condition, such as value.total > 100");
+            "Broker-side filter that returns only records that meet this condition, such as value.total > 100");
     public static final Key<Boolean> FETCH_MATCH_CASE = new Key<>(
             "fetch.match.case",
             "false",
             Parser.bool(),
-            "Whether upper and lower case differ in fetch.search and fetch.where");
+            "Whether fetch.search and fetch.where are case-sensitive");
     public static final Key<Boolean> FETCH_SKIP_UNTESTABLE = new Key<>(
             "fetch.skip.untestable",
             "false",
             Parser.bool(),
-            "Whether a search passes a record that is beyond its limits, with a warning. Otherwise poll fails at that record");
+            "Whether a record that exceeds the search limits is skipped with a warning. With false, poll fails at that record");
     public static final Key<Boolean> ALLOW_AUTO_CREATE_TOPICS = new Key<>(
             "allow.auto.create.topics",
             "true",

@@ -15,17 +15,19 @@ import java.util.stream.Stream;
 /** The settings of a share consumer, with Kafka's names and defaults. Immutable. */
 public final class ShareConsumerConfig {
     public static final Key<String> GROUP_ID =
-            new Key<>("group.id", "", Parser.text(), "The share group to take records for; it must be set");
+            new Key<>("group.id", "", Parser.text(), "Share group to join; required");
     public static final Key<String> SHARE_ACKNOWLEDGEMENT_MODE = new Key<>(
             "share.acknowledgement.mode",
             "implicit",
             Parser.oneOf("implicit", "explicit"),
-            "implicit: the next poll or commit accepts all records; explicit: the application acknowledges each one");
+            "With implicit, the next poll or commit accepts all delivered records. With explicit, the application must"
+                    + " acknowledge each record");
     public static final Key<String> SHARE_ACQUIRE_MODE = new Key<>(
             "share.acquire.mode",
             "batch_optimized",
             Parser.oneOf("batch_optimized", "record_limit"),
-            "record_limit: a poll gives at most max.poll.records; batch_optimized: it goes on to the end of a batch");
+            "With record_limit, a poll returns at most max.poll.records. With batch_optimized, it may return more in"
+                    + " order to complete a batch");
 
     /** All settings, in the order of {@code docs/reference/settings.md}. */
     public static final List<Key<?>> KEYS = Stream.concat(

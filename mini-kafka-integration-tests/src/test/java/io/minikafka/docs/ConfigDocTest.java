@@ -24,14 +24,16 @@ final class ConfigDocTest {
     private static final String HEAD = """
             # Settings
 
-            This file is made from the tables in the code (`BrokerConfig.KEYS`, `TopicConfig.KEYS`, `GroupConfigKeys.ALL`, `ClientConfig.KEYS`,
-            `ProducerConfig.KEYS`, `ConsumerConfig.KEYS`, `ShareConsumerConfig.KEYS`, `AdminConfig.KEYS`, `SchemaSettings.KEYS`); a test fails where it differs. Do not edit it. To write it anew:
+            <!-- Generated from BrokerConfig.KEYS, TopicConfig.KEYS, GroupConfigKeys.ALL, ClientConfig.KEYS, ProducerConfig.KEYS,
+            ConsumerConfig.KEYS, ShareConsumerConfig.KEYS, AdminConfig.KEYS and SchemaSettings.KEYS. Do not edit. To regenerate:
+            mvn -B -pl mini-kafka-integration-tests -am test -Dtest=ConfigDocTest -Dsurefire.failIfNoSpecifiedTests=false -Dminikafka.writeDocs=true
+            -->
 
-                mvn -B -pl mini-kafka-integration-tests -am test -Dtest=ConfigDocTest \\
-                    -Dsurefire.failIfNoSpecifiedTests=false -Dminikafka.writeDocs=true
+            A *setting* belongs to a [broker](#broker) or to one of Mini Kafka's own [clients](#all-clients). A *config* belongs to a [topic](#topic) or a
+            [group](#group). Names that also exist in Apache Kafka have the same meaning here. A default of "none" means that the value is unset.
 
-            "none" means that there is no default. Where a setting has Kafka's name it has Kafka's meaning. In place of its value, or of a part of it, a setting of a broker
-            or a client can have `${file:PATH}` of a file that contains it, or `${env:NAME}` of an environment variable. `fetch.search` and `fetch.where` are taken as they are.
+            The value of a setting can contain `${file:PATH}`, which is replaced by the content of that file, and `${env:NAME}`, which is replaced by that
+            environment variable. The values of `fetch.search` and `fetch.where` are always taken literally.
             """;
 
     @Test
@@ -39,27 +41,33 @@ final class ConfigDocTest {
         String expected = HEAD
                 + chapter(
                         "Broker",
-                        "Given in a file, by variables, with `--set key=value` or by flags; each goes over those before it."
-                                + " [kafka-settings.md](kafka-settings.md) has the details, and Kafka's other names. What is unknown or"
-                                + " wrong is said all at once, and the broker does not start.",
+                        """
+                        The broker reads its settings from a file, environment variables, `--set key=value` and flags. Each source overrides the ones
+                        before it; see [Running a broker](../operate/running.md). If any setting is unknown or invalid, the broker reports all problems
+                        and does not start. It also accepts the names in [Kafka's settings](kafka-settings.md).""",
                         BrokerConfig.KEYS)
                 + chapter(
                         "Topic",
-                        "Given as `configs` of `createTopics`, changed with `alterConfigs`. Without them the broker's settings hold."
-                                + " A config for which the broker has no setting has a default of its own.",
+                        """
+                        Set topic configs when you create the topic (`configs` of `createTopics`), or change them later with `mini-kafka configs set` or
+                        `alterConfigs`. Most of them override a [broker setting](#broker), whose row describes the meaning and the default.""",
                         TopicConfig.KEYS)
                 + chapter(
                         "Group",
-                        "Changed with `alterConfigs`, `mini-kafka queues set` or `kafka-configs --entity-type groups`, also before the group"
-                                + " exists; they stay when it is deleted. Without them the broker's settings hold. These are all group configs of"
-                                + " Apache Kafka 4.3.1, and ours. A session timeout lies between `group.min.session.timeout.ms` and"
-                                + " `group.max.session.timeout.ms`, and above the heartbeat interval. At most 10,000 groups have configs, and a value has"
-                                + " at most 1 KiB. Who has ALTER_CONFIGS on a group can send its dead records to a topic of their own.",
+                        """
+                        Change group configs with `mini-kafka queues set`, `kafka-configs --entity-type groups` or `alterConfigs`. You can set them before
+                        the group exists, and they remain after it is deleted. The table lists all group configs of Apache Kafka 4.3.1 and those that
+                        Mini Kafka adds. If a config that overrides a broker setting is unset, the broker setting applies.
+
+                        A session timeout must be between `group.min.session.timeout.ms` and `group.max.session.timeout.ms`, and longer than the heartbeat
+                        interval. At most 10,000 groups can have configs, and each value is limited to 1 KiB. A user with ALTER_CONFIGS on a group can
+                        redirect its dead letters to a topic of their own.""",
                         GroupConfigKeys.ALL)
                 + chapter(
                         "All clients",
-                        "Producers, consumers and admin clients have these, and those of their own below. A key that is unknown is left out"
-                                + " with a warning in the log that names the nearest one; a bad value is refused.",
+                        """
+                        These settings apply to producers, consumers and admin clients. A client rejects invalid values. It ignores an unknown setting,
+                        and logs a warning that suggests the closest known name.""",
                         ClientConfig.KEYS)
                 + chapter("Producer", "", without(ClientConfig.KEYS, ProducerConfig.KEYS))
                 + chapter("Consumer", "", without(ClientConfig.KEYS, ConsumerConfig.KEYS))
@@ -67,7 +75,9 @@ final class ConfigDocTest {
                 + chapter("Admin client", "", without(ClientConfig.KEYS, AdminConfig.KEYS))
                 + chapter(
                         "Serializers for schemas",
-                        "Settings of a producer or consumer, for the [classes](clients.md#avro-protobuf-and-json-schema) of `mini-kafka-serializers`.",
+                        """
+                        Add these settings to a producer or consumer that uses the Avro, Protobuf or JSON Schema classes of `mini-kafka-serializers`.
+                        See [Java clients](../guides/java-clients.md).""",
                         SchemaSettings.KEYS);
 
         if (Boolean.getBoolean("minikafka.writeDocs")) {

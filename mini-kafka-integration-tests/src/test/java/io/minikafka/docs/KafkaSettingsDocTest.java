@@ -10,17 +10,16 @@ import io.minikafka.broker.topic.TopicConfig;
 import io.minikafka.common.config.Key;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The table at the end of the page is made from the broker's own. People write the text before it. */
+/** The tables at the end of the page are made from the broker's own. People write the text before them. */
 final class KafkaSettingsDocTest {
     private static final String FILE = "docs/reference/kafka-settings.md";
-    private static final String HEAD = "| configs | of | fate | notes |\n|---|---|---|---|\n";
+    private static final String BEGIN = "<!-- the generated tables -->\n";
 
     @Test
     void thePageSaysWhatTheTablesSay() throws IOException {
@@ -29,49 +28,45 @@ final class KafkaSettingsDocTest {
             brokerDefaults.put(key.name(), key.defaultText());
         }
         String page = Papers.read(FILE);
-        StringBuilder expected = new StringBuilder(page.substring(0, page.indexOf(HEAD)) + HEAD);
-        for (Fate fate : Fate.values()) {
-            expected.append(lines("broker", KafkaTable.broker(), fate, brokerDefaults));
-            expected.append(lines("topic", KafkaTable.topic(), fate, TopicConfig.defaults(Map.of())));
-        }
-        for (Fate fate : Fate.values()) {
-            expected.append(lines("broker, former", KafkaTable.formerBroker(), fate, Map.of()));
-            expected.append(lines("topic, former", KafkaTable.formerTopic(), fate, Map.of()));
-        }
+        String expected = page.substring(0, page.indexOf(BEGIN))
+                + BEGIN
+                + section("Broker settings", KafkaTable.broker(), brokerDefaults)
+                + section("Topic configs", KafkaTable.topic(), TopicConfig.defaults(Map.of()))
+                + section("Former broker settings", KafkaTable.formerBroker(), Map.of())
+                + section("Former topic configs", KafkaTable.formerTopic(), Map.of());
 
         if (Boolean.getBoolean("minikafka.writeDocs")) {
             Files.writeString(Papers.file(FILE), expected);
         }
 
-        assertThat(Papers.read(FILE)).isEqualTo(expected.toString());
+        assertThat(Papers.read(FILE)).isEqualTo(expected);
     }
 
-    /** Configs with the same notes share a line. */
-    private static String lines(String of, KafkaTable table, Fate fate, Map<String, String> ourDefaults) {
-        Map<String, List<String>> namesByNotes = new LinkedHashMap<>();
-        for (KafkaSetting row : table.rows()) {
-            if (row.fate() == fate) {
-                String notes = (row.reason() + values(row, ourDefaults.get(row.name()))).strip();
-                namesByNotes.computeIfAbsent(notes, none -> new ArrayList<>()).add("`" + row.name() + "`");
-            }
-        }
-        StringBuilder lines = new StringBuilder();
-        namesByNotes.forEach((notes, names) ->
-                lines.append("| " + String.join(" | ", String.join(", ", names), of, fate.text(), notes) + " |\n"));
-        return lines.toString();
+    private static String section(String title, KafkaTable table, Map<String, String> ourDefaults) {
+        String head = "\n### " + title + "\n\n| name | support | default, if it differs | notes |\n|---|---|---|---|\n";
+        return table.rows().stream()
+                .sorted(Comparator.comparing(KafkaSetting::name))
+                .map(row -> "| `" + row.name() + "` | " + support(row) + " | "
+                        + defaults(row, ourDefaults.get(row.name())) + " | " + row.reason() + " |\n")
+                .collect(Collectors.joining("", head, ""));
     }
 
-    private static String values(KafkaSetting row, String ourDefault) {
-        if (row.fate() == Fate.REFUSED) {
-            return " Accepted: " + row.allowed() + ".";
-        }
+    private static String support(KafkaSetting row) {
+        return switch (row.fate()) {
+            case OBEYED -> "supported";
+            case WITHOUT_EFFECT -> "no effect";
+            case REFUSED -> "unsupported; only " + row.allowed() + " is accepted";
+        };
+    }
+
+    private static String defaults(KafkaSetting row, String ourDefault) {
         boolean differs = row.fate() == Fate.OBEYED
                 && ourDefault != null
                 && !row.defaultText().isEmpty()
                 && !ourDefault.equals(row.defaultText());
         return differs
-                ? " The default is " + (ourDefault.isEmpty() ? "none" : "`" + ourDefault + "`") + "; Kafka's is `"
-                        + row.defaultText() + "`."
+                ? (ourDefault.isEmpty() ? "none" : "`" + ourDefault + "`") + " (Kafka: `"
+                        + row.defaultText() + "`)"
                 : "";
     }
 }

@@ -43,7 +43,7 @@ public final class ProducerConfig {
             "acks",
             "all",
             Parser.oneOf("all", "-1", "0", "1"),
-            "Who must have written a record: all (or -1) the in-sync replicas, 1 the leader, 0 nobody");
+            "Acknowledgements that the producer waits for: from all in-sync replicas (all or -1), from the leader (1), or none (0)");
     public static final Key<Long> LINGER_MS = new Key<>(
             "linger.ms",
             "5",
@@ -53,73 +53,77 @@ public final class ProducerConfig {
             "batch.size",
             "16384",
             Parser.int32(0, Integer.MAX_VALUE),
-            "Bytes of a batch before compression, at most max.request.size and buffer.memory; a larger record gets a "
-                    + "batch of its own; 0 sends every record on its own as one request");
+            "Maximum size of a batch before compression, in bytes, capped at max.request.size and buffer.memory. A"
+                    + " larger record gets its own batch, and 0 sends every record in a separate request");
     public static final Key<Long> BUFFER_MEMORY = new Key<>(
             "buffer.memory",
             "33554432",
             Parser.int64(1, Long.MAX_VALUE),
-            "Bytes of all records that are not yet acknowledged; send() waits if they are used up");
+            "Memory for records that are not yet acknowledged, in bytes. When it is exhausted, send() blocks");
     public static final Key<Long> MAX_BLOCK_MS = new Key<>(
             "max.block.ms",
             "60000",
             Parser.int64(0, Long.MAX_VALUE),
-            "Longest wait of send() for metadata and buffer memory, and of partitionsFor(), in ms");
+            "Maximum time that send() and partitionsFor() block while waiting for metadata or buffer memory, in ms");
     public static final Key<Integer> MAX_REQUEST_SIZE = new Key<>(
             "max.request.size",
             "1048576",
             Parser.int32(1, Integer.MAX_VALUE),
-            "Largest record, before compression and with its batch's header, and bytes of batches in one request");
+            "Maximum total size of the batches in one request, in bytes. It also limits a single record, measured"
+                    + " before compression and including the batch header");
     public static final Key<Integer> MAX_IN_FLIGHT = new Key<>(
             "max.in.flight.requests.per.connection",
             "5",
             Parser.int32(1, Integer.MAX_VALUE),
-            "Unanswered requests for each broker; order holds with any number");
+            "Maximum number of in-flight requests per broker. Record order is preserved with any value");
     public static final Key<Long> DELIVERY_TIMEOUT_MS = new Key<>(
             "delivery.timeout.ms",
             "120000",
             Parser.int64(1, MAX_MS),
-            "Longest time from send() to the acknowledgement of a record, in ms; then the record fails");
+            "Time after send() at which a record fails if it has not been acknowledged, in ms");
     public static final Key<Integer> RETRIES = new Key<>(
             "retries",
             "2147483647",
             Parser.int32(0, Integer.MAX_VALUE),
-            "Further attempts for a batch within delivery.timeout.ms");
+            "Maximum number of retries for a batch within delivery.timeout.ms");
     public static final Key<String> COMPRESSION_TYPE = new Key<>(
             "compression.type",
             "none",
             Parser.oneOf(Compression.configNames()),
-            "How batches are compressed; all but none and gzip need a library, which is loaded with the producer");
+            "Compression codec for batches. The codecs snappy, lz4 and zstd each need a library, which is loaded when"
+                    + " the producer is created");
     public static final Key<Integer> GZIP_LEVEL =
-            levelOf(Compression.GZIP, "1 is the fastest, 9 makes the smallest batches, -1 is the library's own choice");
+            levelOf(Compression.GZIP, "1 is the fastest, 9 compresses best, and -1 is the library's default");
     public static final Key<Integer> LZ4_LEVEL = levelOf(
-            Compression.LZ4, "9 is the fast compressor; any other takes the slow one, which makes smaller batches");
+            Compression.LZ4, "9 selects the fast compressor, and other levels a slower one that compresses better");
     public static final Key<Integer> ZSTD_LEVEL =
-            levelOf(Compression.ZSTD, "lower is faster, higher makes smaller batches");
+            levelOf(Compression.ZSTD, "lower levels are faster, and higher levels compress better");
     public static final Key<String> PARTITIONER_CLASS = new Key<>(
             "partitioner.class",
             "",
             Parser.text(),
-            "Class that chooses the partition of records that name none; without it by the key's hash (murmur2); where "
-                    + "there is no key in turn, of more than 32 partitions to 32 at a time until their batches are full");
+            "Class that chooses the partition for records that do not specify one. By default, records with a key are"
+                    + " partitioned by its murmur2 hash, and the others are sent round-robin to at most 32 partitions at a time,"
+                    + " moving on as batches fill");
     public static final Key<Boolean> ENABLE_IDEMPOTENCE = new Key<>(
             "enable.idempotence",
             "true",
             Parser.bool(),
-            "Number the batches, so that a retry writes nothing twice and several may be in flight for a partition; "
-                    + "needs acknowledgements and retries, without which it is off, or refused if it was asked for");
+            "Whether batches carry sequence numbers, so that retries write no duplicates and a partition can have"
+                    + " several batches in flight. With acks=0 or retries=0, idempotence is off, and setting it to true is an"
+                    + " error");
 
     public static final Key<String> TRANSACTIONAL_ID = new Key<>(
             "transactional.id",
             "",
             Parser.text(),
-            "Name of this producer for transactions, which it keeps when it starts again; only one producer may use it at a "
-                    + "time. Without it there are no transactions; with it, acks=all and idempotence are needed");
+            "Id that enables transactions and identifies this producer across restarts; only one producer may use it"
+                    + " at a time. It requires acks=all and idempotence");
     public static final Key<Integer> TRANSACTION_TIMEOUT_MS = new Key<>(
             "transaction.timeout.ms",
             "60000",
             Parser.int32(1, Integer.MAX_VALUE),
-            "The broker aborts a transaction that is open for longer, in ms");
+            "Time after which the broker aborts an open transaction, in ms");
 
     /** All settings, in the order of {@code docs/reference/settings.md}. */
     public static final List<Key<?>> KEYS = Stream.concat(
@@ -201,7 +205,7 @@ public final class ProducerConfig {
                 "compression." + codec.configName() + ".level",
                 Integer.toString(codec.defaultLevel()),
                 codec.levels(),
-                "With " + codec.configName() + ": " + meaning);
+                "Compression level for " + codec.configName() + ": " + meaning);
     }
 
     private static int levelFor(Compression codec, Settings settings) {

@@ -56,7 +56,7 @@ public record KafkaSetting(
     /** With {@link Fate#REFUSED}: the values that are accepted all the same. */
     public String allowed() {
         return Stream.concat(Stream.of(defaultText), accepted.stream())
-                .map(value -> value.isEmpty() ? "nothing" : value)
+                .map(value -> value.isEmpty() ? "an empty value" : value)
                 .collect(Collectors.joining(" or "));
     }
 

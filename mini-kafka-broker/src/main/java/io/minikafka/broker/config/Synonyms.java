@@ -45,7 +45,7 @@ public final class Synonyms {
                     "authorization",
                     new Parser<>(
                             AUTHORIZER
-                                    + ", Kafka's former AclAuthorizer or SimpleAclAuthorizer, or nothing. The broker loads no plugins",
+                                    + ", Kafka's former AclAuthorizer or SimpleAclAuthorizer, or an empty value. The broker loads no plugins",
                             Synonyms::authorization)));
 
     private Synonyms() {}
@@ -87,7 +87,7 @@ public final class Synonyms {
     }
 
     private static Parser<String> folder() {
-        return new Parser<>("one folder. A broker keeps all its data in one", text -> {
+        return new Parser<>("one directory, because a broker cannot spread its data over several", text -> {
             String folder = text.replaceFirst("\\s*,$", "");
             require(!folder.contains(","));
             return folder;

@@ -137,7 +137,7 @@ public final class Variables {
                 .toList();
         return named.isEmpty()
                 ? Optional.empty()
-                : Optional.of("These variables are no settings of the broker: " + String.join(", ", named));
+                : Optional.of("These variables are not settings of the broker: " + String.join(", ", named));
     }
 
     /** A line for each pair of variables that give one setting different values. */

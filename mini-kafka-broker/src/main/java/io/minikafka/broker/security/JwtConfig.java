@@ -27,24 +27,25 @@ public record JwtConfig(
             "sasl.oauthbearer.jwks.endpoint.url",
             "",
             Parser.text(),
-            "Public keys of whoever issues JSON web tokens, as https://… or file:///…; with it, clients can log in with them");
+            "URL of the identity provider's public keys (JWKS), as https://… or file:///…. Setting it lets clients"
+                    + " authenticate with JSON web tokens");
     private static final Key<Long> REFRESH_MS = new Key<>(
             "sasl.oauthbearer.jwks.endpoint.refresh.ms",
             "3600000",
             Parser.int64(1, Long.MAX_VALUE),
-            "How often these keys are read again, in ms; an unknown key is looked for at once");
+            "How often the identity provider's keys are reloaded, in ms. A token with an unknown key also triggers a reload");
     private static final Key<List<String>> AUDIENCE = new Key<>(
             "sasl.oauthbearer.expected.audience",
             "",
             Parser.anyNumberOf(Parser.word()),
-            "Names of this service. A token must contain one of them, or tokens for other services would be valid here");
+            "Accepted audiences. A token must name one of them, so that tokens issued for other services are rejected");
     private static final Key<String> ISSUER = new Key<>(
-            "sasl.oauthbearer.expected.issuer", "", Parser.text(), "Who must have issued a token; none means anybody");
+            "sasl.oauthbearer.expected.issuer", "", Parser.text(), "Issuer that a token must name. If unset, any issuer is accepted");
     private static final Key<String> USER_CLAIM = new Key<>(
             "sasl.oauthbearer.sub.claim.name",
             "sub",
             Parser.word(),
-            "The claim of a token that is the name of the user");
+            "Token claim that contains the user name");
     private static final Key<Integer> SKEW_SECONDS = new Key<>(
             "sasl.oauthbearer.clock.skew.seconds",
             "30",

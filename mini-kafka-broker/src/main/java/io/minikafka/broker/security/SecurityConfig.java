@@ -32,25 +32,26 @@ public record SecurityConfig(
             "authentication",
             OFF,
             Parser.oneOf(OFF, "required"),
-            "Whether clients have to log in, in all protocols. The first user is admin");
+            "Whether clients must authenticate, whichever protocol they use. The initial user is named admin");
     public static final Key<String> AUTHORIZATION =
             new Key<>("authorization", OFF, Parser.oneOf(OFF, "acl"), "Whether clients may only do what ACLs allow");
     private static final Key<Set<String>> SUPER_USERS = new Key<>(
             "super.users",
             "",
             new Parser<>("User:NAME, or several separated by semicolons", SecurityConfig::principals),
-            "With ACLs: who may do everything, besides users that were added with --admin");
+            "Users who are exempt from ACL checks, in addition to the users created with --admin");
     private static final Key<Boolean> ALLOW_WITHOUT_ACLS = new Key<>(
             "allow.everyone.if.no.acl.found",
             "false",
             Parser.bool(),
-            "With ACLs: whether everybody may use topics, groups and so on for which there is no ACL at all");
+            "Whether all users may access a resource, such as a topic or group, that has no ACLs. It applies only with"
+                    + " authorization=acl");
     public static final Key<Secret> ADMIN_PASSWORD = new Key<>(
             "admin.password",
             "",
             Parser.secret(),
-            "Password of the first user, at least 12 characters; without it, the broker chooses one and writes it to"
-                    + " admin-password in the data folder. Has no effect once there are users");
+            "Password of the initial user, at least 12 characters long; it is ignored once users exist. If unset, the"
+                    + " broker generates a password and writes it to the file admin-password in the data directory");
 
     /** In the order of {@code docs/reference/settings.md}. */
     public static final List<Key<?>> KEYS =

@@ -42,64 +42,66 @@ public record TlsConfig(
     }
 
     private static final String TYPE_MEANING =
-            "Type of that file. Its content tells PEM, PKCS12 and JKS apart, so only other types have to be named";
+            "Type of the truststore. PEM, PKCS12 and JKS are detected automatically, so set this only for other types";
 
     private static final Key<String> MODE = new Key<>(
             "tls",
             "off",
             Parser.oneOf("off", "auto", "on"),
-            "Whether clients can connect with TLS: on needs a certificate below, auto makes one in the data folder");
+            "Whether clients can connect with TLS. The value on requires a certificate in the ssl.* settings, and auto"
+                    + " generates one in the data directory");
     private static final Key<Boolean> REQUIRED =
-            new Key<>("tls.required", "true", Parser.bool(), "With TLS: whether connections without it are refused");
+            new Key<>("tls.required", "true", Parser.bool(), "Whether plaintext connections are rejected when TLS is enabled");
     private static final Key<String> PROVIDER = new Key<>(
             "ssl.provider",
             "auto",
             Parser.oneOf("auto", "jdk"),
-            "What encrypts: auto takes netty-tcnative if it is on the class path, and otherwise Java, as jdk does");
+            "TLS implementation. The value jdk selects Java's own, and auto prefers netty-tcnative if it is on the class path");
     private static final Key<String> CERTIFICATE = new Key<>(
             "ssl.certificate.location",
             "",
             Parser.text(),
-            "PEM file with the certificate of this broker and those that have signed it; read again when it changes");
+            "PEM file with the broker's certificate chain. The broker reloads the file when it changes");
     private static final Key<String> KEY = new Key<>(
             "ssl.key.location",
             "",
             Parser.text(),
-            "PEM file with the private key for that certificate, in PKCS#8, PKCS#1 or SEC1");
+            "PEM file with the private key for ssl.certificate.location, in PKCS#8, PKCS#1 or SEC1 format");
     private static final Key<Secret> KEY_PASSWORD = new Key<>(
             "ssl.key.password",
             "",
             Parser.secret(),
-            "Password of the key, if that is an encrypted one in PEM, or has another one than its keystore");
+            "Password of the private key. It is needed for an encrypted PEM key, or if it differs from the keystore password");
     private static final Key<String> KEYSTORE =
-            new Key<>("ssl.keystore.location", "", Parser.text(), "File with both, in place of the two PEM files");
+            new Key<>("ssl.keystore.location", "", Parser.text(), "Keystore file with the broker's certificate chain and private key, as an alternative to"
+                    + " ssl.certificate.location and ssl.key.location");
     private static final Key<String> KEYSTORE_TYPE =
             new Key<>("ssl.keystore.type", "PKCS12", Parser.word(), TYPE_MEANING);
     private static final Key<Secret> KEYSTORE_PASSWORD =
-            new Key<>("ssl.keystore.password", "", Parser.secret(), "Password of that file; PEM files have none");
+            new Key<>("ssl.keystore.password", "", Parser.secret(), "Password of the keystore; not needed for PEM");
     static final Key<Secret> KEY_TEXT =
             new Key<>("ssl.keystore.key", "", Parser.secret(), "The private key as PEM text, in place of a file");
     static final Key<Secret> CHAIN_TEXT = new Key<>(
             "ssl.keystore.certificate.chain",
             "",
             Parser.secret(),
-            "The certificate of that key and those that have signed it, as PEM text");
+            "The certificate chain for ssl.keystore.key, as PEM text");
     private static final Key<String> CLIENT_AUTH = new Key<>(
             "ssl.client.auth",
             "none",
             Parser.oneOf("none", "requested", "required"),
-            "Whether clients show a certificate that ssl.truststore.location trusts");
+            "Whether the broker asks clients for a certificate (mutual TLS), which it verifies against ssl.truststore.location");
     private static final Key<String> TRUSTSTORE =
-            new Key<>("ssl.truststore.location", "", Parser.text(), "Certificates that may sign those of clients");
+            new Key<>("ssl.truststore.location", "", Parser.text(), "Truststore file with the CA certificates used to verify client certificates");
     private static final Key<String> TRUSTSTORE_TYPE =
             new Key<>("ssl.truststore.type", "PEM", Parser.word(), TYPE_MEANING);
     private static final Key<Secret> TRUSTSTORE_PASSWORD =
-            new Key<>("ssl.truststore.password", "", Parser.secret(), "Password of that file; PEM and JKS need none");
+            new Key<>("ssl.truststore.password", "", Parser.secret(), "Password of the truststore; not needed for PEM or JKS");
     private static final Key<Secret> TRUSTED_TEXT = new Key<>(
             "ssl.truststore.certificates",
             "",
             Parser.secret(),
-            "The trusted certificates as PEM text, in place of that file");
+            "The trusted certificates as PEM text, as an alternative to ssl.truststore.location");
 
     private static final Key<CertificateNames> CLIENT_NAMES = new Key<>(
             "ssl.principal.mapping.rules",
@@ -107,14 +109,15 @@ public record TlsConfig(
             new Parser<>(
                     "Apache Kafka's rules, RULE:PATTERN/REPLACEMENT/, with L or U at the end, or DEFAULT",
                     CertificateNames::parse),
-            "Which user a client with a certificate is; DEFAULT is its whole distinguished name. He need not log in");
+            "Rules that map a client certificate to a user name; DEFAULT uses the full distinguished name. A client"
+                    + " with a certificate needs no other authentication");
 
     private static final Key<String> CLUSTER_KEY = new Key<>(
             "cluster.keystore.location",
             "",
             Parser.text(),
-            "In a cluster with TLS: file with the key by which its brokers know each other, the same for all. This makes it:"
-                    + " mini-kafka broker new-cluster-key cluster.p12");
+            "File with the shared key that the brokers of a cluster with TLS use to authenticate each other. Create it"
+                    + " with: mini-kafka broker new-cluster-key cluster.p12");
 
     /** In the order of {@code docs/reference/settings.md}. */
     public static final List<Key<?>> KEYS = List.of(

@@ -34,12 +34,13 @@ public record TlsOffer(List<String> suites, List<String> unsupported) {
             "ssl.enabled.protocols",
             TLS_1_2 + "," + TLS_1_3,
             Parser.anyNumberOf(Parser.word()),
-            "The versions of TLS that clients may use. The broker never offers others than these two");
+            "TLS versions that clients may use. The broker supports only TLSv1.2 and TLSv1.3");
     public static final Key<List<String>> CIPHER_SUITES = new Key<>(
             "ssl.cipher.suites",
             "",
             Parser.anyNumberOf(Parser.word()),
-            "The cipher suites that clients and other brokers may use. None means all that the broker has: AES-GCM and ChaCha20, with forward secrecy");
+            "Cipher suites that clients and other brokers may use. If unset, all supported suites are enabled: AES-GCM"
+                    + " and ChaCha20, with forward secrecy");
 
     public static final List<Key<?>> KEYS = List.of(ENABLED_PROTOCOLS, CIPHER_SUITES);
 

@@ -14,32 +14,33 @@ final class ClusterSettings {
                     "min.insync.replicas",
                     "-1",
                     Parser.int32Or(-1, 1, Integer.MAX_VALUE),
-                    "Without effect on a single broker. In a cluster: how many replicas must have a record before acks=all is"
-                            + " answered; -1 for half of them, rounded up. The value with which a broker starts is for new topics"),
+                    "Minimum number of replicas that must have a record before an acks=all write succeeds; -1 means half of"
+                    + " the replicas, rounded up. A value given at startup applies to new topics, and has no effect on a single"
+                    + " broker"),
             TopicSetting.of(
                     "unclean.leader.election.enable",
                     "unclean.leader.election.enable",
                     "false",
                     Parser.bool(),
-                    "Without effect on a single broker. In a cluster: whether a replica that lacks records may become leader"),
+                    "Whether an out-of-sync replica may become leader, which can lose records. It has no effect on a single broker"),
             TopicSetting.of(
                     "segment.jitter.ms",
                     "log.roll.jitter.ms",
                     "0",
                     Parser.int64(0, Long.MAX_VALUE),
-                    "Without effect: segments are rolled exactly when segment.ms says so"),
+                    "Without effect: segments roll at segment.ms without jitter"),
             TopicSetting.of(
                     "file.delete.delay.ms",
                     "log.segment.delete.delay.ms",
                     "60000",
                     Parser.int64(0, Long.MAX_VALUE),
-                    "Without effect: files are deleted as soon as nobody reads them"),
+                    "Without effect: files are deleted as soon as they have no readers"),
             TopicSetting.of(
                     "preallocate",
                     "log.preallocate",
                     "false",
                     Parser.bool(),
-                    "Without effect: files grow with their records"));
+                    "Without effect: segment files grow as records are appended"));
 
     private ClusterSettings() {}
 }

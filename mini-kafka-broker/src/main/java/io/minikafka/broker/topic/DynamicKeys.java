@@ -10,18 +10,18 @@ import java.util.stream.Stream;
 public final class DynamicKeys {
     public static final Key<Long> LEADER_RATE = rate(
             "leader.replication.throttled.rate",
-            "In a cluster: most bytes that this broker sends in a second to followers that are not in sync, for the replicas in"
+            "Maximum bytes per second that this broker sends to out-of-sync followers, for the replicas listed in"
                     + " leader.replication.throttled.replicas");
     public static final Key<Long> FOLLOWER_RATE = rate(
             "follower.replication.throttled.rate",
-            "In a cluster: most bytes that this broker copies in a second for its replicas in"
-                    + " follower.replication.throttled.replicas that are not in sync");
+            "Maximum bytes per second that this broker fetches for its out-of-sync replicas listed in"
+                    + " follower.replication.throttled.replicas");
 
     /** As in Kafka, a broker cannot be started with these. */
     static final List<Key<?>> THROTTLES = List.of(
             LEADER_RATE,
             FOLLOWER_RATE,
-            rate("replica.alter.log.dirs.io.max.bytes.per.second", "Without effect: a broker has one data folder"));
+            rate("replica.alter.log.dirs.io.max.bytes.per.second", "Without effect: a broker has one data directory"));
 
     /** The defaults of three configs of groups. Like those, they are stored and described, and have no effect. */
     static final List<Key<?>> ASSIGNMENT_INTERVALS = GroupConfigKeys.ASSIGNMENT_INTERVALS.stream()

@@ -18,7 +18,7 @@ public final class GroupConfigKeys {
 
     private static final String BY_DURATION = "by_duration:";
     private static final String AT_ONCE = "Without effect: the coordinator assigns partitions at once";
-    private static final String NO_STREAMS = "Without effect: there are no groups of the streams protocol";
+    private static final String NO_STREAMS = "Without effect: the streams group protocol is not supported";
 
     static final Key<String> OFFSET_RESET = new Key<>(
             "share.auto.offset.reset",
@@ -32,7 +32,7 @@ public final class GroupConfigKeys {
                         }
                         return text;
                     }),
-            "Where the queue begins in a topic that it has not read before");
+            "Where the queue starts reading a topic that it has not read before");
     static final Key<String> ISOLATION = new Key<>(
             "share.isolation.level",
             "read_uncommitted",
@@ -48,29 +48,32 @@ public final class GroupConfigKeys {
             "share.redelivery.backoff.ms",
             "",
             Parser.anyNumberOf(Parser.int64(0, Long.MAX_VALUE)),
-            "How long a record waits after its first, second and further failure, in ms. The last of at most "
-                    + MAX_BACKOFF_STEPS + " steps repeats, and no wait is longer than 366 days");
+            "Delay before redelivery after the first failure, the second failure and so on, in ms. The list may have"
+                    + " up to " + MAX_BACKOFF_STEPS
+                    + " entries, the last entry applies to all later failures, and delays are capped at 366 days");
     static final Key<Boolean> DELAY = new Key<>(
             "share.delay.enable",
             "false",
             Parser.bool(),
-            "Whether the headers x-delay and x-deliver-at say when a record is first delivered");
+            "Whether the headers x-delay and x-deliver-at can postpone the first delivery of a record");
     static final Key<String> ORDERING = new Key<>(
             "share.ordering",
             "none",
             Parser.oneOf("none", "key"),
-            "With key, a record waits until all earlier records of its key in the partition are finished");
+            "With the value key, a record is not delivered until all earlier records with the same key in its partition are finished");
     static final Key<String> DEAD_LETTER_TOPIC = new Key<>(
             GroupConfigs.DEAD_LETTER_TOPIC,
             "",
-            new Parser<>("the name of a topic, or nothing", GroupConfigKeys::topicOrNothing),
-            "The topic that gets dead records; without one they are dropped. It needs errors.deadletterqueue.group.enable=true,"
-                    + " and who names it needs WRITE on it");
+            new Parser<>("the name of a topic, or empty", GroupConfigKeys::topicOrNothing),
+            "Dead-letter topic for records that are rejected or reach the delivery limit; if unset, they are dropped."
+                    + " The topic needs errors.deadletterqueue.group.enable=true, and the user who sets this config needs WRITE"
+                    + " on it");
     static final Key<Boolean> COPY_RECORD = new Key<>(
             "errors.deadletterqueue.copy.record.enable",
             "true",
             Parser.bool(),
-            "Whether a dead letter has the key, value and headers of its record, or only says where the record was");
+            "Whether a dead letter contains the key, value and headers of the original record. With false, it contains"
+                    + " only the location of the original");
     static final Key<Integer> SHARE_SESSION_MS = inherited("share.session.timeout.ms", GroupDefaults.POSITIVE);
     static final Key<Integer> SHARE_HEARTBEAT_MS = inherited("share.heartbeat.interval.ms", GroupDefaults.POSITIVE);
     static final Key<Integer> CONSUMER_SESSION_MS = inherited("consumer.session.timeout.ms", GroupDefaults.POSITIVE);
@@ -128,7 +131,7 @@ public final class GroupConfigKeys {
     }
 
     private static Key<Integer> inherited(String name, Parser<Integer> parser) {
-        return new Key<>(name, "", parser, GroupDefaults.PREFIX + name + " of this group");
+        return new Key<>(name, "", parser, "Overrides the broker setting " + GroupDefaults.PREFIX + name + " for this group");
     }
 
     private static String topicOrNothing(String text) {

@@ -18,23 +18,24 @@ public final class GroupDefaults {
                     "group.share.record.lock.duration.ms",
                     "30000",
                     LOCK_MS,
-                    "How long a worker of a queue holds a record unless it renews the lock, in ms"),
+                    "How long a delivered record stays locked to a queue worker unless the worker renews the lock, in ms"),
             new Key<>(
                     "group.share.delivery.count.limit",
                     "5",
                     DELIVERIES,
-                    "How often a record of a queue is delivered at most; then it is dead"),
+                    "Maximum number of delivery attempts for a record in a queue. After the last attempt fails, the record is"
+                    + " dead-lettered or dropped"),
             new Key<>(
                     "group.share.partition.max.record.locks",
                     "2000",
                     LOCKS,
-                    "Most records of a partition that the workers of a queue hold at once"),
+                    "Maximum number of records per partition that the workers of a queue can have locked at the same time"),
             new Key<>(
                     "group.share.partition.max.waiting.records",
                     "100000",
                     WAITING,
-                    "Most records of a partition that wait in a queue for their time, their key or their dead letter; then no"
-                            + " new record is read"),
+                    "Maximum number of records per partition that may wait in a queue for their delivery time, for an earlier"
+                    + " record with the same key, or to be dead-lettered. At the limit, the queue reads no new records"),
             new Key<>(
                     "group.share.session.timeout.ms",
                     "45000",

@@ -22,12 +22,13 @@ public record ThrottledReplicas(Set<String> replicas) {
             "leader.replication.throttled.replicas",
             "",
             PARSER,
-            "In a cluster: the replicas that, as leaders, send at most leader.replication.throttled.rate to followers that are not in sync");
+            "Replicas that, while they are leaders, are limited to leader.replication.throttled.rate when sending to"
+                    + " out-of-sync followers");
     public static final Key<List<String>> FOLLOWERS = new Key<>(
             "follower.replication.throttled.replicas",
             "",
             PARSER,
-            "In a cluster: the replicas that copy at most follower.replication.throttled.rate while they are not in sync");
+            "Replicas that are limited to follower.replication.throttled.rate while they are out of sync");
 
     /** Reads a value that one of the keys has accepted. */
     public static ThrottledReplicas of(String text) {

@@ -15,9 +15,9 @@ final class TopicOnlyConfigs {
             TopicImage.CONSUMED_BY,
             "",
             Parser.anyNumberOf(Parser.word()),
-            "Up to " + MAX_CONSUMED_BY
-                    + " share groups. Records are deleted when all of them have finished these and all"
-                    + " earlier ones; retention.ms and retention.bytes apply as well");
+            "Names of up to " + MAX_CONSUMED_BY
+                    + " share groups. A record is deleted once all of these groups have finished it and every"
+                    + " earlier record; retention.ms and retention.bytes still apply");
     static final Key<Boolean> DEAD_LETTERS = new Key<>(
             TopicImage.TAKES_DEAD_LETTERS,
             "false",
@@ -28,19 +28,21 @@ final class TopicOnlyConfigs {
             "confluent.key.schema.validation",
             "false",
             Parser.bool(),
-            "Whether each key needs the id of a schema of the subject TOPIC-key; a record without a key passes");
+            "Whether each key must carry the id of a schema registered under the subject TOPIC-key. Records without a"
+                    + " key are accepted");
 
     static final Key<Boolean> VALIDATES_VALUES = new Key<>(
             "confluent.value.schema.validation",
             "false",
             Parser.bool(),
-            "Whether each value needs the id of a schema of the subject TOPIC-value; a tombstone passes");
+            "Whether each value must carry the id of a schema registered under the subject TOPIC-value. Tombstones are accepted");
 
     static final Key<Boolean> VALIDATES_CONTENT = new Key<>(
             "schema.validation.content",
             "false",
             Parser.bool(),
-            "Whether the keys or values that need an id must also fit their schema. Only together with one of these two configs");
+            "Whether the broker also validates the content of keys or values against their schema. It requires"
+                    + " confluent.key.schema.validation or confluent.value.schema.validation");
 
     static final List<Key<?>> KEYS = List.of(
             CONSUMED_BY,

@@ -18,7 +18,7 @@ record TopicSetting<T>(Key<T> topicKey, Key<T> brokerKey) {
     static <T> TopicSetting<T> of(
             String topicName, String brokerName, String defaultText, Parser<T> parser, String meaning) {
         return new TopicSetting<>(
-                new Key<>(topicName, "", parser, brokerName + " of this topic"),
+                new Key<>(topicName, "", parser, "Overrides the broker setting " + brokerName + " for this topic"),
                 new Key<>(brokerName, defaultText, parser, meaning));
     }
 }

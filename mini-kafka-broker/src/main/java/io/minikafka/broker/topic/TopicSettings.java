@@ -15,19 +15,19 @@ final class TopicSettings {
             "message.max.bytes",
             "1048588",
             Parser.int32(0, Integer.MAX_VALUE),
-            "Largest batch as it is stored, in bytes");
+            "Maximum size of a record batch as stored (after any compression), in bytes");
     static final TopicSetting<String> COMPRESSION_TYPE = TopicSetting.of(
             "compression.type",
             "compression.type",
             TopicCompression.PRODUCER,
             Parser.oneOf(TopicCompression.NAMES),
-            "How batches are stored: as the producer compressed them, uncompressed, or in one codec. Compressing again costs"
-                    + " processor time, and large batches wait for it");
+            "Compression of stored batches; producer keeps the codec that the producer used. Recompressing costs CPU"
+                    + " time and delays large batches");
     static final TopicSetting<Integer> GZIP_LEVEL =
-            levelOf(Compression.GZIP, "-1 takes about 20 ms for 1 MB, 9 twice that");
-    static final TopicSetting<Integer> LZ4_LEVEL = levelOf(Compression.LZ4, "9 takes about 2 ms for 1 MB, 17 some 70");
+            levelOf(Compression.GZIP, "1 MB takes about 20 ms at level -1, and twice as long at 9");
+    static final TopicSetting<Integer> LZ4_LEVEL = levelOf(Compression.LZ4, "1 MB takes about 2 ms at level 9, and 70 ms at 17");
     static final TopicSetting<Integer> ZSTD_LEVEL =
-            levelOf(Compression.ZSTD, "3 takes about 5 ms for 1 MB, 19 half a second");
+            levelOf(Compression.ZSTD, "1 MB takes about 5 ms at level 3, and half a second at 19");
     static final TopicSetting<String> TIMESTAMP_TYPE = TopicSetting.of(
             "message.timestamp.type",
             "log.message.timestamp.type",
@@ -51,13 +51,13 @@ final class TopicSettings {
             "log.segment.bytes",
             "1073741824",
             Parser.int32(1024, Integer.MAX_VALUE),
-            "Largest size of a segment, in bytes; then the log rolls");
+            "Size at which the log rolls to a new segment, in bytes");
     static final TopicSetting<Long> SEGMENT_MS = TopicSetting.of(
             "segment.ms",
             "log.roll.ms",
             "604800000",
             Parser.int64(1, Long.MAX_VALUE),
-            "Largest age of a segment, in ms; then the log rolls, even if nothing is appended");
+            "Segment age at which the log rolls to a new segment, even if nothing is appended, in ms");
     static final TopicSetting<Integer> INDEX_INTERVAL_BYTES = TopicSetting.of(
             "index.interval.bytes",
             "log.index.interval.bytes",
@@ -69,71 +69,72 @@ final class TopicSettings {
             "log.index.size.max.bytes",
             "10485760",
             Parser.int32(4, Integer.MAX_VALUE),
-            "Largest size of an index, in bytes; then the log rolls. It always has room for one entry");
+            "Index size at which the log rolls to a new segment, in bytes. An index always has room for at least one entry");
     static final TopicSetting<List<String>> CLEANUP_POLICY = TopicSetting.of(
             "cleanup.policy",
             "log.cleanup.policy",
             DELETE,
             Parser.anyNumberOf(Parser.oneOf(DELETE, COMPACT)),
-            "delete removes old segments, compact keeps the last record of each key; both are possible, and nothing keeps all records");
+            "The policy delete removes old segments, and compact keeps the latest record of each key. They can be"
+                    + " combined, and an empty list keeps all records");
     static final TopicSetting<Long> RETENTION_MS = TopicSetting.of(
                     "retention.ms",
                     "log.retention.ms",
                     "604800000",
                     Parser.int64(Long.MIN_VALUE, Long.MAX_VALUE),
-                    "With delete: how long records are kept, in ms, counted from the newest one of a segment; -1 for ever")
+                    "How long the delete policy keeps a segment, measured from its newest record, in ms; -1 means no limit")
             .withTopicRange(Parser.int64(-1, Long.MAX_VALUE));
     static final TopicSetting<Long> RETENTION_BYTES = TopicSetting.of(
             "retention.bytes",
             "log.retention.bytes",
             "-1",
             Parser.int64(Long.MIN_VALUE, Long.MAX_VALUE),
-            "With delete: how many bytes a partition keeps; its oldest segments are deleted while the rest has as many. Below 0"
-                    + " for no limit");
+            "How many bytes per partition the delete policy keeps; a negative value means no limit. The oldest segments"
+                    + " are deleted as long as at least this many bytes remain");
     static final TopicSetting<Long> DELETE_RETENTION_MS = TopicSetting.of(
             "delete.retention.ms",
             "log.cleaner.delete.retention.ms",
             "86400000",
             Parser.int64(0, Long.MAX_VALUE),
-            "With compact: how long a tombstone (a record without value) stays after its first compaction, in ms");
+            "How long a compacted topic keeps a tombstone (a record with a null value) after its first compaction, in ms");
     static final TopicSetting<Double> MIN_CLEANABLE_RATIO = TopicSetting.of(
             "min.cleanable.dirty.ratio",
             "log.cleaner.min.cleanable.ratio",
             "0.5",
             Parser.float64(0, 1),
-            "With compact: a log is compacted again when this part of it is dirty, which means not compacted yet");
+            "Fraction of a log that must be dirty (not yet compacted) before the log is compacted again");
     static final TopicSetting<Long> MIN_COMPACTION_LAG_MS = TopicSetting.of(
             "min.compaction.lag.ms",
             "log.cleaner.min.compaction.lag.ms",
             "0",
             Parser.int64(0, Long.MAX_VALUE),
-            "With compact: how long a record stays uncompacted at least, in ms");
+            "Minimum time for which a record stays uncompacted, in ms");
     static final TopicSetting<Long> MAX_COMPACTION_LAG_MS = TopicSetting.of(
             "max.compaction.lag.ms",
             "log.cleaner.max.compaction.lag.ms",
             "9223372036854775807",
             Parser.int64(1, Long.MAX_VALUE),
-            "With compact: how long a record stays uncompacted at most, even if the log is hardly dirty, in ms");
+            "Maximum time for which a record stays uncompacted, even if the log has not reached its minimum dirty ratio, in ms");
     static final TopicSetting<String> FLUSH_POLICY = TopicSetting.of(
             "flush.policy",
             "log.flush.policy",
             "os",
             Parser.oneOf("os", "interval", "commit"),
-            "When records are synced to disk at the latest: os with the next checkpoint, interval within flush.ms (a second"
-                    + " if that has no limit), commit before they are acknowledged");
+            "When records are synced to disk: by the next checkpoint (os), within flush.ms (interval), or before they"
+                    + " are acknowledged (commit). With interval, flush.ms defaults to one second");
     static final TopicSetting<Long> FLUSH_MS = TopicSetting.of(
             "flush.ms",
             "log.flush.interval.ms",
             "9223372036854775807",
             Parser.int64(0, Long.MAX_VALUE),
-            "How long a record waits at most until its sync to disk begins, in ms; the response does not wait for it");
+            "Maximum time before the broker starts to sync a record to disk, in ms. The acknowledgement does not wait for the sync");
     static final TopicSetting<Long> FLUSH_MESSAGES = TopicSetting.of(
             "flush.messages",
             "log.flush.interval.messages",
             "9223372036854775807",
             Parser.int64(1, Long.MAX_VALUE),
-            "A write that brings the unsynced records of a partition to this number is synced to disk before it is"
-                    + " acknowledged; 1 syncs each write");
+            "Number of unsynced records in a partition that triggers a sync to disk; 1 syncs every write. The write"
+                    + " that reaches this number is acknowledged only after the sync");
 
     static final List<TopicSetting<?>> ALL = withClusterSettings(
             MAX_MESSAGE_BYTES,
@@ -168,8 +169,8 @@ final class TopicSettings {
                 name,
                 Integer.toString(codec.defaultLevel()),
                 codec.levels(),
-                "With compression.type " + codec.configName()
-                        + ": the compression level. Higher levels make smaller batches and take longer: " + figures);
+                "Compression level for compression.type=" + codec.configName()
+                        + ". Higher levels compress better but are slower: " + figures);
     }
 
     private static List<TopicSetting<?>> withClusterSettings(TopicSetting<?>... own) {

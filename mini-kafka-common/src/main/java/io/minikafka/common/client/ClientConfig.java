@@ -19,22 +19,23 @@ public final class ClientConfig {
             "bootstrap.servers",
             null,
             Parser.listOf(new Parser<>("host:port", ClientConfig::hostAndPort)),
-            "Brokers for the first connection; the client learns the others from them");
+            "Brokers to use for the initial connection, from which the client discovers the rest of the cluster");
     public static final Key<String> CLIENT_ID = new Key<>(
             "client.id",
             "",
             Parser.text(),
-            "Name under which the broker shows this client; a consumer of a group is consumer-GROUP without it");
+            "Name that identifies this client to the broker. For a consumer in a group, the default is consumer-GROUP");
     public static final Key<Integer> REQUEST_TIMEOUT_MS = new Key<>(
             "request.timeout.ms",
             "30000",
             Parser.int32(1, Integer.MAX_VALUE),
-            "Longest wait for an answer, in ms; after it the connection is closed and the request retried");
+            "Maximum time to wait for a response, in ms. When it expires, the client closes the connection and retries the request");
     public static final Key<Long> RETRY_BACKOFF_MS = new Key<>(
             "retry.backoff.ms",
             "100",
             Parser.int64(0, Long.MAX_VALUE),
-            "Wait between two retries, in ms; the first retry comes after 20 ms, and from the twelfth on the wait doubles");
+            "Delay between retries, in ms. The first retry happens after 20 ms, and the delay doubles with each retry"
+                    + " from the twelfth on");
     public static final Key<Long> RETRY_BACKOFF_MAX_MS = new Key<>(
             "retry.backoff.max.ms", "1000", Parser.int64(0, Long.MAX_VALUE), "Longest wait between two retries, in ms");
     public static final Key<Long> METADATA_MAX_AGE_MS = new Key<>(
@@ -46,12 +47,12 @@ public final class ClientConfig {
             "socket.connection.setup.timeout.ms",
             "10000",
             Parser.int32(1, Integer.MAX_VALUE),
-            "Longest wait for a connection to be made, in ms");
+            "Maximum time to wait for a connection to be established, in ms");
     public static final Key<Integer> RECEIVE_MAX_BYTES = new Key<>(
             "receive.max.bytes",
             "1073741824",
             Parser.int32(1 << 20, Integer.MAX_VALUE),
-            "Longest frame that is received or sent, in bytes");
+            "Maximum size of a frame that the client receives or sends, in bytes");
 
     /** In the order in which {@code docs/reference/settings.md} shows them. */
     public static final List<Key<?>> KEYS = withSecurity(List.of(

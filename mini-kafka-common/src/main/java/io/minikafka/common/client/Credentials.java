@@ -27,16 +27,16 @@ public final class Credentials {
             ScramMechanism.SCRAM_SHA_256.wireName,
             Parser.oneOf(
                     ScramMechanism.SCRAM_SHA_256.wireName, ScramMechanism.SCRAM_SHA_512.wireName, PLAIN, OAUTHBEARER),
-            "How the client logs in. PLAIN sends the password, and is the one that accepts an API token in its place."
-                    + " OAUTHBEARER sends the token of an identity provider");
+            "SASL mechanism to authenticate with. PLAIN sends the password itself and is the mechanism for API tokens,"
+                    + " and OAUTHBEARER sends a token from an identity provider");
     private static final Key<String> USER =
-            new Key<>("user", "", Parser.text(), "User to log in as; none for no login");
-    private static final Key<Secret> PASSWORD = new Key<>("password", "", Parser.secret(), "Password of that user");
+            new Key<>("user", "", Parser.text(), "User name to authenticate with. Leave it unset if the broker needs no authentication");
+    private static final Key<Secret> PASSWORD = new Key<>("password", "", Parser.secret(), "Password to authenticate with");
     private static final Key<Secret> JAAS = new Key<>(
             "sasl.jaas.config",
             "",
             Parser.secret(),
-            "User and password as Apache Kafka's clients have them: MODULE required username=\"ann\" password=\"...\";");
+            "User name and password in the JAAS syntax of Apache Kafka's clients: MODULE required username=\"ann\" password=\"...\";");
 
     /** In the order of {@code docs/reference/settings.md}. */
     static final List<Key<?>> KEYS = Stream.concat(

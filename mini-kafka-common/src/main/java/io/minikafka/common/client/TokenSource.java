@@ -22,14 +22,14 @@ final class TokenSource {
             "sasl.oauthbearer.token.endpoint.url",
             "",
             Parser.text(),
-            "For OAUTHBEARER: file: URL of a file with a JSON web token, for example file:///run/secrets/token. It is"
-                    + " read at each login");
+            "URL of a file that contains the JSON web token for OAUTHBEARER, for example file:///run/secrets/token."
+                    + " The client reads the file each time it authenticates");
     private static final Key<String> RETRIEVER = new Key<>(
             "sasl.oauthbearer.jwt.retriever.class",
             "",
             Parser.text(),
-            "For OAUTHBEARER, instead of a file: class that implements java.util.function.Supplier and gives a JSON"
-                    + " web token as text. It is asked at each login and may take its time");
+            "Class that implements java.util.function.Supplier and returns the JSON web token for OAUTHBEARER, as an"
+                    + " alternative to a token file. It is called for each authentication and may block");
 
     /** In the order of {@code docs/reference/settings.md}. */
     static final List<Key<?>> KEYS = List.of(URL, RETRIEVER);

@@ -10,27 +10,31 @@ public final class SchemaSettings {
             "auto.register.schemas",
             "true",
             Parser.bool(),
-            "Whether a serializer registers the schema of its data under TOPIC-key or TOPIC-value. With false the subject must have it");
+            "Whether a serializer registers its schema under the subject TOPIC-key or TOPIC-value. With false, the"
+                    + " schema must already be registered there");
     public static final Key<Boolean> USE_LATEST_VERSION = new Key<>(
             "use.latest.version",
             "false",
             Parser.bool(),
-            "Whether a serializer writes with the version of the subject that is the latest at its first record. It registers nothing then");
+            "Whether a serializer uses the latest version of the subject instead of registering a schema. It looks"
+                    + " that version up once, for its first record");
     public static final Key<Boolean> SPECIFIC_AVRO_READER = new Key<>(
             "specific.avro.reader",
             "false",
             Parser.bool(),
-            "Whether AvroDeserializer returns objects of the generated class with the name of the schema, and not generic records");
+            "Whether AvroDeserializer returns instances of the class generated from the schema instead of generic records");
     public static final Key<String> JSON_SCHEMA = new Key<>(
             "json.schema",
             "",
             Parser.text(),
-            "The text of the schema for JsonSchemaSerializer, such as ${file:order.json}. Without it, the latest version of the subject");
+            "Schema text for JsonSchemaSerializer, such as ${file:order.json}. If unset, the serializer uses the"
+                    + " latest version of the subject");
     public static final Key<String> SCHEMA_REGISTRY_URL = new Key<>(
             "schema.registry.url",
             "",
             Parser.text(),
-            "Without effect: these classes ask the brokers of bootstrap.servers, with the client's TLS and login");
+            "Without effect: the serializers use the registry at bootstrap.servers, with the client's TLS"
+                    + " settings and credentials");
 
     /** In the order of {@code docs/reference/settings.md}. */
     public static final List<Key<?>> KEYS =

@@ -33,41 +33,42 @@ public final class ClientTls {
             "security.protocol",
             PLAINTEXT,
             inAnyCase(PLAINTEXT, SSL, SASL + PLAINTEXT, SASL + SSL),
-            "SSL for connections with TLS, PLAINTEXT for those without. With SASL_ before it, there must be a user, who logs in in any case");
+            "SSL and SASL_SSL connect with TLS, and the two SASL values require credentials. A client that has"
+                    + " credentials authenticates with any of the four values");
     public static final Key<String> TRUSTSTORE = new Key<>(
             "ssl.truststore.location",
             "",
             Parser.text(),
-            "File with the certificates that brokers may have, or that have signed theirs; without it, those that Java trusts");
+            "Truststore file with the certificates of the brokers or of their CA. If unset, the client uses Java's default truststore");
     public static final Key<String> TRUSTSTORE_TYPE = new Key<>(
             "ssl.truststore.type",
             TrustStore.PEM,
             Parser.word(),
-            "Type of that file. Its content tells PEM, PKCS12 and JKS apart, so only other types have to be named");
+            "Type of the truststore. PEM, PKCS12 and JKS are detected automatically, so set this only for other types");
     public static final Key<Secret> TRUSTSTORE_PASSWORD =
-            new Key<>("ssl.truststore.password", "", Parser.secret(), "Password of that file; PEM and JKS need none");
+            new Key<>("ssl.truststore.password", "", Parser.secret(), "Password of the truststore; not needed for PEM or JKS");
     public static final Key<String> KEYSTORE = new Key<>(
             "ssl.keystore.location",
             "",
             Parser.text(),
-            "Keystore with the certificate of this client, for brokers that want one");
+            "Keystore file with the client's certificate and key, for brokers that use mutual TLS");
     public static final Key<String> KEYSTORE_TYPE = new Key<>(
             "ssl.keystore.type",
             "PKCS12",
             Parser.word(),
-            "Type of the keystore. Its content tells PEM, PKCS12 and JKS apart, so only other types have to be named");
+            "Type of the keystore. PEM, PKCS12 and JKS are detected automatically, so set this only for other types");
     public static final Key<Secret> KEYSTORE_PASSWORD =
-            new Key<>("ssl.keystore.password", "", Parser.secret(), "Password of the keystore; PEM files have none");
+            new Key<>("ssl.keystore.password", "", Parser.secret(), "Password of the keystore; not needed for PEM");
     public static final Key<Secret> KEY_PASSWORD = new Key<>(
             "ssl.key.password",
             "",
             Parser.secret(),
-            "Password of its key, if that is an encrypted one in PEM, or has another one than the keystore");
+            "Password of the private key. It is needed for an encrypted PEM key, or if it differs from the keystore password");
     public static final Key<String> IDENTIFICATION = new Key<>(
             "ssl.endpoint.identification.algorithm",
             "https",
             Parser.text(),
-            "https checks that the certificate names the broker's host; empty checks no name");
+            "With https, the client verifies that the certificate matches the broker's host name. An empty value disables this check");
 
     /** In the order of {@code docs/reference/settings.md}. */
     public static final List<Key<?>> KEYS = List.of(

@@ -79,7 +79,7 @@ final class ConfigsCommandsTest extends CliTestBase {
     void theBrokersSettingsAreShownWithTheirMeaningAndWhereTheyAreChanged() {
         assertThat(ok(run("configs", "show", "--broker", "num.partitions")).out())
                 .containsPattern("num.partitions +1 +default +1")
-                .contains("num.partitions: Number of partitions of new topics that do not set it");
+                .contains("num.partitions: Default number of partitions for new topics");
         assertFails(
                 run("configs", "set", "--broker", "num.partitions=3"),
                 1,

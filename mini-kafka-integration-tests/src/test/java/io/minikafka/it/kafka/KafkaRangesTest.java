@@ -54,7 +54,7 @@ final class KafkaRangesTest {
 
     /** The names in the first column of the table of ranges. */
     private static List<String> documented() throws IOException {
-        String page = Files.readString(Path.of("..", "docs", "kafka-settings.md"));
+        String page = Files.readString(Path.of("..", "docs", "reference", "kafka-settings.md"));
         return page.substring(page.indexOf("\n## Ranges") + 1)
                 .lines()
                 .skip(1)
