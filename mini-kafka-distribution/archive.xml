@@ -32,7 +32,11 @@
             <outputDirectory>lib</outputDirectory>
         </file>
         <file>
-            <source>README.md</source>
+            <source>../README.md</source>
+        </file>
+        <file>
+            <source>../docs/internals/file-formats.md</source>
+            <outputDirectory>docs/internals</outputDirectory>
         </file>
         <file>
             <source>../NOTICE</source>
@@ -57,6 +61,9 @@
         <fileSet>
             <directory>../docs</directory>
             <outputDirectory>docs</outputDirectory>
+            <excludes>
+                <exclude>internals/**</exclude> <!-- for contributors, with links to the sources -->
+            </excludes>
         </fileSet>
         <fileSet> <!-- for the libraries whose jars bring no licence file -->
             <directory>licenses</directory>

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minikafka.cli.Main;
 import java.io.File;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,8 +18,8 @@ import java.util.stream.Collectors;
  * Runs the commands that the documentation shows after {@code $}, in one shell, and compares their output with what is
  * shown.
  */
-final class ShownCommands {
-    private static final String JAR = ".build/mini-kafka-cli.jar";
+public final class ShownCommands {
+    private static final String JAR = "lib/mini-kafka-cli.jar";
     private static final String NEXT = "\n--- next ---\n";
     private static final String JAVA =
             Path.of(System.getProperty("java.home"), "bin", "java").toString();
@@ -28,16 +27,19 @@ final class ShownCommands {
     private record Step(String command, List<String> output) {}
 
     private final Path folder;
-    private final InetSocketAddress broker;
-    private final List<Step> steps = new ArrayList<>();
+    private final String address;
 
-    /** @param folder a new one, in which the commands run as if it were the project's */
-    ShownCommands(Path folder, InetSocketAddress broker) {
+    /**
+     * @param folder in which the commands run; it has the launcher
+     * @param address of the broker that takes the place of 127.0.0.1:9092
+     */
+    public ShownCommands(Path folder, String address) {
         this.folder = folder;
-        this.broker = broker;
+        this.address = address;
     }
 
-    void of(String paper) throws IOException {
+    private static List<Step> steps(String paper) throws IOException {
+        List<Step> steps = new ArrayList<>();
         for (String block : Papers.blocks(paper, "console")) {
             for (String line : block.replace("\\\n", "").lines().toList()) {
                 if (line.startsWith("$ ")) {
@@ -47,22 +49,25 @@ final class ShownCommands {
                 }
             }
         }
+        return steps;
     }
 
-    /** Each command prints at least the lines that are shown. */
-    void run() throws IOException, InterruptedException {
+    /** Each command prints at least the lines that are shown. If none are shown, it has to succeed. */
+    public void run(String paper) throws IOException, InterruptedException {
+        List<Step> steps = steps(paper);
+        assertThat(steps).as("the commands of %s", paper).isNotEmpty();
         List<String> script = new ArrayList<>();
         for (Step step : steps) {
             script.add(here(step.command()));
-            script.add("printf '" + NEXT.replace("\n", "\\n") + "'");
+            script.add("printf '\\nexit status %s" + NEXT.replace("\n", "\\n") + "' $?");
         }
-        createLauncher();
         Path output = folder.resolve("output");
         ProcessBuilder shell = new ProcessBuilder("sh", "-c", String.join("\n", script))
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
-        shell.environment().put("MINI_KAFKA_BOOTSTRAP", address());
+        shell.environment().put("MINI_KAFKA_BOOTSTRAP", address);
+        shell.environment().put("JAVA_HOME", System.getProperty("java.home"));
         shell.environment().put("CLASSES", classPath());
         Process process = shell.start();
         try {
@@ -73,26 +78,22 @@ final class ShownCommands {
         }
         String[] printed = Files.readString(output, StandardCharsets.UTF_8).split(NEXT, -1);
         for (int i = 0; i < steps.size(); i++) {
+            Step step = steps.get(i);
             assertThat(printed[i].lines())
-                    .as(steps.get(i).command())
-                    .containsAll(steps.get(i).output());
+                    .as("%s: %s", paper, step.command())
+                    .containsAll(step.output().isEmpty() ? List.of("exit status 0") : step.output());
         }
-    }
-
-    private String address() {
-        return broker.getHostString() + ":" + broker.getPort();
     }
 
     /** The same command with the classes of this test, and with the broker of this test. */
     private String here(String command) {
-        return command.replace("127.0.0.1:9092", address())
+        return command.replace("127.0.0.1:9092", address)
                 .replace("java -cp " + JAR, JAVA + " -cp \"$CLASSES\"")
-                .replace("examples=", "examples=" + Papers.file(".") + "/")
                 .replace("Example.java", "Example.java $MINI_KAFKA_BOOTSTRAP");
     }
 
     /** {@code ./mini-kafka} without building anything. */
-    private void createLauncher() throws IOException {
+    static void createLauncher(Path folder) throws IOException {
         String run = "exec '" + JAVA + "' -XX:TieredStopAtLevel=1 -cp \"$CLASSES\" " + Main.class.getName() + " \"$@\"";
         Path launcher = Files.writeString(folder.resolve("mini-kafka"), "#!/bin/sh\n" + run + "\n");
         assertThat(launcher.toFile().setExecutable(true)).isTrue();

@@ -1,2 +1,2 @@
-/** The programs of README.md and docs/tour.md, as an application would have them. */
+/** The programs of docs/guides/java-clients.md, as an application would have them. */
 package io.minikafka.examples;

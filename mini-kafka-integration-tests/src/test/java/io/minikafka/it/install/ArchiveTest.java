@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.minikafka.common.SoftwareVersion;
+import io.minikafka.docs.ShownCommands;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -45,12 +46,17 @@ final class ArchiveTest {
 
     @BeforeAll
     static void unpack() throws Exception {
+        home = unpackInto(folder);
+        shell = new Shell(home, folder);
+        Files.createFile(home.resolve(".build")); // as in a folder of root's: nothing can be prepared in it
+    }
+
+    private static Path unpackInto(Path parent) throws Exception {
         Path archive = Path.of("../mini-kafka-distribution/target/mini-kafka-" + SoftwareVersion.CURRENT + ".tar.gz");
         assumeTrue(Files.exists(archive), "the archive is not built yet");
-        home = Files.createDirectory(folder.resolve("mini kafka"));
-        shell = new Shell(home, folder);
-        shell.run("tar", "-xzf", archive.toAbsolutePath().toString(), "--strip-components=1");
-        Files.createFile(home.resolve(".build")); // as in a folder of root's: nothing can be prepared in it
+        Path unpacked = Files.createDirectory(parent.resolve("mini kafka"));
+        new Shell(unpacked, parent).run("tar", "-xzf", archive.toAbsolutePath().toString(), "--strip-components=1");
+        return unpacked;
     }
 
     @Test
@@ -65,20 +71,57 @@ final class ArchiveTest {
         Process broker =
                 shell.start(out, "./mini-kafka", "broker", "--config", "config/broker.properties", "--port", "0");
         try {
-            Matcher ready = READY.matcher("");
-            await().atMost(60, TimeUnit.SECONDS)
-                    .until(() -> ready.reset(Files.readString(out)).find());
-            String address = ready.group(1);
+            String address = awaitAddress(out);
 
             shell.run("./mini-kafka", "topics", "create", "orders", "--bootstrap-server", address);
             assertThat(shell.run("./mini-kafka", "topics", "list", "--bootstrap-server", address))
                     .contains("orders");
         } finally {
-            broker.destroy();
-            assertThat(broker.waitFor(30, TimeUnit.SECONDS)).isTrue();
+            stop(broker);
         }
         assertThat(broker.exitValue()).isEqualTo(143);
         assertThat(home.resolve("data/broker-1/topics.json")).exists();
+    }
+
+    @Test
+    @Tag("slow")
+    void itRunsTheCommandsOfTheReadmeAndTheTour(@TempDir Path parent) throws Exception {
+        follow(parent, "./mini-kafka broker --broker-id 1", "README.md", "docs/tour.md");
+    }
+
+    @Test
+    @Tag("slow")
+    void itsBrokerRunsWithoutTheLauncherAsInTheReadme(@TempDir Path parent) throws Exception {
+        follow(parent, "java -jar lib/mini-kafka-broker.jar --broker-id 1", "README.md");
+    }
+
+    /** Unpacks the archive anew, starts a broker as the pages say, but on a free port, and runs their commands. */
+    private static void follow(Path parent, String start, String... pages) throws Exception {
+        Path unpacked = unpackInto(parent);
+        Path out = parent.resolve("broker.out");
+        Process broker = new Shell(unpacked, parent)
+                .start(out, "sh", "-c", "PATH=$JAVA_HOME/bin:$PATH; exec " + start + " --port 0");
+        try {
+            ShownCommands commands = new ShownCommands(unpacked, awaitAddress(out));
+            for (String page : pages) {
+                assertThat(Files.readAllLines(unpacked.resolve(page))).contains(start);
+                commands.run(page);
+            }
+        } finally {
+            stop(broker);
+        }
+    }
+
+    private static String awaitAddress(Path out) {
+        Matcher ready = READY.matcher("");
+        await().atMost(60, TimeUnit.SECONDS)
+                .until(() -> ready.reset(Files.readString(out)).find());
+        return ready.group(1);
+    }
+
+    private static void stop(Process broker) throws InterruptedException {
+        broker.destroy();
+        assertThat(broker.waitFor(30, TimeUnit.SECONDS)).isTrue();
     }
 
     @Test
@@ -145,22 +188,41 @@ final class ArchiveTest {
     }
 
     @Test
-    void theLinksOfItsPagesLeadToItsFiles() throws IOException {
-        List<Path> pages;
-        try (Stream<Path> docs = Files.list(home.resolve("docs"))) {
-            pages = Stream.concat(Stream.of(home.resolve("README.md")), docs)
-                    .filter(file -> file.toString().endsWith(".md"))
-                    .toList();
-        }
+    void itHasTheReadmeOfTheRepository() {
+        assertThat(home.resolve("README.md")).hasSameBinaryContentAs(Path.of("../README.md"));
+    }
 
-        for (Path page : pages) {
-            Matcher link = LINK.matcher(Files.readString(page));
+    @Test
+    void itHasAllPagesButOfTheInternalsOnlyTheFileFormats() throws IOException {
+        List<Path> expected = pages(Path.of("..")).stream()
+                .filter(page -> !page.startsWith("docs/internals") || page.endsWith("file-formats.md"))
+                .toList();
+
+        assertThat(pages(home))
+                .contains(Path.of("docs/internals/file-formats.md"))
+                .containsExactlyInAnyOrderElementsOf(expected);
+    }
+
+    @Test
+    void theLinksOfItsPagesLeadToItsFiles() throws IOException {
+        for (Path page : pages(home)) {
+            Path file = home.resolve(page);
+            Matcher link = LINK.matcher(Files.readString(file));
             while (link.find()) {
-                assertThat(page.resolveSibling(link.group(1)))
-                        .as("link %s in %s", link.group(), page.getFileName())
+                assertThat(file.resolveSibling(link.group(1)))
+                        .as("link %s in %s", link.group(), page)
                         .exists();
-                assertThat(link.group()).as("the archive has another README").doesNotContain("README.md#");
             }
+        }
+    }
+
+    /** The README and the pages at any depth of docs, relative to the root. */
+    private static List<Path> pages(Path root) throws IOException {
+        try (Stream<Path> docs = Files.walk(root.resolve("docs"))) {
+            return Stream.concat(Stream.of(root.resolve("README.md")), docs)
+                    .filter(file -> file.toString().endsWith(".md"))
+                    .map(root::relativize)
+                    .toList();
         }
     }
 }

@@ -1,0 +1,147 @@
+package io.minikafka.docs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.minikafka.broker.Broker;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.consumer.ConsumerRecord;
+import io.minikafka.consumer.MiniKafkaConsumer;
+import io.minikafka.examples.ProducerExample;
+import io.minikafka.examples.TransactionExample;
+import io.minikafka.it.TestBroker;
+import io.minikafka.it.clients.Clients;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The commands and programs in docs/guides do what is said there. */
+@Timeout(180)
+final class GuidesTest {
+    private static final String JAVA_CLIENTS = "docs/guides/java-clients.md";
+    private static final String HTTP = "docs/guides/http.md";
+    private static final Pattern PROGRAM = Pattern.compile("public final class (\\w+)");
+    private static final String EXAMPLES = "mini-kafka-integration-tests/src/test/java/io/minikafka/examples/";
+
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ProducerExample", "ConsumerExample", "AdminExample", "TransactionExample"})
+    void theJavaProgramsAreThoseOfTheExamples(String name) throws IOException {
+        String program = Papers.read(EXAMPLES + name + ".java")
+                .replaceFirst("package .*\n\n", "")
+                .replaceFirst("/\\*\\*.*\n", "")
+                .replace("\n    private " + name + "() {}\n", "");
+
+        assertThat(Papers.blocks(JAVA_CLIENTS, "java")).contains(program);
+    }
+
+    @Test
+    void theTransactionOfTheClientsPageWritesEachBillOnce() throws Exception {
+        try (Broker broker = TestBroker.start(folder.resolve("transactions"))) {
+            String address = "127.0.0.1:" + broker.address().getPort();
+            ProducerExample.main(new String[] {address});
+
+            TransactionExample.main(new String[] {address});
+
+            try (MiniKafkaConsumer<String, String> reader =
+                    new Clients(address).consumer("isolation.level", "read_committed")) {
+                TopicPartition bills = new TopicPartition("bills", 0);
+                reader.assign(List.of(bills));
+                reader.seekToBeginning(List.of(bills));
+                assertThat(reader.poll(Duration.ofSeconds(30)))
+                        .extracting(ConsumerRecord::value)
+                        .containsOnly("3.50 for one coffee")
+                        .hasSize(3);
+            }
+        }
+    }
+
+    @Test
+    void theResourceForQuarkusIsThatOfTheSample() throws IOException {
+        List<String> blocks = Papers.blocks("docs/guides/testing.md", "java");
+
+        assertThat(unindented(Papers.read("samples/junit/java/io/minikafka/sample/KafkaResource.java")))
+                .contains(unindented(blocks.get(blocks.size() - 1)));
+    }
+
+    private static String unindented(String code) {
+        return code.replaceAll("(?m)^ +", "");
+    }
+
+    @Test
+    @Tag("slow")
+    void theJavaProgramsRunAsTheyAreShown() throws Exception {
+        for (String block : Papers.blocks(JAVA_CLIENTS, "java")) {
+            Matcher program = PROGRAM.matcher(block);
+            if (program.find()) {
+                Files.writeString(folder.resolve(program.group(1) + ".java"), block);
+            }
+        }
+
+        runCommandsOf(JAVA_CLIENTS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"topics", "queues", "schemas", "search", "http"})
+    @Tag("slow")
+    void theCommandsWorkFromTopToBottom(String guide) throws Exception {
+        assumeTrue(runs("curl", "--json", "{}", "--version"), "curl 7.82 or newer is not installed");
+
+        runCommandsOf("docs/guides/" + guide + ".md");
+    }
+
+    private void runCommandsOf(String guide) throws Exception {
+        ShownCommands.createLauncher(folder);
+        try (Broker broker = TestBroker.start(folder.resolve("data/broker-1"))) {
+            new ShownCommands(folder, "127.0.0.1:" + broker.address().getPort()).run(guide);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void thePythonProgramTalksToABroker() throws IOException, InterruptedException {
+        assumeTrue(runs("python3", "-c", "pass"), "python3 is not installed");
+        List<String> blocks = Papers.blocks(HTTP, "python");
+
+        assertThat(blocks).hasSize(1);
+        try (Broker broker = TestBroker.start(folder.resolve("data"), "num.partitions=6")) {
+            Path program = folder.resolve("client.py");
+            String port = Integer.toString(broker.address().getPort());
+            Files.writeString(program, blocks.get(0).replace("9092", port));
+            Path output = folder.resolve("output");
+            Process process = new ProcessBuilder("python3", program.toString())
+                    .redirectErrorStream(true)
+                    .redirectOutput(output.toFile())
+                    .start();
+
+            assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+            assertThat(Files.readString(output)).contains("'baseOffset': 0", "'value': 'hello'");
+            assertThat(process.exitValue()).isZero();
+        }
+    }
+
+    private static boolean runs(String... command) throws InterruptedException {
+        try {
+            return new ProcessBuilder(command)
+                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                            .start()
+                            .waitFor()
+                    == 0;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+}
