@@ -29,6 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 final class ProtocolDocTest {
     private static final String FILE = "docs/reference/json-rpc.md";
+    private static final String ERRORS = "docs/reference/errors.md";
+    private static final String BETWEEN_BROKERS = "docs/internals/cluster-protocol.md";
 
     @TempDir
     Path folder;
@@ -77,15 +79,16 @@ final class ProtocolDocTest {
             expected.add(code.number() + " " + code + " " + retriable);
         }
 
-        assertThat(rows("\\| (-?\\d+) \\| ([A-Z_]+) \\| (no|yes|yes, metadata) \\|.*"))
+        assertThat(rows(ERRORS, "\\| (-?\\d+) \\| ([A-Z_]+) \\| (no|yes|yes, metadata) \\|.*"))
                 .containsExactlyElementsOf(expected);
     }
 
     @Test
     void eachMethodHasAChapter() throws IOException {
-        List<String> chapters = rows("#### ([a-zA-Z]+)");
+        List<String> chapters = rows(FILE, "#### ([a-zA-Z]+)");
+        chapters.addAll(rows(BETWEEN_BROKERS, "#### ([a-zA-Z]+)"));
 
-        assertThat(chapters).containsAll(ApiMethod.wireNames());
+        assertThat(chapters).containsAll(ApiMethod.wireNames()).doesNotHaveDuplicates();
     }
 
     @Test
@@ -113,7 +116,7 @@ final class ProtocolDocTest {
     void theCompressedRecordsInHexAreThoseOfTheExample() throws IOException {
         byte[] request = bytes(Papers.blocks(FILE, "hex").get(0));
         byte[] batch = RawClient.Answer.of(request).attachment();
-        List<String> codecs = rows("\\| (none|gzip|snappy|lz4|zstd) \\| `([0-9a-f]+)` \\|");
+        List<String> codecs = rows(FILE, "\\| (none|gzip|snappy|lz4|zstd) \\| `([0-9a-f]+)` \\|");
 
         assertThat(codecs).hasSize(5);
         for (int id = 0; id < codecs.size(); id++) {
@@ -190,10 +193,10 @@ final class ProtocolDocTest {
         return client.call("fetch", params).envelope().toString();
     }
 
-    private static List<String> rows(String regex) throws IOException {
+    private static List<String> rows(String page, String regex) throws IOException {
         Pattern pattern = Pattern.compile(regex);
         List<String> rows = new ArrayList<>();
-        for (String line : Papers.read(FILE).lines().toList()) {
+        for (String line : Papers.read(page).lines().toList()) {
             Matcher matcher = pattern.matcher(line);
             if (matcher.matches()) {
                 List<String> groups = new ArrayList<>();
