@@ -7,11 +7,14 @@ import io.minikafka.benchmarks.result.Goal;
 import io.minikafka.benchmarks.result.Measurement;
 import io.minikafka.benchmarks.result.Metric;
 import io.minikafka.benchmarks.result.Results;
+import io.minikafka.benchmarks.scenario.Benchmark;
+import io.minikafka.benchmarks.scenario.Benchmarks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,7 +23,7 @@ final class ReportTest {
     private Path folder;
 
     @Test
-    void thePageNamesItsCommitWhatWasAddedLaterAndWhatIsMissing() throws IOException {
+    void figuresAndGoalsHaveAPageEachThatSaysWhatWasMeasured() throws IOException {
         Path docs = folder.resolve("docs");
         Path readme = Files.writeString(
                 folder.resolve("README.md"),
@@ -29,20 +32,37 @@ final class ReportTest {
         results.put(
                 "send-to-receipt",
                 entry("aaa", "p50 after 10 s", Map.of("Redis", List.of(100.0), "NATS", List.of(300.0))));
-        results.put("kafka-tools", entry("bbb", "broker CPU to consume", Map.of("Apache Kafka", List.of(400.0))));
+        results.put("latency-e2e", entry("bbb", "p50", Map.of("Apache Kafka", List.of(400.0))));
 
         Report.write(docs, results);
 
-        assertThat(docs.resolve("benchmarks.md"))
+        assertThat(docs.resolve("reference/benchmarks.md"))
                 .content(UTF_8)
-                .contains("one run of `./mini-kafka bench`: Mini Kafka aaa; 3 counted runs")
-                .containsOnlyOnce("**Added after the run above:** Mini Kafka bbb;")
-                .contains("| figure | Mini Kafka | NATS | Redis | factor | goal |")
-                .contains("| p50 after 10 s, µs | 200 | 300 | 100 | 0.50 x | 1.00 x: **not reached** |")
-                .contains("**Not measured in this run:** kafka-tools-cluster,");
-        assertThat(readme)
+                .contains("`./mini-kafka bench` on 2026-11-27, in 3 runs of 3 s.")
+                .containsOnlyOnce("with a different build of Mini Kafka")
+                .contains("| figure | Mini Kafka | NATS | Redis | factor |\n")
+                .contains("| p50 after 10 s, µs | 200 | 300 | 100 | 0.50 x |\n")
+                .contains("were not measured: kafka-tools, kafka-tools-cluster,")
+                .contains("no comparison with RabbitMQ or MirrorMaker 2.")
+                .doesNotContain("goal", "**RabbitMQ**");
+        assertThat(docs.resolve("internals/performance-goals.md"))
                 .content(UTF_8)
-                .containsSubsequence("| Kafka's | 200 | 400 |", "| each one's own | 200 | NATS 300, Redis 100 |");
+                .containsSubsequence(
+                        "commit aaa.",
+                        "| p50 after 10 s, µs | 0.50 x | 1.00 x | **no** |",
+                        "commit bbb.",
+                        "| p50, µs | 2.00 x | 1.00 x | yes |",
+                        "waking threads");
+        assertThat(readme).content(UTF_8).contains("native clients | 200 µs | 400 µs |");
+    }
+
+    @Test
+    void eachBenchmarkOfTheSetHasAHeadingAndAMethod() throws IOException {
+        Properties sections = Page.properties("sections.properties");
+
+        for (Benchmark benchmark : Benchmarks.set()) {
+            assertThat(sections).containsKeys(benchmark.name() + ".title", benchmark.name() + ".method");
+        }
     }
 
     private static Results.Entry entry(String commit, String figure, Map<String, List<Double>> peers) {
