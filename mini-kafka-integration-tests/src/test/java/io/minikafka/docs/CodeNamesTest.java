@@ -23,6 +23,9 @@ final class CodeNamesTest {
     private static final Pattern IN_DIAGRAM = Pattern.compile("\\b([A-Z][a-z]+[A-Z]\\w*)");
     private static final Set<String> NOT_OURS = Set.of("ConcurrentModificationException", "JvmPauseMonitor");
 
+    /** The sources of the samples are not searched. */
+    private static final Set<String> IN_SAMPLES = Set.of("EffectOnceTest");
+
     /** The source files of all modules, by the name of their class. */
     private static final Map<String, List<Path>> SOURCES = new HashMap<>();
 
@@ -44,11 +47,18 @@ final class CodeNamesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"docs/internals/architecture.md", "docs/internals/overload.md", "docs/internals/threads.md"})
+    @ValueSource(
+            strings = {
+                "docs/internals/architecture.md",
+                "docs/internals/how-it-is-tested.md",
+                "docs/internals/overload.md",
+                "docs/internals/threads.md"
+            })
     void whatAPageNamesExists(String page) throws IOException {
         List<String> names = new ArrayList<>(find(IN_TEXT, Papers.read(page)));
         Papers.blocks(page, "text").forEach(diagram -> names.addAll(find(IN_DIAGRAM, diagram)));
         names.removeAll(NOT_OURS);
+        names.removeAll(IN_SAMPLES);
 
         List<String> missing = new ArrayList<>();
         for (String name : names) {
