@@ -135,7 +135,7 @@ final class MetricsDocTest {
                 }
             }
         });
-        StringBuilder table = new StringBuilder("\n| metric | type | labels | |\n|---|---|---|---|\n");
+        StringBuilder table = new StringBuilder("\n| metric | type | labels | description |\n|---|---|---|---|\n");
         types.forEach((name, type) -> {
             Set<String> of = new TreeSet<>(labels.getOrDefault(name, Set.of()));
             of.remove("le");
@@ -143,6 +143,29 @@ final class MetricsDocTest {
                     "| `" + name + "` | " + type + " | " + String.join(", ", of) + " | " + helps.get(name) + " |\n");
         });
         return table.toString();
+    }
+
+    @Test
+    void eachEquivalentOfAKafkaMetricExists() throws Exception {
+        List<String> rows = Papers.read(FILE)
+                .lines()
+                .dropWhile(line -> !line.startsWith("| Kafka MBean |"))
+                .takeWhile(line -> line.startsWith("|"))
+                .skip(2)
+                .toList();
+        String scrape = scrape();
+
+        assertThat(rows).isNotEmpty().allSatisfy(row -> {
+            String equivalent = row.split("\\|", -1)[2].strip();
+            assertThat(equivalent).matches("none|`minikafka_[a-z_]+(\\{.+})?`");
+            Set<String> missing = new TreeSet<>();
+            addMetrics(row, missing);
+            missing.removeIf(name -> scrape.contains("# TYPE " + name + " "));
+            assertThat(missing).as("unknown metrics").isEmpty();
+            if (equivalent.contains("{")) {
+                assertThat(scrape).contains("\n" + equivalent.replace("`", "") + " ");
+            }
+        });
     }
 
     @Test

@@ -13,7 +13,7 @@ public record CertificateMetrics(List<Certificates> certificates, InstantSource 
         meters.gauge(
                 "minikafka.certificate.remaining",
                 "seconds",
-                "How long the certificate of the broker is valid",
+                "Time until the broker's certificate expires",
                 () -> Duration.between(
                                 clock.instant(),
                                 certificates.stream()

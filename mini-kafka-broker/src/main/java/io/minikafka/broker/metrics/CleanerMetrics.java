@@ -35,7 +35,7 @@ public record CleanerMetrics(LogCleaner cleaner) implements MetricSet {
         meters.gauge(
                 "minikafka.cleaner.uncleanable.partitions",
                 "",
-                "Partitions that are not compacted until the broker restarts; its log says why",
+                "Partitions that compaction skips until a restart; the broker logs the reason",
                 () -> cleaner.statuses().stream()
                         .filter(log -> log.uncleanable().isPresent())
                         .count());

@@ -23,7 +23,7 @@ public record ClusterMetrics(int brokerId, MetadataStore metadata, IsrChangeCoun
                 "1 if this broker is the controller; the sum over all brokers should be 1",
                 () -> metadata.controller().equals(OptionalInt.of(brokerId)) ? 1 : 0);
         Family brokers = meters.gauge(
-                "minikafka.cluster.brokers", "", "Brokers of the cluster by state, as this one knows", "state");
+                "minikafka.cluster.brokers", "", "Brokers by state, in this broker's metadata", "state");
         meters.onScrape(() -> {
             for (BrokerImage.State state : BrokerImage.State.values()) {
                 long count = metadata.image().brokers().values().stream()
@@ -35,7 +35,7 @@ public record ClusterMetrics(int brokerId, MetadataStore metadata, IsrChangeCoun
         partitions(
                 meters,
                 "offline.partitions",
-                "Partitions of the cluster that have no leader, so that nobody can use them",
+                "Partitions in the cluster that are unavailable because they have no leader",
                 (topic, partition) -> partition.leader() == PartitionImage.NO_LEADER);
         led(meters, "leaders", "Partitions that this broker leads", (topic, partition) -> true);
         led(
@@ -47,22 +47,22 @@ public record ClusterMetrics(int brokerId, MetadataStore metadata, IsrChangeCoun
                 meters,
                 "under.min.isr.partitions",
                 "Partitions that this broker leads and whose ISR is smaller than min.insync.replicas: writes with acks=all"
-                        + " are refused",
+                        + " are rejected",
                 (topic, partition) -> partition.isr().size() < topic.minInsyncReplicas(replicas(partition)));
         led(
                 meters,
                 "reassigning.partitions",
-                "Partitions that this broker leads and that move to other brokers",
+                "Partitions that this broker leads and that are being reassigned",
                 (topic, partition) -> partition.isMoving());
         meters.counter(
                 "minikafka.cluster.isr.shrinks",
                 "",
-                "How often replicas have left the ISR of a partition that this broker led",
+                "ISR shrinks of partitions that this broker led",
                 isrChanges::shrinks);
         meters.counter(
                 "minikafka.cluster.isr.expands",
                 "",
-                "How often replicas have joined the ISR of a partition that this broker led",
+                "ISR expansions of partitions that this broker led",
                 isrChanges::expands);
     }
 

@@ -25,7 +25,7 @@ public final class Meters implements AutoCloseable {
             Kind.GAUGE,
             "minikafka.metrics.left.out",
             "",
-            "Values that are left out because a metric has " + Family.MAX_METERS + " already");
+            "Series omitted because a metric has " + Family.MAX_METERS + " already");
 
     Meters() {
         jvm.bindTo(registry);

@@ -55,19 +55,19 @@ public final class MirrorMetrics implements MetricSet {
         Family seconds = meters.gauge(
                 "minikafka.mirror.lag",
                 "seconds",
-                "For how long the slowest partition has lacked records of the source",
+                "Time for which the slowest partition has been behind the source",
                 labels);
         Family contact = meters.gauge(
                 "minikafka.mirror.last.contact",
                 "seconds",
-                "Time since the source last answered, for the partition with the longest",
+                "Time since the last response from the source; the maximum over the partitions",
                 labels);
         Family failing = meters.gauge(
                 "minikafka.mirror.failing.partitions",
                 "",
-                "Partitions that are stopped or cannot be copied now; mirror describe says why",
+                "Partitions that are stopped or cannot be copied; mirror describe shows the reason",
                 labels);
-        Family bytes = meters.counter("minikafka.mirror.copied", "bytes", "Batches copied from the source", labels);
+        Family bytes = meters.counter("minikafka.mirror.copied", "bytes", "Bytes copied from the source", labels);
         Family errors = meters.counter(
                 "minikafka.mirror.errors", "", "Failed fetches and appends, counted for each partition", labels);
         meters.onScrape(() -> latest.stream()

@@ -17,23 +17,23 @@ public record NetworkMetrics(OpenConnections connections, Iterable<EventExecutor
         meters.counter(
                 "minikafka.connections.refused",
                 "",
-                "Connections refused because of max.connections",
+                "Connections rejected because of a connection limit",
                 connections::refusedCount);
         MemoryBudget memory = connections.memory();
         meters.counter(
                 "minikafka.connections.closed.for.memory",
                 "",
-                "Connections closed because they did not go on while others needed their memory",
+                "Stalled connections closed because other connections needed their memory",
                 memory::closedCount);
         meters.gauge(
                 "minikafka.network.memory.held",
                 "bytes",
-                "Memory outside the heap for requests that are read and answers that clients have not read",
+                "Direct memory used by incoming requests and unsent responses",
                 memory::held);
         meters.gauge(
                 "minikafka.network.memory.limit",
                 "bytes",
-                "Limit of that memory (queued.max.request.bytes)",
+                "Memory limit for requests and responses (queued.max.request.bytes)",
                 memory::limit);
         meters.counter(
                 "minikafka.network.received",
@@ -43,13 +43,13 @@ public record NetworkMetrics(OpenConnections connections, Iterable<EventExecutor
         meters.counter(
                 "minikafka.network.sent",
                 "bytes",
-                "Bytes of all answers",
+                "Bytes of all responses",
                 () -> connections.traffic().bytesOut());
         EventLoopDelay delay = new EventLoopDelay();
         delay.watch(loops);
         meters.histogram(
                 "minikafka_event_loop_delay_seconds",
-                "How late event loops ran their tasks, measured twice a second on each",
+                "Scheduling delay of tasks, sampled twice a second on each event loop",
                 delay.delays());
     }
 }

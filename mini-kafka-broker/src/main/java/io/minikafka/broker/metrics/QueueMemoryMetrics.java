@@ -14,7 +14,7 @@ public record QueueMemoryMetrics(LongSupplier usedBytes, long maxBytes) implemen
         meters.gauge(
                 "minikafka.queue.memory.limit",
                 "bytes",
-                "Limit of that memory (queue.memory.max.bytes)",
+                "Memory limit for unfinished records (queue.memory.max.bytes)",
                 () -> maxBytes);
     }
 }

@@ -43,20 +43,20 @@ final class QueueMetrics {
         unreadableDelays = meters.counter(
                 "minikafka.queue.unreadable.delays",
                 "",
-                "Records whose delay header could not be read, so that they did not wait",
+                "Records that were not delayed because their delay header is invalid",
                 "group",
                 "topic");
         atLimit = meters.gauge(
                 "minikafka.queue.partitions.at.limit",
                 "",
-                "Partitions in which the share group has reached the setting; only while there are any",
+                "Partitions at the limit that the setting label names; absent if there are none",
                 "group",
                 "topic",
                 "setting");
         deadLettersFail = meters.gauge(
                 "minikafka.queue.dead.letters.failing.partitions",
                 "",
-                "Partitions whose dead records cannot be copied to the dead-letter topic; doctor says why",
+                "Partitions whose dead letters cannot be written; doctor shows the reason",
                 "group",
                 "topic");
     }

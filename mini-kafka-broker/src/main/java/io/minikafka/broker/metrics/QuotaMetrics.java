@@ -15,7 +15,7 @@ public final class QuotaMetrics implements MetricSet {
         meters.counter(
                 "minikafka.quota.throttled",
                 "",
-                "Answers that told clients to wait, because their quotas were used up",
+                "Responses that throttled a client for exceeding its quota",
                 quotas::throttledCount);
     }
 }

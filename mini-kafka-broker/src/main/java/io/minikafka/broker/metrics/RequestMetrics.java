@@ -13,14 +13,14 @@ public record RequestMetrics(RequestStats stats) implements MetricSet {
         Family requests = meters.counter(
                 "minikafka.requests",
                 "",
-                "Requests answered, by method and by the first error in the answer (NONE for none)",
+                "Completed requests, by method and by the first error in the response (NONE on success)",
                 "method",
                 "error");
         meters.onScrape(() -> stats.all()
                 .forEach(method -> method.outcomes((error, count) -> requests.set(count, method.name(), error))));
         meters.histogram(
                 "minikafka_request_duration_seconds",
-                "Time from reading a request to its answer, without the time that a fetch waits for records",
+                "Time from reading a request to its response, excluding the time that a fetch waits for records",
                 "method",
                 this::durations);
     }

@@ -10,12 +10,12 @@ public record SchemaMetrics(Supplier<SchemaStats> stats, long maxBytes) implemen
         meters.gauge(
                 "minikafka.registry.subjects",
                 "",
-                "Subjects of the schema registry, with soft-deleted ones",
+                "Subjects in the registry, including soft-deleted ones",
                 () -> stats.get().subjects());
         meters.gauge(
                 "minikafka.registry.schemas",
                 "",
-                "Schemas of the schema registry, each with its id",
+                "Schemas in the registry, one per schema id",
                 () -> stats.get().schemas());
         meters.gauge(
                 "minikafka.registry.held",
@@ -23,6 +23,6 @@ public record SchemaMetrics(Supplier<SchemaStats> stats, long maxBytes) implemen
                 "Size of all schemas, versions and settings",
                 () -> stats.get().bytes());
         meters.gauge(
-                "minikafka.registry.limit", "bytes", "Limit of that size (schema.registry.max.bytes)", () -> maxBytes);
+                "minikafka.registry.limit", "bytes", "Registry size limit (schema.registry.max.bytes)", () -> maxBytes);
     }
 }

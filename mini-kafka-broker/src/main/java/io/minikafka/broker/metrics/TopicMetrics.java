@@ -23,14 +23,14 @@ public record TopicMetrics(TopicRegistry topics) implements MetricSet {
                 meters,
                 "sent.records",
                 "",
-                "Records read from the topic by clients (offsets, where compaction has left gaps)",
+                "Records read from the topic by clients; can include offsets that compaction has removed",
                 traffic(TopicTraffic::recordsOut));
-        gauge(meters, "partitions", "", "Partitions of the topic", List::size);
+        gauge(meters, "partitions", "", "Partitions of the topic on this broker", List::size);
         gauge(
                 meters,
                 "partitions.out.of.service",
                 "",
-                "Partitions of the topic that are neither written nor read; the broker's log says why",
+                "Partitions of the topic that cannot be read or written; the broker logs the reason",
                 partitions ->
                         partitions.stream().filter(Partition::isOutOfService).count());
         gauge(

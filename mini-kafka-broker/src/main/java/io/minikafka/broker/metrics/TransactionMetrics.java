@@ -54,7 +54,7 @@ public final class TransactionMetrics implements MetricSet {
         meters.gauge(
                 "minikafka.transaction.oldest.open",
                 "seconds",
-                "Age of the transaction that has been open for the longest time; 0 if none is open",
+                "Age of the oldest open transaction; 0 if there is none",
                 this::oldestOpenSeconds);
     }
 
