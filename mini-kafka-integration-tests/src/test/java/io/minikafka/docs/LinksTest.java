@@ -3,30 +3,54 @@ package io.minikafka.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 final class LinksTest {
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)#]*)(?:#([^)]*))?\\)");
+    private static final Pattern DOCS_PATH = Pattern.compile("(?<![\\w/])(docs/[\\w/-]+\\.\\w+)(?:#([\\w-]+))?");
 
-    static List<String> papers() throws IOException {
-        try (Stream<Path> docs = Files.list(Papers.file("docs"))) {
-            return Stream.concat(Stream.of("README.md"), docs.map(file -> "docs/" + file.getFileName()))
-                    .filter(paper -> paper.endsWith(".md"))
-                    .sorted()
-                    .toList();
+    /** Covers messages, {@code --help}, the console, the launchers and the example configurations. */
+    @Test
+    void eachPathUnderDocsThatTheProductNamesExists() throws IOException {
+        int found = 0;
+        for (Path source : productFiles()) {
+            Matcher path = DOCS_PATH.matcher(Files.readString(source, StandardCharsets.ISO_8859_1));
+            while (path.find()) {
+                assertExists(Papers.file(path.group(1)), path.group(2), path.group() + " in " + source);
+                found++;
+            }
         }
+
+        assertThat(found).isPositive();
+    }
+
+    private static List<Path> productFiles() throws IOException {
+        List<Path> roots = new ArrayList<>(Stream.of("mini-kafka", "mini-kafka-distribution/mini-kafka.cmd", "config", "scripts").map(Papers::file).toList());
+        try (Stream<Path> modules = Files.list(Papers.file("."))) {
+            modules.map(module -> module.resolve("src/main")).filter(Files::isDirectory).forEach(roots::add);
+        }
+        List<Path> all = new ArrayList<>();
+        for (Path root : roots) {
+            try (Stream<Path> files = Files.walk(root)) {
+                files.filter(Files::isRegularFile).forEach(all::add);
+            }
+        }
+        return all;
     }
 
     @ParameterizedTest
-    @MethodSource("papers")
+    @MethodSource("io.minikafka.docs.Papers#all")
     void linksLeadToWhatIsThere(String paper) throws IOException {
         Matcher link = LINK.matcher(Papers.read(paper));
         while (link.find()) {
@@ -34,12 +58,15 @@ final class LinksTest {
                     ? Papers.file(paper)
                     : Papers.file(paper).resolveSibling(link.group(1)).normalize();
 
-            assertThat(target).as("link %s in %s", link.group(), paper).exists();
-            if (link.group(2) != null) {
-                assertThat(anchors(target))
-                        .as("link %s in %s", link.group(), paper)
-                        .contains(link.group(2));
-            }
+            assertExists(target, link.group(2), "link " + link.group() + " in " + paper);
+        }
+    }
+
+    /** The anchor may be null. */
+    private static void assertExists(Path target, String anchor, String origin) throws IOException {
+        assertThat(target).as(origin).exists();
+        if (anchor != null) {
+            assertThat(anchors(target)).as(origin).contains(anchor);
         }
     }
 
@@ -49,7 +76,7 @@ final class LinksTest {
                 .filter(line -> line.startsWith("#"))
                 .map(line -> line.replaceFirst("^#+ ", "")
                         .toLowerCase(Locale.ROOT)
-                        .replaceAll("[^a-z0-9 -]", "")
+                        .replaceAll("[^a-z0-9_ -]", "")
                         .replace(' ', '-'))
                 .toList();
     }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The papers of the project, as the tests find them. */
 final class Papers {
@@ -24,6 +25,18 @@ final class Papers {
 
     static String read(String path) throws IOException {
         return Files.readString(file(path), StandardCharsets.UTF_8);
+    }
+
+    /** The README and all pages below {@code docs}, by their paths from the root. */
+    static List<String> all() throws IOException {
+        Path docs = file("docs");
+        try (Stream<Path> files = Files.walk(docs)) {
+            return Stream.concat(Stream.of("README.md"), files.map(page -> "docs/" + docs.relativize(page)))
+                    .map(page -> page.replace('\\', '/'))
+                    .filter(page -> page.endsWith(".md"))
+                    .sorted()
+                    .toList();
+        }
     }
 
     /** The fenced blocks of a paper in this language, in their order. */
