@@ -19,10 +19,10 @@ final class AcceptLoss {
     private static final String ONLY_COPY = "--only-copy";
     private static final String USAGE = """
             Usage: mini-kafka broker accept-loss [--only-copy] [--dry-run] [-y | --yes] DIRECTORY
-            Gives up the damaged or missing records of one partition of __consumer_offsets, __transaction_state or
-            __schemas, so that its coordinator loads the others. DIRECTORY is that of the partition, such as
+            Accepts the loss of damaged or missing records in one partition of __consumer_offsets, __transaction_state or
+            __schemas, so that its coordinator loads the remaining records. DIRECTORY is the partition's, such as
             data/broker-1/__consumer_offsets-3. The broker has to be stopped. In a cluster, --only-copy confirms
-            that no other broker has an intact replica. --dry-run shows what it would give up, and changes nothing.
+            that no other broker has an intact replica. --dry-run shows what would be lost, and changes nothing.
             On a terminal it asks first, unless --yes is given.""";
 
     private AcceptLoss() {}

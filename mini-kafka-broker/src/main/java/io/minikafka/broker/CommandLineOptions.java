@@ -228,51 +228,51 @@ record CommandLineOptions(
         spec.usageMessage()
                 .customSynopsis("mini-kafka broker [FILE] [OPTION...]")
                 .description(
-                        "Runs a Mini Kafka broker until it is told to stop (SIGTERM, Ctrl-C).",
-                        "FILE has settings, such as Kafka's server.properties. Variables such as KAFKA_NODE_ID and MINI_KAFKA_PORT go over it, and options over both.")
+                        "Runs a Mini Kafka broker until it receives SIGTERM or Ctrl-C.",
+                        "FILE is a properties file, such as Kafka's server.properties. Environment variables such as" + " KAFKA_NODE_ID and MINI_KAFKA_PORT override it, and options override both.")
                 .footer(
-                        "With dump-log in front it shows what is in the files of a log; see dump-log --help.",
-                        "With accept-loss in front it gives up damaged records of an internal topic; see accept-loss --help.",
-                        "With reset-admin in front it gives the user admin a new password; see reset-admin --help.",
-                        "With new-cluster-key in front it makes the key of a secure cluster; see new-cluster-key --help.",
-                        "With rotate-cluster-key in front it changes that key; see rotate-cluster-key --help.",
-                        "With leave-cluster in front it saves what is left of a lost cluster; see leave-cluster --help.");
+                        "Subcommands, each with its own --help:", "  dump-log            Shows and checks the files of a log.",
+                        "  accept-loss         Discards damaged records of an internal topic.",
+                        "  reset-admin         Gives the user admin a new password.",
+                        "  new-cluster-key     Generates the key of a secure cluster.",
+                        "  rotate-cluster-key  Prepares the replacement of that key.",
+                        "  leave-cluster       Recovers a broker whose cluster has lost its quorum.");
         spec.addOption(
-                option("--broker-id", "ID", "This broker's number; required.").build());
-        spec.addOption(option("--port", "PORT", "TCP port; 9092 unless given, 0 takes a free one.")
+                option("--broker-id", "ID", "The id of this broker. Required.").build());
+        spec.addOption(option("--port", "PORT", "TCP port; 0 chooses a free one. Default: 9092.")
                 .build());
-        spec.addOption(option("--host", "ADDRESS", "Address to listen at; 127.0.0.1 unless given.")
+        spec.addOption(option("--host", "ADDRESS", "Address to listen on. Default: 127.0.0.1.")
                 .build());
-        spec.addOption(option("--data-dir", "FOLDER", "Folder for all data; data/broker-ID unless given.")
+        spec.addOption(option("--data-dir", "DIR", "The data directory. Default: data/broker-ID.")
                 .build());
         spec.addOption(option(
                         "--cluster",
                         "HOST:PORT,…[/NAME]",
-                        "Brokers of the cluster to which this one belongs; the same list for each.")
+                        "The brokers of the cluster. Give the same list to each broker.")
                 .build());
         spec.addOption(OptionSpec.builder(SECURE)
-                .description("Encrypts connections, and lets users only do what they may. Makes a certificate, and the"
-                        + " first user: admin, whose password is in FOLDER/admin-password.")
+                .description("Enables TLS, authentication and ACLs. Generates a certificate and the"
+                        + " first user, admin, whose password is in DIR/admin-password.")
                 .build());
         spec.addOption(option(
                         CONFIG,
                         "FILE",
-                        "File of settings, key=value in each line. A FILE without this option goes over it.")
+                        "A properties file with settings. The positional FILE overrides it.")
                 .build());
         spec.addOption(OptionSpec.builder(SET, OVERRIDE)
                 .paramLabel("KEY=VALUE")
                 .type(List.class)
                 .auxiliaryTypes(String.class)
-                .description("One setting, for example log.retention.ms=7d; again for each. Goes over the file's.")
+                .description("One setting, for example log.retention.ms=7d. May be repeated. Overrides the file.")
                 .build());
         spec.addOption(OptionSpec.builder(IGNORE_ENVIRONMENT)
-                .description("Takes no settings from KAFKA_* and MINI_KAFKA_* variables, but for the first password.")
+                .description("Ignores the KAFKA_* and MINI_KAFKA_* variables, except for the initial password of admin.")
                 .build());
         spec.addOption(OptionSpec.builder("-h", HELP)
-                .description("Shows this and ends.")
+                .description("Prints this help.")
                 .build());
         spec.addOption(OptionSpec.builder(VERSION)
-                .description("Shows the version and ends.")
+                .description("Prints the version.")
                 .build());
         return spec;
     }

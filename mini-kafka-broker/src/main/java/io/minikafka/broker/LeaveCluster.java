@@ -33,9 +33,9 @@ final class LeaveCluster {
     private static final String LOSE_DATA = "--lose-data";
     private static final String USAGE = """
             Usage: mini-kafka broker leave-cluster [--lose-data] OPTION...
-            Makes a single broker of one whose cluster has lost most of its brokers for good. OPTION... are those with which
-            the broker starts, such as --broker-id 1. It has to be stopped. Its next start with --cluster founds a new
-            cluster. --lose-data gives up the partitions that only other brokers had.""";
+            Turns a stopped broker into a single broker, after its cluster has permanently lost its quorum. Give the
+            options with which the broker starts, such as --broker-id 1. Its next start with --cluster creates a new
+            cluster. --lose-data accepts the loss of the partitions that only other brokers had.""";
 
     /** The lost brokers may have given away producer ids of which this one has not heard. */
     private static final long UNKNOWN_PRODUCER_IDS = 1_000_000;

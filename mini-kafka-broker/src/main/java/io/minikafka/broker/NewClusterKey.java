@@ -12,8 +12,8 @@ final class NewClusterKey {
     static final String COMMAND = "new-cluster-key";
     private static final String USAGE = """
             Usage: mini-kafka broker new-cluster-key FILE.p12
-            Makes the key by which the brokers of a cluster know each other, and FILE.pem, by which
-            clients know them. Copy FILE.p12 to each broker, and name it in cluster.keystore.location.""";
+            Generates the key with which the brokers of a cluster authenticate each other, and FILE.pem, the
+            certificate that clients trust. Copy FILE.p12 to each broker, and set cluster.keystore.location to it.""";
 
     private static final String SUFFIX = ".p12";
 

@@ -14,9 +14,9 @@ import java.nio.file.Path;
 final class ResetAdmin {
     static final String COMMAND = "reset-admin";
     private static final String USAGE = """
-            Usage: mini-kafka broker reset-admin --data-dir FOLDER
-            Prints a new password for the user admin, who has it once the broker of this data folder
-            has started again. The broker has to be stopped.""";
+            Usage: mini-kafka broker reset-admin --data-dir DIR
+            Prints a new password for the user admin. It becomes valid at the next start of the broker
+            that uses this data directory. The broker has to be stopped.""";
 
     private ResetAdmin() {}
 

@@ -13,9 +13,9 @@ import java.util.Optional;
 final class RotateClusterKey {
     static final String COMMAND = "rotate-cluster-key";
     private static final String USAGE = """
-            Usage: mini-kafka broker rotate-cluster-key FILE.p12 FOLDER
-            Makes a new key for the cluster whose key is FILE.p12, which stays as it is. FOLDER is new, and
-            gets the files for three steps, after which the old key admits nobody.""";
+            Usage: mini-kafka broker rotate-cluster-key FILE.p12 DIR
+            Generates a new key for the cluster whose current key is FILE.p12; that file is not changed. Creates DIR
+            with the files for three rolling restarts, after which the old key is no longer accepted.""";
 
     private static final String STEPS = """
             The new key is in %1$s. For each step, copy its files over %2$s and %6$s

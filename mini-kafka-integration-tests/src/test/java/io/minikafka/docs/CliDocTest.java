@@ -15,6 +15,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -26,90 +27,112 @@ final class CliDocTest {
     private static final String HEAD = """
             # The command line
 
-            This file is generated from the help of the commands. A test fails if it differs. Do not edit it. To generate it again:
+            <!-- Generated from the help of the commands; do not edit. internals/building.md says how to regenerate it. -->
 
-                mvn -B -pl mini-kafka-integration-tests -am test -Dtest=CliDocTest \\
-                    -Dsurefire.failIfNoSpecifiedTests=false -Dminikafka.writeDocs=true
+            `./mini-kafka` runs every command. In a clone of the sources, it first builds what is missing. It also prepares the class-data
+            archives that speed up later starts. `MINI_KAFKA_OPTS` passes options to the Java virtual machine.
 
-            `./mini-kafka` builds what is missing, prepares fast starts for this Java, and runs a command. The option
-            `--bootstrap-server` sets the address of the broker. Its default is `MINI_KAFKA_BOOTSTRAP` in the environment, else that of a
-            [context](#context), else `127.0.0.1:9092`. `MINI_KAFKA_OPTS` may have options for the Java virtual machine.
+            The option `--bootstrap-server` sets the address of the broker. Its default is the environment variable `MINI_KAFKA_BOOTSTRAP`, else
+            the address of the current [context](#context), else `127.0.0.1:9092`.
 
-            `source <(./mini-kafka completion bash)` completes commands, options, and the names of topics, groups, subjects, mirrors and contexts in bash and zsh.
+            `source <(./mini-kafka completion bash)` completes commands, options, and the names of topics, groups, subjects, mirrors and contexts
+            in bash and zsh.
 
-            Settings and configs in milliseconds also take durations such as `500ms`, `90s`, `30m`, `2h` or `7d`, and those in bytes take
+            Settings and configs in milliseconds also accept durations such as `500ms`, `90s`, `30m`, `2h` or `7d`, and those in bytes accept
             sizes such as `512KiB`, `10MB` or `1GiB`: `./mini-kafka configs set orders retention.ms=7d segment.bytes=64MiB`.
 
             ## Output
 
-            Tables and sentences are for people and may change. `--json` is for programs: it prints one JSON object on each line,
+            Tables and sentences are meant for people, and may change. `--json` is meant for programs: it prints one JSON object on each line,
             for tools such as `jq`, `head` and `while read`. Later versions may add fields, but never rename them.
 
-            An error is one line on standard error, with the next thing to try. `--verbose` adds its stack trace.
+            An error is one line on standard error, which also suggests what to try next. `--verbose` adds the stack trace.
 
-            On a terminal, control characters in records and names are shown as `\\n`, `\\x1b` or `\\u202e`, so they cannot do any
-            harm. Keys and values that are not decoded are written unchanged to a pipe or file.
+            On a terminal, control characters in records and names are escaped as `\\n`, `\\x1b` or `\\u202e`, so that the terminal does not
+            interpret them. Keys and values that are not decoded are written unchanged to a pipe or file.
 
-            `topics delete`, `topics trim`, `groups delete`, `groups reset-offsets`, `queues delete`, `queues reset`, `queues discard`, `schemas delete`, `mirror delete` and `users remove` ask for confirmation.
-            `--yes` does not ask, and `--dry-run` only shows the effect. A script has to use one of them.
-            `tokens remove`, `acls remove`, `context remove`, `configs unset`, `quotas unset` and `broker accept-loss` have both options, too, but ask only if standard input and standard error are terminals.
+            ## Confirmation
+
+            The following commands ask for confirmation. `--yes` skips the question, and `--dry-run` only shows the effect.
+
+            | commands | in a script |
+            |---|---|
+            | `topics delete`, `topics trim`, `groups delete`, `groups reset-offsets`, `queues delete`, `queues reset`, `queues discard`, `schemas delete`, `mirror delete`, `users remove`, `transactions abort`, `cluster balance`, `cluster remove`, `cluster elect` | The command fails without one of the two options. |
+            | `tokens remove`, `acls remove`, `context remove`, `configs unset`, `quotas unset`, `mirror promote --force`, `broker accept-loss` | The command proceeds. It asks only if standard input and standard error are terminals. |
+
+            On a terminal, `queues work` also asks before it creates a group or adds a topic to a queue, unless `--create` or `--yes` is given.
 
             ## Decoded records
 
-            `consume` prints a key or value as JSON if it names a schema of the registry and decodes to its last byte. `--raw` prints the bytes. To copy records, use `consume --json | produce --json`, since bytes may contain line feeds.
-            Into a pipe, a value that is no object or array is decoded only if its schema belongs to `TOPIC-key` or `TOPIC-value`, since many numbers look like such a value.
-            `--value-as` and `--key-as` read numbers, UUIDs and other bytes. What does not decode is printed as it is, with one warning if its schema is known or its length is wrong.
+            `consume` prints a key or value as JSON if it refers to a schema in the registry and can be decoded completely. `--raw` prints the
+            stored bytes instead. To copy records, use `consume --json | produce --json`, because raw bytes may contain line feeds.
 
-            With `--json`, `key` and `value` are always the stored bytes. What is decoded is beside them, in `keyAsJson` and `valueAsJson`, and the ids of its schemas in `keySchemaId` and `valueSchemaId`. `produce --json` writes the stored bytes. With `--schema` it encodes `valueAsJson`, so that edits there count, unless `value` is null or itself JSON (an object or an array). `--key-schema` does the same for keys.
+            Many binary numbers look like a schema id followed by a simple value. If the output is a pipe, a value that is not an object or an
+            array is therefore decoded only if its schema belongs to the subject `TOPIC-key` or `TOPIC-value`.
+
+            `--value-as` and `--key-as` decode numbers, UUIDs and other binary data. Data that cannot be decoded is printed unchanged. The
+            command warns once if the schema of such data is known, or if the data has the wrong length.
+
+            With `--json`, the fields `key` and `value` always contain the stored bytes. The decoded data is in `keyAsJson` and `valueAsJson`,
+            and the schema ids are in `keySchemaId` and `valueSchemaId`. `produce --json` writes the stored bytes. With `--schema`, it encodes
+            `valueAsJson` instead, so that your edits of that field take effect, unless `value` is null or is itself a JSON object or array.
+            `--key-schema` does the same for keys.
 
             ## Files and standard input
 
-            Records, JSON, schemas, settings, certificates, passwords and tokens are read in the same way, by the commands, the clients and the broker. A byte-order mark is skipped,
-            and UTF-16 or UTF-32 that has one is decoded. CRLF ends a line, and so does a lone CR, except in the lines of `produce`. UTF-16 without a mark, gzip and ZIP are refused by name.
+            The commands, the clients and the broker read records, JSON, schemas, settings, certificates, passwords and tokens in the same way.
+            They skip a byte-order mark, and decode UTF-16 or UTF-32 that begins with one. UTF-16 without a byte-order mark, gzip and ZIP are
+            rejected with an error that names the format. CRLF and a lone CR both end a line.
 
-            In the lines of `produce`, a lone CR is part of the record, as in progress logs and HL7 messages. It ends a line only if the input has no line feed at all. Such
-            an input may have 64 MiB, is written when it has ended, and gets a warning.
+            `produce` makes one exception: it keeps a lone CR as part of the record, because progress logs and HL7 messages contain them. A CR
+            ends a line only if the input has no line feed at all. Such an input is limited to 64 MiB, is written only after it has ended, and
+            causes a warning.
 
             | input | blank lines | a line that is not UTF-8 | limit |
             |---|---|---|---|
-            | `produce` | empty records | stays as it is, with one warning | 64 MiB a line |
-            | `produce -k` | skipped | stays as it is, with one warning | 64 MiB a line |
-            | `produce --json` | skipped | refused | a record: 64 MiB, 1,000 levels, 2,000,000 names, values and brackets |
-            | [`produce --schema`](schemas.md#writing-records-from-files) | skipped | refused | 64 MiB a line, and a record |
-            | `produce --tombstone` | skipped | stays as it is, with one warning | 64 MiB a line |
-            | `produce --whole` | kept, like all bytes | stays as it is | 64 MiB |
-            | `schemas add` | kept in `.proto` | refused | 1 MiB |
-            | `schemas import` | skipped | refused | 128 MiB |
-            | settings, PEM | skipped | read as Windows-1252, which has the characters of ISO 8859-1 | 16 MiB |
-            | passwords, tokens, `${file:…}`, `rpc METHOD -` | skipped around the text | refused | 16 MiB |
+            | `produce` | become empty records | kept, with one warning | 64 MiB per line |
+            | `produce -k` | skipped | kept, with one warning | 64 MiB per line |
+            | `produce --json` | skipped | rejected | per record: 64 MiB, 1,000 levels, 2,000,000 names, values and brackets |
+            | [`produce --schema`](schema-formats.md#writing-records-from-files) | skipped | rejected | 64 MiB per line and per record |
+            | `produce --tombstone` | skipped | kept, with one warning | 64 MiB per line |
+            | `produce --whole` | kept | kept | 64 MiB |
+            | `schemas add` | kept in `.proto` | rejected | 1 MiB |
+            | `schemas import` | skipped | rejected | 128 MiB |
+            | settings, PEM | skipped | read as Windows-1252, which includes the characters of ISO 8859-1 | 16 MiB |
+            | passwords, tokens, `${file:…}`, `rpc METHOD -` | skipped before and after the text | rejected | 16 MiB |
 
-            `produce --raw` keeps the bytes as they are: only a line feed ends a line, and nothing is decoded. In `-k` and in `consume --separator`, `\\t` is a tab, and `\\\\t` is those two characters.
+            `produce --raw` keeps all bytes: only a line feed ends a line, and nothing is decoded. In `-k` and in `consume --separator`, `\\t`
+            means a tab, and `\\\\t` means a backslash followed by the letter t.
 
-            `produce --json` reads what `consume --json` writes: objects, each beginning on a line of its own, or an array of them. The fields are `value`, `key`, `headers` and `timestamp`;
-            `topic`, `partition`, `offset` and what `consume` has decoded are skipped ([unless it is encoded again](#decoded-records)). A key or value is text, null, `{"base64":"…"}` for bytes, or another object or an array, which is written as JSON without white space.
-            An unknown field is an error if it is a misspelling of one that is missing, such as `Key` or `vaule`. Any other, such as `keys` or `time`, gets a warning, and is not written.
+            `produce --json` reads the output of `consume --json`: objects that each begin on a new line, or an array of objects. It writes the
+            fields `value`, `key`, `headers` and `timestamp`. It skips `topic`, `partition`, `offset` and the decoded fields,
+            [unless it is told to encode those](#decoded-records). A key or value is a string, null, `{"base64":"…"}` for bytes, or any other
+            object or array, which is written as JSON without white space. An unknown field is an error if it looks like a misspelling of a
+            missing field, such as `Key` or `vaule`. Any other unknown field, such as `keys` or `time`, causes a warning and is not written.
 
-            `produce` reads a file twice, and writes only if all records pass its checks. That holds for `-F FILE`, and except on Windows for `< FILE`. It checks the form of each
-            record and its size against `max.request.size`. If the user has the permission DESCRIBE_CONFIGS on the topic, it also checks the topic's limits for sizes and timestamps,
-            and that each record for a compacted topic has a key. A pipe or a terminal is written as it comes. If a write fails, the error says which lines were not acknowledged.
+            `produce` reads a file twice, and writes only if all records pass its checks. This applies to `-F FILE` and, except on Windows, to
+            `< FILE`. It checks the syntax of each record, and its size against `max.request.size`. If the user has the permission
+            DESCRIBE_CONFIGS on the topic, it also checks the topic's limits for sizes and timestamps, and that each record for a compacted topic
+            has a key. Input from a pipe or a terminal is written as it arrives. If a write fails, the error says which lines were not acknowledged.
 
-            In the file of `--command-config`, an unknown name gets a warning. It is an error if it is a misspelling of a setting that the file lacks, and that setting is `user`,
-            `password`, `acks`, `enable.idempotence`, `transactional.id`, `isolation.level` or `partitioner.class`, or begins with `security.`, `ssl.` or `sasl.`. A line such as `tls=on`
-            is an error, too, unless the file has `security.protocol`.
+            An unknown setting in the file of `--command-config` causes a warning. It is an error if it looks like a misspelling of an important
+            setting that the file lacks: `user`, `password`, `acks`, `enable.idempotence`, `transactional.id`, `isolation.level`,
+            `partitioner.class`, or one that begins with `security.`, `ssl.` or `sasl.`. A line such as `tls=on` is also an error, unless the
+            file sets `security.protocol`.
 
             ## Exit codes
 
             | exit code | meaning |
             |---|---|
-            | 0 | Success. Also if the reader of a pipe has gone (`\\| head`), or if Ctrl-C has ended `consume --follow` or `queues work` |
-            | 1 | The broker has refused the request, or the command has failed. `doctor` has found a problem. `demo` has lost an event |
-            | 2 | The command line is wrong, or nobody can be asked. Nothing was changed |
-            | 3 | No broker can be reached |
-            | 4 | The topic, group, queue, subject, version, mirror, context, config or method does not exist |
-            | 5 | The user has not confirmed. Nothing was changed |
-            | 130 | Ctrl-C has ended the command early |
+            | 0 | The command succeeded, the reader of its pipe has exited (`\\| head`), or Ctrl-C has stopped `consume --follow` or `queues work`. |
+            | 1 | The broker rejected the request, the command failed, `doctor` found a problem, or `demo` lost an event. |
+            | 2 | The command line is invalid, or a confirmation is needed and there is no terminal. Nothing was changed. |
+            | 3 | No broker can be reached. |
+            | 4 | The topic, group, queue, subject, version, mirror, context, config or method does not exist. |
+            | 5 | The user did not confirm. Nothing was changed. |
+            | 130 | Ctrl-C has interrupted the command. |
 
-            `broker` and `dump-log` have the exit codes of the broker's program.
+            `broker` and `dump-log` run the broker's program, which has its own exit codes.
 
             ## Options of all commands that connect to a broker
 
@@ -133,9 +156,7 @@ final class CliDocTest {
 
     @Test
     void eachCommandThatDestroysSomethingHasYesAndDryRun() {
-        List<CommandSpec> destroying = root().getSubcommands().values().stream()
-                .flatMap(group -> group.getSubcommands().values().stream())
-                .map(CommandLine::getCommandSpec)
+        List<CommandSpec> destroying = subcommands()
                 .filter(command ->
                         command.name().matches("delete|remove|trim|reset.*|abort|discard|purge|unset|elect|promote"))
                 .toList();
@@ -145,6 +166,21 @@ final class CliDocTest {
                 .allSatisfy(command -> assertThat(command.optionsMap())
                         .as(command.qualifiedName())
                         .containsKeys("--yes", "--dry-run"));
+    }
+
+    @Test
+    void theTableOfConfirmationsNamesEachCommandThatHasYes() {
+        String table = HEAD.substring(HEAD.indexOf("## Confirmation"), HEAD.indexOf("## Decoded records"));
+
+        assertThat(subcommands().filter(command -> command.optionsMap().containsKey("--yes")))
+                .isNotEmpty()
+                .allSatisfy(command -> assertThat(table).contains(command.qualifiedName().replace("mini-kafka ", "`")));
+    }
+
+    private static Stream<CommandSpec> subcommands() {
+        return root().getSubcommands().values().stream()
+                .flatMap(group -> group.getSubcommands().values().stream())
+                .map(CommandLine::getCommandSpec);
     }
 
     private static CommandLine root() {

@@ -41,7 +41,7 @@ record DumpOptions(
                 parsed.hasMatchedOption(HELP) ? Optional.of(commandLine.getUsageMessage()) : Optional.empty();
         List<Path> paths = parsed.matchedPositionalValue(0, List.<Path>of());
         if (paths.isEmpty() && answer.isEmpty()) {
-            throw new ConfigException("no FILE or FOLDER is given");
+            throw new ConfigException("no FILE or DIR is given");
         }
         return new DumpOptions(
                 List.copyOf(paths),
@@ -62,34 +62,34 @@ record DumpOptions(
     private static CommandSpec spec() {
         CommandSpec spec = CommandSpec.create().name("dump-log");
         spec.usageMessage()
-                .customSynopsis("dump-log [OPTIONS] FILE|FOLDER...")
+                .customSynopsis("dump-log [OPTIONS] FILE|DIR...")
                 .description(
-                        "Shows what is in the files of a log, and checks them: one JSON object in each line.",
-                        "It only reads, takes no lock, and may be used while a broker runs on the folder.")
+                        "Prints and checks the contents of log files, as one JSON object per line.",
+                        "It only reads, takes no lock, and may be used while the broker is running.")
                 .footer(
                         "",
                         "Lines have a \"type\": batch, record, indexEntry, timeIndexEntry, producer,",
                         "leaderEpoch, checkpoint; and problem, with \"file\", \"position\" and",
                         "\"problem\", for whatever is wrong.",
                         "",
-                        "Ends with 0 if all is well, 1 if something is wrong, 2 if the command line is.");
+                        "Exit codes: 0 no problem, 1 a problem was found, 2 invalid command line.");
         spec.addPositional(PositionalParamSpec.builder()
-                .paramLabel("FILE|FOLDER")
+                .paramLabel("FILE|DIR")
                 .arity("0..*")
                 .index("0..*")
                 .type(List.class)
                 .auxiliaryTypes(Path.class)
                 .description(
-                        "A .log, .index, .timeindex, .snapshot or -checkpoint file, the folder of a partition, or the"
-                                + " data folder of a broker.")
+                        "A .log, .index, .timeindex, .snapshot or -checkpoint file, the directory of a partition, or the"
+                                + " data directory of a broker.")
                 .build());
         spec.addOption(option(FROM, "OFFSET", "Shows records from this offset on."));
         spec.addOption(
-                option(LIMIT, "N", "Ends after so many records; after so many batches with " + BATCHES_ONLY + "."));
+                option(LIMIT, "N", "Stops after N records, or after N batches with " + BATCHES_ONLY + "."));
         spec.addOption(flag(BATCHES_ONLY, "Shows batches and leaves out their records."));
-        spec.addOption(flag(CHECK, "Shows nothing but what is wrong."));
+        spec.addOption(flag(CHECK, "Shows only problems."));
         spec.addOption(OptionSpec.builder("-h", HELP)
-                .description("Shows this and ends.")
+                .description("Prints this help.")
                 .build());
         return spec;
     }

@@ -321,7 +321,7 @@ final class DumpLogTest {
         Path notes = Files.createDirectory(data.resolve("notes"));
         Path text = Files.writeString(notes.resolve("a.txt"), "");
 
-        assertThat(Dumped.run().err()).startsWith("dump-log: no FILE or FOLDER is given\n");
+        assertThat(Dumped.run().err()).startsWith("dump-log: no FILE or DIR is given\n");
         assertThat(Dumped.run("--form", 1, log.log()).err()).contains("--form");
         assertThat(Dumped.run("--from", -1, log.log()).err()).contains("--from is -1; allowed: at least 0");
         assertThat(Dumped.run("--limit", "many", log.log()).err())
@@ -343,7 +343,7 @@ final class DumpLogTest {
         Dumped help = Dumped.run("--help");
 
         assertThat(help.status()).isZero();
-        assertThat(help.out()).contains("FILE|FOLDER", "--from", "--limit", "--batches-only", "--check", "Ends with 0");
+        assertThat(help.out()).contains("FILE|DIR", "--from", "--limit", "--batches-only", "--check", "Exit codes: 0");
     }
 
     @Test

@@ -17,8 +17,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "add",
         description =
-                "Allows or forbids something. A prohibition wins over all permissions. A name may end with *: then it"
-                        + " stands for all that begin so.",
+                "Adds an ACL that allows or denies an operation. A deny ACL overrides all allow ACLs. A " + "resource name that ends with * matches all names with that prefix.",
         footer = "Example: mini-kafka acls add ann read 'orders*'")
 public final class AclsAdd implements Callable<Integer> {
     private final Streams streams;
@@ -29,7 +28,7 @@ public final class AclsAdd implements Callable<Integer> {
     @Mixin
     private Permission permission;
 
-    @Option(names = "--deny", description = "Forbids it.")
+    @Option(names = "--deny", description = "Denies the operation.")
     private boolean deny;
 
     public AclsAdd(Streams streams) {

@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 /** {@code acls explain}. */
 @Command(
         name = "explain",
-        description = "Says whether somebody may do something, and which rule decides.",
+        description = "Shows whether a user may perform an operation, and which rule decides that.",
         footer = "Example: mini-kafka acls explain ann read orders")
 public final class AclsExplain implements Callable<Integer> {
     private final Streams streams;

@@ -24,10 +24,10 @@ public final class AclsList implements Callable<Integer> {
     @Mixin
     private CommonOptions common;
 
-    @Option(names = "--user", paramLabel = "USER", description = "Only what names this user.")
+    @Option(names = "--user", paramLabel = "USER", description = "Lists only the ACLs that name this user.")
     private String user;
 
-    @Option(names = "--topic", paramLabel = "TOPIC", description = "Only what applies to this topic.")
+    @Option(names = "--topic", paramLabel = "TOPIC", description = "Lists only the ACLs that apply to this topic.")
     private String topic;
 
     public AclsList(Streams streams) {

@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code acls remove}. */
-@Command(name = "remove", description = "Removes a permission or a prohibition, named as it was added.")
+@Command(name = "remove", description = "Removes an ACL. Give the same arguments that added it.")
 public final class AclsRemove implements Callable<Integer> {
     private final Streams streams;
 

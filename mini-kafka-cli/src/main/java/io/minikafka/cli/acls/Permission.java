@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 
 /** Who does what with which resource: {@code ann read orders}. */
 final class Permission {
-    @Parameters(index = "0", paramLabel = "USER", description = "The user; '*' stands for everybody.")
+    @Parameters(index = "0", paramLabel = "USER", description = "The user; '*' means all users.")
     private String user;
 
     @Parameters(
@@ -34,23 +34,23 @@ final class Permission {
             index = "2",
             arity = "0..1",
             paramLabel = "TOPIC",
-            description = "The topic, unless an option names something else.")
+            description = "The topic, unless an option names another resource.")
     private String topic;
 
-    @Option(names = "--group", paramLabel = "GROUP", description = "Is about this group.")
+    @Option(names = "--group", paramLabel = "GROUP", description = "The resource is this group.")
     private String group;
 
-    @Option(names = "--transactional-id", paramLabel = "ID", description = "Is about this transactional id.")
+    @Option(names = "--transactional-id", paramLabel = "ID", description = "The resource is this transactional id.")
     private String transactionalId;
 
-    @Option(names = "--cluster", description = "Is about the cluster.")
+    @Option(names = "--cluster", description = "The resource is the cluster.")
     private boolean cluster;
 
     @Option(
             names = "--host",
             paramLabel = "IP",
             defaultValue = "*",
-            description = "Is about connections from this address. Default: ${DEFAULT-VALUE}, all")
+            description = "Applies to connections from this address. Default: ${DEFAULT-VALUE}, which means all addresses.")
     private String host;
 
     String principal() {

@@ -17,8 +17,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "balance",
         description =
-                "Moves replicas until all brokers have equally many and lead equally many, for example after one joined."
-                        + " Spreads each partition over the racks, and keeps it so.")
+                "Reassigns partitions until replicas and leaders are spread evenly over the brokers, for " + "example after a broker has joined. Keeps the replicas of each partition spread over the " + "racks.")
 public final class ClusterBalance implements Callable<Integer> {
     private final Streams streams;
 

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
         name = "cluster",
         description = {
             "Runs three brokers on this machine, which replicate each other's records. Ctrl-C stops them one by one.",
-            "With a command, it shows or changes a cluster that runs already."
+            "With a subcommand, it shows or changes a running cluster."
         })
 public final class ClusterCommand implements Callable<Integer> {
     private final Streams streams;
@@ -30,7 +30,7 @@ public final class ClusterCommand implements Callable<Integer> {
             names = "--brokers",
             paramLabel = "N",
             defaultValue = "3",
-            description = "How many brokers. Default: ${DEFAULT-VALUE}.")
+            description = "Number of brokers. Default: ${DEFAULT-VALUE}.")
     private int count;
 
     @Option(
@@ -42,21 +42,21 @@ public final class ClusterCommand implements Callable<Integer> {
 
     @Option(
             names = "--data-dir",
-            paramLabel = "FOLDER",
+            paramLabel = "DIR",
             defaultValue = "data/cluster",
-            description = "Has a folder for each broker, and its log. Default: ${DEFAULT-VALUE}.")
+            description = "Directory for the data directory and the log file of each broker. Default: ${DEFAULT-VALUE}.")
     private Path folder;
 
     @Option(
             names = "--secure",
             description =
-                    "With TLS, logins and ACLs. The password of the user admin is in the folder of one of the brokers.")
+                    "Enables TLS, authentication and ACLs. The password of the user admin is in the data " + "directory of one of the brokers.")
     private boolean secure;
 
     @Option(names = "--broker-archive", defaultValue = "", hidden = true)
     private String archive;
 
-    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "A setting of all brokers; again for each.")
+    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "A setting for all brokers. May be repeated.")
     private List<String> settings = List.of();
 
     @Option(

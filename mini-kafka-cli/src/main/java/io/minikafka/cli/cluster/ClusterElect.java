@@ -21,8 +21,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "elect",
         description = {
-            "Gives partitions a leader again whose complete replicas are all lost.",
-            "The best replica that is left leads, so acknowledged records may be missing."
+            "Runs an unclean leader election for partitions that have lost all their complete replicas.",
+            "The most complete remaining replica becomes the leader, so acknowledged records may be lost."
         })
 public final class ClusterElect implements Callable<Integer> {
     private final Streams streams;
@@ -41,7 +41,7 @@ public final class ClusterElect implements Callable<Integer> {
             arity = "0..*",
             paramLabel = "PARTITION",
             converter = PartitionName.class,
-            description = "Such as orders-0. Default: all partitions without a leader.")
+            description = "Partitions, such as orders-0. Default: all partitions without a leader.")
     private List<TopicPartition> partitions = List.of();
 
     public ClusterElect(Streams streams) {

@@ -17,8 +17,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "move",
         description = {
-            "Moves partitions to other brokers. Clients notice nothing.",
-            "The old replicas are deleted when the new ones are complete; cluster describe shows that."
+            "Reassigns partitions to other brokers, while clients continue to use them.",
+            "The old replicas are deleted when the new ones have caught up. cluster describe shows the progress."
         })
 public final class ClusterMove implements Callable<Integer> {
     private final Streams streams;
@@ -31,14 +31,14 @@ public final class ClusterMove implements Callable<Integer> {
             required = true,
             split = ",",
             paramLabel = "BROKER",
-            description = "The brokers that should have the partitions, such as 1,3. The first one leads.")
+            description = "The brokers for the new replicas, such as 1,3. The first one is the preferred leader.")
     private List<Integer> target;
 
     @Parameters(
             arity = "1..*",
             paramLabel = "PARTITION",
             converter = PartitionName.class,
-            description = "Such as orders-0.")
+            description = "Partitions, such as orders-0.")
     private List<TopicPartition> partitions;
 
     public ClusterMove(Streams streams) {

@@ -26,8 +26,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "remove",
         description = {
-            "Moves everything away from a broker, and then removes it from the cluster. The broker may be dead.",
-            "Waits until that is done. Ctrl-C ends only the waiting."
+            "Moves all replicas off a broker, and then removes it from the cluster. The broker may be down.",
+            "Waits until the broker is removed. After Ctrl-C, the removal continues in the cluster."
         })
 public final class ClusterRemove implements Callable<Integer> {
     private static final int MOST_NAMES = 20;

@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code meta get}. */
-@Command(name = "get", description = "Prints what is at a path, as JSON.")
+@Command(name = "get", description = "Prints the value at a path as JSON.")
 public final class MetaGet implements Callable<Integer> {
     private final Streams streams;
 

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code meta ls}. */
-@Command(name = "ls", description = "Lists what is below a path.")
+@Command(name = "ls", description = "Lists the children of a path.")
 public final class MetaLs implements Callable<Integer> {
     private final Streams streams;
 

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code meta watch}. */
-@Command(name = "watch", description = "Prints what changes below a path, until Ctrl-C: the path and its new value.")
+@Command(name = "watch", description = "Prints the path and the new value of each change below a path, until Ctrl-C.")
 public final class MetaWatch implements Callable<Integer> {
     private static final int MAX_WAIT_MS = 1_000;
 

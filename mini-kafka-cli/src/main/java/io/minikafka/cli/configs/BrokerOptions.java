@@ -6,24 +6,24 @@ import picocli.CommandLine.Option;
 final class BrokerOptions {
     @Option(
             names = "--broker",
-            description = "The settings of brokers, in place of a topic's. A change is for all brokers.")
+            description = "Selects the broker settings instead of a topic's configs. A change applies to all brokers.")
     boolean settings;
 
     @Option(
             names = "--broker-id",
             paramLabel = "ID",
-            description = "The settings, or the loggers, of this broker only.")
+            description = "Selects the settings or the loggers of this broker only.")
     Integer id; // null if it is not given
 
     @Option(
             names = "--loggers",
-            description = "The log levels of a broker, for example root=DEBUG. A change lasts until it stops.")
+            description = "Selects the log levels of a broker, for example root=DEBUG. A change lasts until the broker stops.")
     boolean loggers;
 
     @Option(
             names = "--group",
             paramLabel = "GROUP",
-            description = "The configs of a group, such as a queue, in place of a topic's. It need not exist.")
+            description = "Selects the configs of a group, such as a queue, instead of a topic's. The group need not exist yet.")
     String group; // null if it is not given
 
     boolean isGiven() {

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "set",
         description =
-                "Sets configs of a topic or group, or for brokers the defaults of topics, throttles and log levels. They apply at once, without a restart.")
+                "Sets configs of a topic or group. For brokers, sets topic defaults, throttles and log " + "levels. Changes apply immediately, without a restart.")
 public final class ConfigsSet implements Callable<Integer> {
     private final Streams streams;
 
@@ -25,7 +25,7 @@ public final class ConfigsSet implements Callable<Integer> {
     @Mixin
     private BrokerOptions brokers;
 
-    @Option(names = "--dry-run", description = "Lets the broker check it, and changes nothing.")
+    @Option(names = "--dry-run", description = "Lets the broker validate the change without applying it.")
     private boolean dryRun;
 
     @Parameters(

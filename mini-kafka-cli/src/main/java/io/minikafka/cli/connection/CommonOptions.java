@@ -37,7 +37,7 @@ public final class CommonOptions {
             names = "--context",
             paramLabel = "CONTEXT",
             description =
-                    "A cluster that mini-kafka context has named. Default, unless an address is given: the environment variable MINI_KAFKA_CONTEXT, else the current context.")
+                    "A cluster that was saved with mini-kafka context. Default, unless an address is given: the " + "environment variable MINI_KAFKA_CONTEXT, else the current context.")
     private String contextName;
 
     @Option(
@@ -45,17 +45,14 @@ public final class CommonOptions {
             paramLabel = "TIME",
             defaultValue = "15s",
             converter = Timeout.class,
-            description = "Longest wait for an answer of the broker, in seconds or with a unit, such as 2m. Default:"
-                    + " ${DEFAULT-VALUE}.")
+            description = "How long to wait for a response from the broker, in seconds or with a unit, such as 2m. " + "Default: ${DEFAULT-VALUE}.")
     private Duration timeout;
 
     @Option(
             names = "--command-config",
             paramLabel = "FILE",
             description =
-                    "File with settings of the client, key=value in each line, such as user and password. A name without"
-                            + " effect gets a warning, but a misspelt setting of security or delivery is an error. Default: what"
-                            + " mini-kafka login has saved. For a broker that was started in this folder, nothing is needed.")
+                    "Properties file with client settings, such as user and password. A setting without effect " + "causes a warning, but a misspelt security or delivery setting is an error. Default: the " + "credentials that mini-kafka login has saved. A broker that was started in the current " + "directory needs no file.")
     private Path configFile;
 
     @Spec(Spec.Target.MIXEE)

@@ -22,10 +22,9 @@ import picocli.CommandLine.ScopeType;
 @Command(
         name = "context",
         description = {
-            "Gives names to clusters, each with its address and the settings of clients.",
-            "A command takes the first of: --bootstrap-server, --context, MINI_KAFKA_BOOTSTRAP, MINI_KAFKA_CONTEXT, the current"
-                    + " context, 127.0.0.1:9092. With both options, it uses that address with the settings of that context.",
-            "It logs in with the first of: --command-config, the settings of the context, what mini-kafka login has saved for the address."
+            "Saves the address and the client settings of a cluster under a name.",
+            "A command takes its address from these sources, in order of precedence: --bootstrap-server, " + "--context, MINI_KAFKA_BOOTSTRAP, MINI_KAFKA_CONTEXT, the current context, 127.0.0.1:9092. " + "With both options, it uses the given address with the settings of the context.",
+            "It takes its credentials from these sources, in order of precedence: --command-config, the " + "context, the credentials that mini-kafka login has saved for the address."
         })
 public final class ContextCommand {
     private final Streams streams;
@@ -103,7 +102,7 @@ public final class ContextCommand {
     @Command(name = "use", description = "Makes a context the current one, in all terminals of this user.")
     void use(
             @Parameters(arity = "0..1", paramLabel = "CONTEXT", description = "The name of the context.") String name,
-            @Option(names = "--none", description = "Goes back to having no current context.") boolean none)
+            @Option(names = "--none", description = "Clears the current context.") boolean none)
             throws IOException {
         if (none == (name != null)) {
             throw CliException.usage("name either a context or --none", "mini-kafka context list shows all contexts");

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Changes the committed offsets of a group, so that it reads records again or skips them. The group must have"
                     + " no members.",
-            "Shows the offset of each partition before and after, and asks."
+            "Shows the old and the new offset of each partition, and asks for confirmation."
         })
 public final class GroupsResetOffsets implements Callable<Integer> {
     @Mixin

@@ -13,9 +13,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "reset",
         description = {
-            "Lets a queue without workers begin at another record. All records from there on are delivered, also those"
-                    + " that were finished; earlier ones count as finished, and a topic with retention.consumed.by deletes them.",
-            "Shows the start of each partition before and after, and asks."
+            "Changes the start offsets of a queue that has no workers. All records from the new offset on" + " are delivered, even if they were finished before. Earlier records are treated as finished, " + "so a topic with retention.consumed.by deletes them.",
+            "Shows the old and the new start offset of each partition, and asks for confirmation."
         },
         footer = {"Example, which skips all records:", "  mini-kafka queues reset mailers --to latest"})
 public final class QueuesReset implements Callable<Integer> {

@@ -59,7 +59,7 @@ final class ResetOffsets {
         @Option(
                 names = "--to",
                 required = true,
-                paramLabel = "PLACE",
+                paramLabel = "POSITION",
                 description = "New position: " + StartPlace.FORMS + ".")
         private String place;
 

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "mirror",
         addMethodSubcommands = false,
-        description = "Copies topics from a running Kafka, with the same offsets. docs/operate/migrate.md leads through a move.",
+        description = "Copies topics from a running Kafka, with the same offsets. docs/operate/migrate.md describes" + " a migration step by step.",
         footer = {
             "Example:",
             "  mini-kafka mirror create move --from kafka-1:9092",
@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
             "  mini-kafka mirror promote move"
         })
 public final class MirrorCommand {
-    static final String NO_WAIT = "Ends at once. The brokers go on, as they do after Ctrl-C.";
+    static final String NO_WAIT = "Returns without waiting. The brokers continue the work, as they do after Ctrl-C.";
     static final String NAME = "The name of the mirror.";
 
     private final Streams streams;
@@ -69,7 +69,7 @@ public final class MirrorCommand {
             @Mixin CommonOptions common,
             @Option(
                             names = "--offsets",
-                            description = "Prints the offsets, groups and queues also into a pipe or a file.")
+                            description = "Prints the offsets, groups and queues even if the output is not a terminal.")
                     boolean offsets,
             @Parameters(paramLabel = "MIRROR", description = NAME) String name) {
         try (Mirrors mirrors = new Mirrors(streams, common, "describe")) {
@@ -87,8 +87,7 @@ public final class MirrorCommand {
 
     @Command(
             name = "verify",
-            description = "Compares the batches of the copy and their checksums with those of the source, and says what"
-                    + " it had to leave out. Fails if they differ, or if a topic is not copied.")
+            description = "Compares the copied batches and their checksums with those of the source, and reports what " + "it could not compare. Fails if they differ, or if a topic is not copied.")
     void verify(
             @Mixin CommonOptions common,
             @Option(
@@ -97,12 +96,12 @@ public final class MirrorCommand {
                                     "Accepts records of a compacted topic that only one side has, although they may be lost.")
                     boolean assumesCompaction,
             @Parameters(index = "0", paramLabel = "MIRROR", description = NAME) String name,
-            @Parameters(index = "1..*", paramLabel = "TOPIC", description = "Default: all that the mirror should copy.")
+            @Parameters(index = "1..*", paramLabel = "TOPIC", description = "The topics to verify. Default: all topics that the mirror should copy.")
                     List<String> topics) {
         new MirrorVerify(streams, common, name, assumesCompaction).run(topics == null ? List.of() : topics);
     }
 
-    @Command(name = "pause", description = "Stops copying, and calls off a promotion that still waits.")
+    @Command(name = "pause", description = "Pauses copying, and cancels a pending promotion.")
     void pause(@Mixin CommonOptions common, @Parameters(paramLabel = "MIRROR", description = NAME) String name) {
         try (Mirrors mirrors = new Mirrors(streams, common, "pause")) {
             mirrors.alter(name, new MirrorChange(Action.PAUSE));
@@ -113,7 +112,7 @@ public final class MirrorCommand {
     @Command(
             name = "resume",
             description =
-                    "Copies again, and calls off a promotion that still waits. Its options also change a running mirror.")
+                    "Resumes copying, and cancels a pending promotion. Its options can also change a running mirror.")
     void resume(
             @Mixin CommonOptions common,
             @Mixin SourceOptions source,
@@ -129,7 +128,7 @@ public final class MirrorCommand {
 
     @Command(
             name = "delete",
-            description = "Stops copying for good, and removes the mirror. Its topics stay, and can be written.")
+            description = "Stops copying permanently, and removes the mirror. Its topics remain and become writable.")
     void delete(
             @Mixin CommonOptions common,
             @Mixin Confirmation consent,

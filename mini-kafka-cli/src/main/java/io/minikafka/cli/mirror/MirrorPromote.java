@@ -22,8 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "promote",
         description =
-                "Waits until nothing would stay behind, and then makes the topics writable. Fails if that needs your help."
-                        + " Stop the producers and consumers at the source first.")
+                "Waits until everything is copied, and then makes the topics writable. Fails if there is an " + "obstacle that you have to resolve. Stop the producers and consumers at the source first.")
 public final class MirrorPromote implements Runnable {
     private final Streams streams;
     private final Set<String> noted = new HashSet<>();
@@ -34,8 +33,7 @@ public final class MirrorPromote implements Runnable {
     @Option(
             names = "--force",
             description =
-                    "Fails over: does not wait for the source, and lists what stays behind. Asks first on a terminal."
-                            + " Cannot be undone.")
+                    "Fails over without waiting for the source, and lists what was not copied. Asks for " + "confirmation on a terminal. Cannot be undone.")
     private boolean force;
 
     @Mixin

@@ -28,7 +28,7 @@ final class SourceOptions {
     @Option(
             names = "--rate",
             paramLabel = "SIZE",
-            description = "The most bytes that each broker copies in a second, such as 50MB; 0 for no limit.")
+            description = "Maximum bytes per second that each broker copies, such as 50MB; 0 for no limit.")
     private String rate;
 
     Optional<Map<String, String>> config() {

@@ -51,7 +51,7 @@ public final class PerfLatency implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "1000",
             description =
-                    "Number of measured records. Sends a tenth more before, to warm up. Default: ${DEFAULT-VALUE}.")
+                    "Number of measured records. Another tenth of that number is sent first, to warm up. Default:" + " ${DEFAULT-VALUE}.")
     private int records;
 
     @Option(

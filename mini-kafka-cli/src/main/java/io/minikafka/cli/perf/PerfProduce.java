@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
         name = "produce",
         description = {
             "Writes records as fast as possible or at a fixed rate. Prints throughput and latency.",
-            "The latency of a record ends with its acknowledgement. It starts when the record was due at this rate."
+            "Latency is measured from the time for which a record was scheduled to its acknowledgement."
         })
 public final class PerfProduce implements Callable<Integer> {
     private final Streams streams;

@@ -32,21 +32,20 @@ final class QueueOptions {
     @Option(
             names = "--backoff",
             paramLabel = "TIME,...",
-            description = "How long a record waits after its first, second and further failure, for example 1s,10s,1m."
-                    + " The last time repeats.")
+            description = "How long a record waits after its first, second and later failures, for example 1s,10s,1m. " + "The last duration applies to all further failures.")
     private String backoff;
 
     @Option(
             names = "--deliveries",
             paramLabel = "N",
             description =
-                    "A record is dead after so many failed deliveries, from 2 to 1000. The broker's default is 5.")
+                    "Number of failed deliveries after which a record is dead, from 2 to 1000. The broker's default is 5.")
     private String deliveries;
 
     @Option(
             names = "--lock",
             paramLabel = "TIME",
-            description = "How long a worker may hold a record without renewing. The broker's default is 30s.")
+            description = "How long a worker may hold a record without renewing its lock. The broker's default is 30s.")
     private String lock;
 
     @Option(
@@ -58,7 +57,7 @@ final class QueueOptions {
     @Option(
             names = "--dead-letters",
             paramLabel = "TOPIC|none",
-            description = "The topic for dead records, which is created if necessary. With none they are dropped.")
+            description = "The dead-letter topic, which is created if necessary. With the value none, dead records are dropped.")
     private String deadLetters;
 
     /** The configs of the options that are given, without the dead-letter topic. */

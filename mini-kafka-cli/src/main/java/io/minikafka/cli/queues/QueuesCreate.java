@@ -31,8 +31,7 @@ import picocli.CommandLine.Parameters;
         name = "create",
         description = {
             "Creates a queue: a share group, its topic, and the topic dlq.TOPIC for dead letters.",
-            "The group begins at the first record, and obeys the headers x-delay and x-deliver-at. A new topic deletes"
-                    + " records when they are done, and not before. If the queue exists, the given options change it, and it gets the configs of a queue that it lacks. Its records stay."
+            "The group starts at the earliest record, and honours the headers x-delay and x-deliver-at. A" + " new topic keeps each record until it is finished. If the queue exists, the command applies " + "the given options and adds any missing queue configs; the records are kept."
         },
         footer = {"Example:", "  mini-kafka queues create mailers jobs --backoff 1s,10s,1m --deliveries 4"})
 public final class QueuesCreate implements Callable<Integer> {

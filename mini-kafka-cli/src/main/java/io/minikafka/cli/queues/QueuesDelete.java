@@ -25,8 +25,7 @@ import picocli.CommandLine.Parameters;
 /** {@code queues delete}. */
 @Command(
         name = "delete",
-        description = "Deletes share groups that have no workers, with their configs. Their topics stay, and no longer"
-                + " wait for these groups; topics delete removes them.")
+        description = "Deletes share groups that have no workers, and their configs. Their topics remain, but no " + "longer retain records for these groups. topics delete removes the topics.")
 public final class QueuesDelete implements Callable<Integer> {
     private final Streams streams;
 

@@ -35,10 +35,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "redrive",
         description = {
-            "Copies the dead letters of a queue back to their partitions, as new records without a delay. Without a"
-                    + " selection, it copies all that wait.",
-            "Each is copied once, also if the command is interrupted and repeated: it uses transactions, and commits its"
-                    + " position as the group and transactional id GROUP.redrive. The dead letters stay in their topic."
+            "Retries the dead letters of a queue: copies them back to their partitions, as new records " + "without a delay. Without a selection, it copies all pending dead letters.",
+            "Each dead letter is copied once, even if the command is interrupted and repeated, because it" + " uses transactions. Its group id and transactional id are GROUP.redrive. The dead letters " + "stay in their topic."
         },
         footer = {
             "Example:",
@@ -68,7 +66,7 @@ public final class QueuesRedrive implements Callable<Integer> {
 
     @Option(
             names = "--force",
-            description = "Copies also if other groups read the topic, and so get the records again.")
+            description = "Copies the records even if other groups read the topic and will receive them again.")
     private boolean force;
 
     @Option(names = "--dry-run", description = "Shows which dead letters it would copy, and changes nothing.")

@@ -39,16 +39,10 @@ import picocli.CommandLine.Parameters;
         name = "work",
         customSynopsis = "mini-kafka queues work [OPTION]... GROUP [TOPIC]... --exec PROGRAM [ARG]...",
         description = {
-            "Runs a program for each record of a queue, one at a time, and renews the lock while it runs. Start more"
-                    + " workers to do more at once.",
-            "Exit code 0 accepts the record. 65 rejects it, so that it is dead. Any other releases it for another delivery."
-                    + " A dead letter has the exit code and the last line of the program's standard error.",
-            "A group that does not exist, or a topic that the queue does not read yet, gets a warning. On a terminal, the command"
-                    + " then asks before it goes on.",
-            "The program gets the value on standard input, and the variables QUEUE_GROUP, QUEUE_TOPIC, QUEUE_PARTITION,"
-                    + " QUEUE_OFFSET, QUEUE_TIMESTAMP, QUEUE_DELIVERY_COUNT, QUEUE_KEY, and for a header such as trace-id"
-                    + " QUEUE_HEADER_TRACE_ID. A key or header that is not text comes in Base64, with _BASE64 after its"
-                    + " name. They have at most 24 KiB together.",
+            "Runs a program for each record of a queue, one at a time, and renews the lock while it runs." + " Start more workers to process records in parallel.",
+            "Exit code 0 accepts the record. Exit code 65 rejects it, so that it is not retried. Any " + "other code releases it for another delivery. A dead letter includes the exit code and the " + "last line of the program's standard error.",
+            "The command warns if the group does not exist, or if the queue does not read a given topic " + "yet. On a terminal, it then asks for confirmation.",
+            "The program gets the value on standard input, and the environment variables QUEUE_GROUP, " + "QUEUE_TOPIC, QUEUE_PARTITION, QUEUE_OFFSET, QUEUE_TIMESTAMP, QUEUE_DELIVERY_COUNT and " + "QUEUE_KEY. A header such as trace-id becomes QUEUE_HEADER_TRACE_ID. A key or header that is " + "not text is encoded in Base64, and the name of its variable ends with _BASE64. The variables" + " are limited to 24 KiB in total.",
             "After Ctrl-C or SIGTERM the worker takes no more records, and gives the program one minute to end. With --json,"
                     + " the program's output goes to standard error."
         },
@@ -77,26 +71,26 @@ public final class QueuesWork implements Callable<Integer> {
             paramLabel = "WORD",
             parameterConsumer = AllWords.class,
             description =
-                    "The program and its arguments: all further words, so this option comes last. No shell reads them.")
+                    "The program and its arguments. This option takes all remaining arguments, so it must come " + "last. No shell interprets them.")
     private List<String> command;
 
     @Option(
             names = {"-n", "--max"},
             paramLabel = "N",
-            description = "Ends after so many deliveries.")
+            description = "Exits after this number of deliveries.")
     private long max = Long.MAX_VALUE;
 
     @Option(
             names = "--time-limit",
             paramLabel = "TIME",
             description =
-                    "If the program runs longer, such as 90s or 5m, it and its children get SIGTERM, and SIGKILL 5 s later. The record is released. Default: no limit.")
+                    "Time limit for one record, such as 90s or 5m. When it is exceeded, the program and its " + "children get SIGTERM, and SIGKILL 5 s later, and the record is released. Default: no limit.")
     private String timeLimit;
 
     @Option(
             names = "--decode",
             description =
-                    "Gives the program a value that has a schema as JSON, and sets QUEUE_SCHEMA_ID. A value that does not fit its schema is rejected. While the registry cannot be asked, the worker keeps the record and waits.")
+                    "Decodes a value that has a schema to JSON, and sets QUEUE_SCHEMA_ID. A value that does not " + "match its schema is rejected. While the registry is unavailable, the worker keeps the record" + " and waits.")
     private boolean decode;
 
     @Option(

@@ -21,13 +21,13 @@ final class QuotaTarget {
     @Option(
             names = "--user",
             paramLabel = "USER",
-            description = "Limits this user; '*' stands for each user that has no quota of its own.")
+            description = "Selects the quota of this user; '*' is the default for users without their own quota.")
     private String user;
 
     @Option(
             names = "--client-id",
             paramLabel = "CLIENT",
-            description = "Limits this client id, together with --user only for this user; '*' as above.")
+            description = "Selects the quota of this client id, or with --user that of the combination; '*' is the " + "default for client ids without their own quota.")
     private String clientId;
 
     AlterQuotas.Change change(Map<String, Double> set, List<String> remove) {

@@ -4,7 +4,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** The parent of the {@code quotas} commands. */
-@Command(name = "quotas", description = "Lists, sets and removes limits for users and client ids.")
+@Command(name = "quotas", description = "Lists, sets and removes quotas for users and client ids.")
 public final class QuotasCommand {
     @Option(
             names = {"-h", "--help"},

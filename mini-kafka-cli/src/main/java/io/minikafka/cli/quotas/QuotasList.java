@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code quotas list}. */
-@Command(name = "list", description = "Lists the limits of users and client ids.")
+@Command(name = "list", description = "Lists the quotas of users and client ids.")
 public final class QuotasList implements Callable<Integer> {
     private final Streams streams;
 

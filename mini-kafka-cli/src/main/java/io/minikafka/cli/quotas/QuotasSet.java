@@ -18,9 +18,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "set",
         description = {
-            "Sets limits: producer_byte_rate and consumer_byte_rate in bytes a second, request_percentage in percent of the time"
-                    + " of a network thread.",
-            "The broker slows down who exceeds them."
+            "Sets quotas: producer_byte_rate and consumer_byte_rate in bytes per second, and " + "request_percentage as a percentage of one network thread's time.",
+            "The broker throttles clients that exceed their quota."
         },
         footer = "Example: mini-kafka quotas set --user billing producer_byte_rate=1MB")
 public final class QuotasSet implements Callable<Integer> {
@@ -32,7 +31,7 @@ public final class QuotasSet implements Callable<Integer> {
     @Mixin
     private QuotaTarget target;
 
-    @Parameters(arity = "1..*", paramLabel = "QUOTA=VALUE", description = "The new limits.")
+    @Parameters(arity = "1..*", paramLabel = "QUOTA=VALUE", description = "The new quotas.")
     private Map<String, String> quotas;
 
     public QuotasSet(Streams streams) {

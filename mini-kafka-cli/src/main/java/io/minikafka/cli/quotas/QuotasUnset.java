@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code quotas unset}. */
-@Command(name = "unset", description = "Removes limits.")
+@Command(name = "unset", description = "Removes quotas.")
 public final class QuotasUnset implements Callable<Integer> {
     private final Streams streams;
 
@@ -26,7 +26,7 @@ public final class QuotasUnset implements Callable<Integer> {
     @Mixin
     private Confirmation confirmation;
 
-    @Parameters(arity = "1..*", paramLabel = "QUOTA", description = "Their names, for example producer_byte_rate.")
+    @Parameters(arity = "1..*", paramLabel = "QUOTA", description = "The names of the quotas, for example producer_byte_rate.")
     private List<String> quotas;
 
     public QuotasUnset(Streams streams) {

@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "consume",
         description = {
-            "Prints the records of topics, one on each line. Ends at the end of the topics, or reads on with --follow.",
+            "Prints the records of topics, one on each line. Exits at the end of the topics, unless " + "--follow is given.",
             "A key or value that has a schema in the registry is printed as JSON.",
             "With --group it reads as a member of that group, and commits the offsets of the records that it has printed."
         })
@@ -61,7 +61,7 @@ public final class Consume implements Callable<Integer> {
 
     @Option(
             names = "--from",
-            paramLabel = "PLACE",
+            paramLabel = "POSITION",
             description =
                     "Where to start: " + StartPlace.FORMS + ". With --group only earliest or latest, for partitions"
                             + " without a committed offset. Default: earliest.")
@@ -75,9 +75,9 @@ public final class Consume implements Callable<Integer> {
 
     @Option(
             names = "--until",
-            paramLabel = "PLACE",
+            paramLabel = "POSITION",
             description =
-                    "Ends before this place of each partition; it has the forms of --from. With --last, prints the last records before it. With --follow, it must be an offset, and is waited for.")
+                    "Stops before this position in each partition; accepts the same values as --from. With " + "--last, prints the last records before the position. With --follow, the position must be an " + "offset, and the command waits until it is reached.")
     private String until;
 
     @Option(
@@ -96,8 +96,7 @@ public final class Consume implements Callable<Integer> {
             names = "--isolation-level",
             paramLabel = "LEVEL",
             description =
-                    "read_committed prints only the records of committed transactions, and those without one. Default:"
-                            + " isolation.level of --command-config, else read_uncommitted.")
+                    "read_committed prints only committed and non-transactional records. Default: isolation.level" + " of --command-config, else read_uncommitted.")
     private String isolationLevel;
 
     @Option(
@@ -108,7 +107,7 @@ public final class Consume implements Callable<Integer> {
     @Option(
             names = {"-n", "--max"},
             paramLabel = "N",
-            description = "Ends after N records.")
+            description = "Exits after N records.")
     private Long max;
 
     public Consume(Streams streams) {

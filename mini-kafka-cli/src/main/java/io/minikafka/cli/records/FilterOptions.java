@@ -13,23 +13,23 @@ public final class FilterOptions {
             names = "--search",
             paramLabel = "TEXT",
             description =
-                    "Selects only records whose key, value or headers contain this text, in upper or lower case. The broker searches, and decodes by schema first.")
+                    "Selects only records whose key, value or headers contain this text, ignoring case. The " + "broker runs the search, and first decodes records that have a schema.")
     private String search;
 
     @Option(
             names = "--where",
             paramLabel = "CONDITION",
             description =
-                    "Selects only records for which the broker finds this true, such as 'value.customer.name == \"ann\" && value.total > 100'. It may use key, value, headers, timestamp, partition and offset.")
+                    "Selects only records that match this condition, such as 'value.customer.name == \"ann\" && " + "value.total > 100'. The broker evaluates it. It may use key, value, headers, timestamp, " + "partition and offset.")
     private String where;
 
-    @Option(names = "--match-case", description = "Upper and lower case differ in --search and --where.")
+    @Option(names = "--match-case", description = "Makes --search and --where case-sensitive.")
     private boolean matchCase;
 
     @Option(
             names = "--skip-untestable",
             description =
-                    "Passes records that are too large or too deep for --search and --where. Otherwise the command fails at the first one.")
+                    "Skips records that are too large or too deeply nested for --search and --where. Otherwise " + "the command fails at the first such record.")
     private boolean skipsUntestable;
 
     @Option(

@@ -59,7 +59,7 @@ final class OtherRegistry {
     @Option(
             names = "--from-config",
             paramLabel = "FILE",
-            description = "File with what that registry needs: " + BASIC + "=USER:PASSWORD or " + BEARER + ", and "
+            description = "Properties file for the connection to that registry: " + BASIC + "=USER:PASSWORD or " + BEARER + ", and "
                     + TRUSTED + " for a certificate in PEM.")
     private Path configFile;
 

@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
         name = "add",
         description = {
             "Adds a schema as the next version of a subject, if it is compatible. The subjects of a topic are TOPIC-value and TOPIC-key.",
-            "An import of a .proto file that no --reference names is a file below a directory of --proto-path, or else the latest version of the subject with its name."
+            "An import in a .proto file is resolved from --reference, else from the directories of " + "--proto-path, else from the latest version of the subject that has the import's name."
         },
         footer = "Example: mini-kafka schemas add orders-value order.avsc")
 public final class SchemasAdd implements Callable<Integer> {
@@ -59,7 +59,7 @@ public final class SchemasAdd implements Callable<Integer> {
     @Option(
             names = "--type",
             paramLabel = "TYPE",
-            description = "avro, protobuf or json. Default: by the ending .avsc, .proto or .json.")
+            description = "avro, protobuf or json. Default: chosen by the file extension .avsc, .proto or .json.")
     private String type;
 
     @Option(
@@ -73,7 +73,7 @@ public final class SchemasAdd implements Callable<Integer> {
             names = {"-I", "--proto-path"},
             paramLabel = "DIRECTORY",
             description =
-                    "Where the imports of a .proto file are, as for protoc. Each file is added to the subject with the name in its import, unless that has it. May be repeated.")
+                    "Directory in which to find the imports of a .proto file, as for protoc. Each imported file " + "is registered under the subject that has the import's name, unless it is already there. May " + "be repeated.")
     private List<Path> directories = List.of();
 
     @Option(

@@ -42,7 +42,7 @@ public final class SchemasDelete implements Callable<Integer> {
     @Option(
             names = "--permanent",
             description =
-                    "Deletes for good, also what is soft-deleted. Records with a schema that no other subject has cannot be decoded any more.")
+                    "Deletes permanently, including soft-deleted versions. Records with a schema that no other " + "subject has can no longer be decoded.")
     private boolean permanent;
 
     public SchemasDelete(Streams streams) {

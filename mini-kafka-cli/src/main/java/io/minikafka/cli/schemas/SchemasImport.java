@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "import",
         description =
-                "Adds the schemas of an export or of another registry with their versions, ids, guids and references, and takes over the settings. Changes nothing if an id or a version means another schema here. Skips what is there, so it can be run again.",
+                "Imports the schemas of an export or of another registry with their versions, ids, guids, " + "references and settings. Changes nothing if an id or a version belongs to a different schema" + " here. Skips versions that already exist, so it can be repeated.",
         footer = "Example: mini-kafka schemas import --from http://localhost:8081")
 public final class SchemasImport implements Callable<Integer> {
     private final Streams streams;
@@ -41,7 +41,7 @@ public final class SchemasImport implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "FILE",
-            description = "What schemas export has printed, at most 128 MiB; - is standard input.")
+            description = "The output of schemas export, at most 128 MiB; - is standard input.")
     private String file;
 
     @Option(names = "--dry-run", description = "Shows what it would do, and changes nothing.")
@@ -50,7 +50,7 @@ public final class SchemasImport implements Callable<Integer> {
     @Option(
             names = "--force",
             description =
-                    "Also gives ids that were deleted permanently here to other schemas. Records that still have such an id are misread.")
+                    "Allows an id that was permanently deleted here to be reused for a different schema. Records " + "that still have such an id are then decoded incorrectly.")
     private boolean force;
 
     public SchemasImport(Streams streams) {

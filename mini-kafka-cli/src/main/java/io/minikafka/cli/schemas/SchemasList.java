@@ -29,7 +29,7 @@ public final class SchemasList implements Callable<Integer> {
     @Parameters(arity = "0..1", paramLabel = "SUBJECT", description = "Lists the versions of this subject.")
     private String subject;
 
-    @Option(names = "--deleted", description = "Also lists what is soft-deleted.")
+    @Option(names = "--deleted", description = "Includes soft-deleted subjects and versions.")
     private boolean deleted;
 
     @Option(names = "--names", description = "Prints only the names of the subjects.")

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "set",
         description =
-                "Changes the compatibility or the mode of a subject, or the global ones, and prints what holds then.",
+                "Changes the compatibility level or the mode of a subject, or the global defaults, and prints" + " the resulting settings.",
         footer = "Example: mini-kafka schemas set orders-value --compatibility full")
 public final class SchemasSet implements Callable<Integer> {
     private static final String DEFAULT = "default";
@@ -37,7 +37,7 @@ public final class SchemasSet implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "SUBJECT",
-            description = "Default: the global settings, which hold for subjects without their own.")
+            description = "The subject. Default: the global settings, which apply to subjects without their own.")
     private String subject;
 
     @Option(
@@ -53,7 +53,7 @@ public final class SchemasSet implements Callable<Integer> {
             description = "readwrite, readonly or import. default removes the setting.")
     private String mode;
 
-    @Option(names = "--force", description = "Sets the mode import although there are versions.")
+    @Option(names = "--force", description = "Sets the mode import even if versions exist.")
     private boolean force;
 
     public SchemasSet(Streams streams) {

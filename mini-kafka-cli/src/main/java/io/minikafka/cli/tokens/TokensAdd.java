@@ -24,10 +24,10 @@ public final class TokensAdd implements Callable<Integer> {
     @Option(
             names = "--expires",
             paramLabel = "TIME",
-            description = "How long it is valid, for example 30d. Default: for ever.")
+            description = "How long the token is valid, for example 30d. Default: it never expires.")
     private String expires;
 
-    @Parameters(paramLabel = "USER", description = "Whose token it is.")
+    @Parameters(paramLabel = "USER", description = "The user who owns the token.")
     private String user;
 
     public TokensAdd(Streams streams) {

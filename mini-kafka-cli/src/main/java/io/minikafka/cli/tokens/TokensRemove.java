@@ -25,7 +25,7 @@ public final class TokensRemove implements Callable<Integer> {
     @Mixin
     private Confirmation confirmation;
 
-    @Parameters(paramLabel = "TOKEN", description = "Its id, which tokens list shows.")
+    @Parameters(paramLabel = "TOKEN", description = "The id of the token, as tokens list shows it.")
     private String id;
 
     public TokensRemove(Streams streams) {

@@ -8,14 +8,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code dump-log}. Its program is in the jar of the broker. */
-@Command(name = "dump-log", description = "Shows and checks log files or folders of a broker. See dump-log --help.")
+@Command(name = "dump-log", description = "Shows and checks log files or data directories of a broker. See dump-log --help.")
 public final class DumpLog implements Callable<Integer> {
     private final BrokerJar broker;
 
     @Parameters(
             arity = "0..*",
             paramLabel = "FILE",
-            description = "Log files, index files, and folders of partitions or brokers.")
+            description = "Log files, index files, and directories of partitions or brokers.")
     private List<String> args = List.of();
 
     public DumpLog(BrokerJar broker) {

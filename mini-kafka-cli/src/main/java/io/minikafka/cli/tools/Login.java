@@ -34,8 +34,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "login",
         description =
-                "Saves user and password for a broker, so that further commands log in by themselves. If the broker has"
-                        + " made its certificate itself, shows it first, and asks whether it is the right one.",
+                "Saves the user name and password for a broker, so that later commands authenticate " + "automatically. If the broker has generated its own certificate, shows it first and asks " + "whether to trust it.",
         footer = "Example: mini-kafka login --user ann -b broker.example.com:9092")
 public final class Login implements Callable<Integer> {
     private final Streams streams;
@@ -46,24 +45,22 @@ public final class Login implements Callable<Integer> {
     @Mixin
     private Confirmation confirmation;
 
-    @Option(names = "--user", paramLabel = "USER", defaultValue = "admin", description = "Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--user", paramLabel = "USER", defaultValue = "admin", description = "The user name. Default: ${DEFAULT-VALUE}.")
     private String user;
 
     @Option(
             names = "--mechanism",
             paramLabel = "NAME",
-            description = "SCRAM-SHA-256 (the default), SCRAM-SHA-512, or PLAIN, which the users of a listener's JAAS"
-                    + " line or file need.")
+            description = "SCRAM-SHA-256 (the default), SCRAM-SHA-512 or PLAIN. Users from a listener's JAAS " + "configuration need PLAIN.")
     private String mechanism;
 
     @Option(
             names = "--data-dir",
-            paramLabel = "FOLDER",
-            description = "The data folder of the broker, if it runs on this machine. The password that it has made for"
-                    + " admin is taken from there, and its certificate is known.")
+            paramLabel = "DIR",
+            description = "The data directory of the broker, if it runs on this machine. The generated password of " + "admin and the broker's certificate are read from there.")
     private Path dataDir;
 
-    @Option(names = "--forget", description = "Deletes what is saved for the broker.")
+    @Option(names = "--forget", description = "Deletes the saved login for the broker.")
     private boolean forget;
 
     public Login(Streams streams) {

@@ -40,8 +40,7 @@ public final class TopicsCreate implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "-1",
             description =
-                    "Number of replicas of each partition, on as many brokers. Default: default.replication.factor of the"
-                            + " broker.")
+                    "Number of replicas of each partition, each on a different broker. Default: " + "default.replication.factor of the broker.")
     private int replicationFactor;
 
     @Option(

@@ -34,7 +34,7 @@ public final class TopicsGrow implements Callable<Integer> {
             description = "Number of partitions afterwards, including the existing ones.")
     private int partitions;
 
-    @Option(names = "--dry-run", description = "Lets the broker check it, and changes nothing.")
+    @Option(names = "--dry-run", description = "Lets the broker validate the change without applying it.")
     private boolean dryRun;
 
     @Parameters(paramLabel = "TOPIC", description = "The topic.")

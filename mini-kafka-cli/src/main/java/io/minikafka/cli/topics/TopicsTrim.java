@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
         name = "trim",
         description = {
             "Deletes the oldest records of topics, which cannot be undone. The topics stay.",
-            "Shows how many records each partition loses, and asks."
+            "Shows how many records each partition loses, and asks for confirmation."
         })
 public final class TopicsTrim implements Callable<Integer> {
     private final Streams streams;
@@ -42,9 +42,9 @@ public final class TopicsTrim implements Callable<Integer> {
     @Option(
             names = "--before",
             required = true,
-            paramLabel = "PLACE",
+            paramLabel = "POSITION",
             description =
-                    "Deletes all records before this place: " + StartPlace.FORMS + ". latest deletes all records.")
+                    "Deletes all records before this position: " + StartPlace.FORMS + ". latest deletes all records.")
     private String before;
 
     @Option(

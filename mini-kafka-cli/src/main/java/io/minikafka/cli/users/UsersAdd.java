@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 /** {@code users add}. */
 @Command(
         name = "add",
-        description = "Adds a user, lets him do what the options say, and prints his password.",
+        description = "Adds a user, grants the permissions that the options name, and prints the password.",
         footer = "Example: mini-kafka users add billing --read 'orders*' --group billing")
 public final class UsersAdd implements Callable<Integer> {
     private final Streams streams;
@@ -32,25 +32,25 @@ public final class UsersAdd implements Callable<Integer> {
             names = "--read",
             paramLabel = "TOPIC",
             description =
-                    "He may read from this topic; 'orders*' stands for all that begin so. Again for further ones.")
+                    "Lets the user read this topic; 'orders*' matches all topics with that prefix. May be repeated.")
     private List<String> read = List.of();
 
     @Option(
             names = "--write",
             paramLabel = "TOPIC",
-            description = "He may write to this topic, and create it. Again for further ones.")
+            description = "Lets the user create this topic and write to it. May be repeated.")
     private List<String> write = List.of();
 
     @Option(
             names = "--group",
             paramLabel = "GROUP",
-            description = "He may read as a member of this group. Again for further ones.")
+            description = "Lets the user read as a member of this group. May be repeated.")
     private List<String> groups = List.of();
 
-    @Option(names = "--admin", description = "He may do everything.")
+    @Option(names = "--admin", description = "Grants the user all permissions.")
     private boolean admin;
 
-    @Parameters(paramLabel = "USER", description = "His name.")
+    @Parameters(paramLabel = "USER", description = "The user name.")
     private String name;
 
     public UsersAdd(Streams streams) {

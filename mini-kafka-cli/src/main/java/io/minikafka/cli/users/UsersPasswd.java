@@ -12,7 +12,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code users passwd}. */
-@Command(name = "passwd", description = "Gives a user another password, and prints it. His tokens stay valid.")
+@Command(name = "passwd", description = "Changes the password of a user, and prints it. Their tokens stay valid.")
 public final class UsersPasswd implements Callable<Integer> {
     private final Streams streams;
 
@@ -22,7 +22,7 @@ public final class UsersPasswd implements Callable<Integer> {
     @Mixin
     private PasswordInput password;
 
-    @Parameters(paramLabel = "USER", description = "His name.")
+    @Parameters(paramLabel = "USER", description = "The user name.")
     private String name;
 
     public UsersPasswd(Streams streams) {

@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code users remove}. */
-@Command(name = "remove", description = "Removes a user with his tokens. His ACLs stay.")
+@Command(name = "remove", description = "Removes a user and their tokens. Their ACLs remain.")
 public final class UsersRemove implements Callable<Integer> {
     private final Streams streams;
 
@@ -29,7 +29,7 @@ public final class UsersRemove implements Callable<Integer> {
     @Mixin
     private Confirmation consent;
 
-    @Parameters(paramLabel = "USER", description = "His name.")
+    @Parameters(paramLabel = "USER", description = "The user name.")
     private String name;
 
     public UsersRemove(Streams streams) {

@@ -91,7 +91,7 @@ password=${file:data/broker-1/admin-password}
         Path elsewhere = Files.createDirectory(folder.resolve("elsewhere"));
         assertThat(run(elsewhere, "", "topics", "list"))
                 .satisfies(ended -> assertThat(ended.status).isNotZero())
-                .satisfies(ended -> assertThat(ended.output).contains("login", "with --data-dir FOLDER"));
+                .satisfies(ended -> assertThat(ended.output).contains("login", "with --data-dir DIR"));
         String password = Files.readString(folder.resolve("data/broker-1/admin-password"));
 
         assertThat(run(elsewhere, "wrong\n", "login", "--yes"))
