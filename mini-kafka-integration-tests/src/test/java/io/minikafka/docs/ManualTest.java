@@ -42,7 +42,7 @@ entry("docs/operate/troubleshooting.md", 800),
 entry("docs/operate/upgrading.md", 500));
 
     private static final Set<String> WITH_BUILD_COMMANDS = Set.of("README.md", "docs/install.md", "docs/reference/benchmarks.md");
-    private static final Set<String> WITH_COMMITS = Set.of("docs/operate/upgrading.md", "docs/reference/benchmarks.md");
+    private static final String RELEASES = "docs/operate/upgrading.md";
 
     static Stream<String> forUsers() throws IOException {
         return Papers.all().stream().filter(page -> !page.startsWith("docs/internals/"));
@@ -67,9 +67,9 @@ entry("docs/operate/upgrading.md", 500));
         String visible = Papers.read(page).replaceAll("(?s)<!--.*?-->", "");
         String prose = visible.replaceAll("(?s)```.*?```", "");
 
-        assertThat(find("(?<![@\\w])[A-Z]\\w+Test\\b", prose)).as("test classes in %s", page).isEmpty();
-        if (!WITH_COMMITS.contains(page)) {
-            assertThat(find("(?<![\\w-])(?=\\w*\\d)(?=\\w*[a-f])[0-9a-f]{7,12}(?![\\w-])", prose)).as("commits in %s", page).isEmpty();
+        assertThat(find("(?<![@\\w.])[A-Z]\\w+Test\\b", prose)).as("test classes in %s", page).isEmpty();
+        if (!page.equals(RELEASES)) {
+            assertThat(find("\\b[0-9a-f]{7,}\\b", Papers.read(RELEASES))).as("the commits of releases, which %s has to name by date", page).isNotEmpty().noneMatch(visible::contains);
         }
         if (!WITH_BUILD_COMMANDS.contains(page)) {
             assertThat(find("\\bmvn .*", visible)).as("build commands in %s", page).isEmpty();
