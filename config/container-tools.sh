@@ -1,6 +1,6 @@
 #!/bin/bash
 # Does what health checks and init services ask of Kafka's scripts, cub and nc. Links give it those names, and
-# docs/operate/containers.md lists what each one does. It refuses everything else, and names the command to use.
+# docs/reference/containers.md lists what each one does. It refuses everything else, and names the command to use.
 set -euf
 
 # A compose file may replace the PATH.

@@ -67,7 +67,7 @@ final class ListenerSecurity {
                             + "; with SASL, " + ListenerKeys.MECHANISMS.name() + ", "
                             + ListenerKeys.MAX_REAUTH_MS.name() + ", " + ListenerLogins.PLAIN_JAAS
                             + " and " + ListenerLogins.USER + "NAME"
-                            + ". See docs/operate/listeners.md");
+                            + ". See docs/reference/security.md#per-listener-settings");
         }
         if (all.get(0).isNamed()
                 && all.stream().noneMatch(listener -> listener.protocol().hasTls())) {

@@ -33,7 +33,7 @@ final class CliDocTest {
             archives that speed up later starts. `MINI_KAFKA_OPTS` passes options to the Java virtual machine.
 
             The option `--bootstrap-server` sets the address of the broker. Its default is the environment variable `MINI_KAFKA_BOOTSTRAP`, else
-            the address of the current [context](#context), else `127.0.0.1:9092`.
+            the address of the selected [context](#context), else `127.0.0.1:9092`.
 
             `source <(./mini-kafka completion bash)` completes commands, options, and the names of topics, groups, subjects, mirrors and contexts
             in bash and zsh.
@@ -61,6 +61,7 @@ final class CliDocTest {
             | `tokens remove`, `acls remove`, `context remove`, `configs unset`, `quotas unset`, `mirror promote --force`, `broker accept-loss` | The command proceeds. It asks only if standard input and standard error are terminals. |
 
             On a terminal, `queues work` also asks before it creates a group or adds a topic to a queue, unless `--create` or `--yes` is given.
+            `login` asks before it trusts an unknown certificate, unless `--yes` is given.
 
             ## Decoded records
 

@@ -43,7 +43,7 @@ final class ConfigDocTest {
                         "Broker",
                         """
                         The broker reads its settings from a file, environment variables, `--set key=value` and flags. Each source overrides the ones
-                        before it; see [Running a broker](../operate/running.md). If any setting is unknown or invalid, the broker reports all problems
+                        before it; see [Running a broker](../operate/running.md#configure-the-broker). If any setting is unknown or invalid, the broker reports all problems
                         and does not start. It also accepts the names in [Kafka's settings](kafka-settings.md).""",
                         BrokerConfig.KEYS)
                 + chapter(
@@ -61,7 +61,7 @@ final class ConfigDocTest {
 
                         A session timeout must be between `group.min.session.timeout.ms` and `group.max.session.timeout.ms`, and longer than the heartbeat
                         interval. At most 10,000 groups can have configs, and each value is limited to 1 KiB. A user with ALTER_CONFIGS on a group can
-                        redirect its dead letters to a topic of their own.""",
+                        redirect its dead letters to a topic of their own, if they have the [permissions for that](permissions.md#dead-letter-topics).""",
                         GroupConfigKeys.ALL)
                 + chapter(
                         "All clients",
@@ -77,7 +77,7 @@ final class ConfigDocTest {
                         "Serializers for schemas",
                         """
                         Add these settings to a producer or consumer that uses the Avro, Protobuf or JSON Schema classes of `mini-kafka-serializers`.
-                        See [Java clients](../guides/java-clients.md).""",
+                        See [Java clients](../guides/java-clients.md#use-avro-protobuf-or-json-schema).""",
                         SchemaSettings.KEYS);
 
         if (Boolean.getBoolean("minikafka.writeDocs")) {

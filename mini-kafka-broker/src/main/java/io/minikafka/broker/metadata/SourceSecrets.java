@@ -41,7 +41,7 @@ public final class SourceSecrets {
                     "the source config of mirror " + mirror + " has " + String.join(", ", secrets)
                             + ", and the brokers of this cluster have no key, so whoever reaches them could pose as a"
                             + " broker and read it; give them one with cluster.keystore.location, which needs no logins"
-                            + " of clients (see docs/operate/migrate.md)");
+                            + " of clients (see docs/operate/migrate.md#1-start-the-destination)");
         }
     }
 

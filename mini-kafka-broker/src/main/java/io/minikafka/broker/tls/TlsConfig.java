@@ -42,7 +42,7 @@ public record TlsConfig(
     }
 
     private static final String TYPE_MEANING =
-            "Type of the truststore. PEM, PKCS12 and JKS are detected automatically, so set this only for other types";
+            "File format of the store. PEM, PKCS12 and JKS are detected automatically, so set this only for other types";
 
     private static final Key<String> MODE = new Key<>(
             "tls",

@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code acls list}. */
-@Command(name = "list", description = "Lists who may do what.")
+@Command(name = "list", description = "Lists the ACLs.")
 public final class AclsList implements Callable<Integer> {
     private final Streams streams;
 

@@ -44,7 +44,7 @@ public final class ClusterCommand implements Callable<Integer> {
             names = "--data-dir",
             paramLabel = "DIR",
             defaultValue = "data/cluster",
-            description = "Directory for the data directory and the log file of each broker. Default: ${DEFAULT-VALUE}.")
+            description = "Parent directory of the brokers' data directories and log files. Default: ${DEFAULT-VALUE}.")
     private Path folder;
 
     @Option(

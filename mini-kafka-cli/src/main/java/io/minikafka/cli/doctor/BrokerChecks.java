@@ -167,7 +167,7 @@ final class BrokerChecks {
                 "partitions",
                 "not available: " + String.join(", ", out),
                 "the broker's log says why. Repair that and restart the broker;"
-                        + " mini-kafka dump-log --check FOLDER finds damaged files");
+                        + " mini-kafka dump-log --check DIR finds damaged files");
     }
 
     /** One finding for all partitions that have lost the same, because a lost disk has many. */

@@ -14,7 +14,7 @@ import java.util.concurrent.ExecutionException;
 public final class Failures {
     private static final String DOCTOR = "mini-kafka doctor looks for the cause";
     private static final String LOGIN = "mini-kafka login saves user, password and certificate for further commands;"
-            + " with --data-dir DIR, it finds them in the data folder of a broker on this machine";
+            + " with --data-dir DIR, it finds them in the data directory of a broker on this machine";
     private static final String MECHANISM =
             "mini-kafka login --user USER --mechanism NAME saves a login with an allowed"
                     + " mechanism; a user of a listener's JAAS line or file needs PLAIN";

@@ -18,7 +18,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "mirror",
         addMethodSubcommands = false,
-        description = "Copies topics from a running Kafka, with the same offsets. docs/operate/migrate.md describes" + " a migration step by step.",
+        description = "Copies topics from a running Kafka, with the same offsets. For the steps of a"
+                + " migration, see docs/operate/migrate.md.",
         footer = {
             "Example:",
             "  mini-kafka mirror create move --from kafka-1:9092",
@@ -93,7 +94,8 @@ public final class MirrorCommand {
             @Option(
                             names = "--assume-compacted",
                             description =
-                                    "Accepts records of a compacted topic that only one side has, although they may be lost.")
+                                    "If only one side has a record of a compacted topic, assumes that compaction"
+ + " removed it from the other. This can hide a lost record.")
                     boolean assumesCompaction,
             @Parameters(index = "0", paramLabel = "MIRROR", description = NAME) String name,
             @Parameters(index = "1..*", paramLabel = "TOPIC", description = "The topics to verify. Default: all topics that the mirror should copy.")

@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
         name = "produce",
         description = {
             "Writes records as fast as possible or at a fixed rate. Prints throughput and latency.",
-            "Latency is measured from the time for which a record was scheduled to its acknowledgement."
+            "Latency is measured from a record's scheduled send time until its acknowledgement."
         })
 public final class PerfProduce implements Callable<Integer> {
     private final Streams streams;

@@ -42,7 +42,8 @@ import picocli.CommandLine.Parameters;
             "Runs a program for each record of a queue, one at a time, and renews the lock while it runs." + " Start more workers to process records in parallel.",
             "Exit code 0 accepts the record. Exit code 65 rejects it, so that it is not retried. Any " + "other code releases it for another delivery. A dead letter includes the exit code and the " + "last line of the program's standard error.",
             "The command warns if the group does not exist, or if the queue does not read a given topic " + "yet. On a terminal, it then asks for confirmation.",
-            "The program gets the value on standard input, and the environment variables QUEUE_GROUP, " + "QUEUE_TOPIC, QUEUE_PARTITION, QUEUE_OFFSET, QUEUE_TIMESTAMP, QUEUE_DELIVERY_COUNT and " + "QUEUE_KEY. A header such as trace-id becomes QUEUE_HEADER_TRACE_ID. A key or header that is " + "not text is encoded in Base64, and the name of its variable ends with _BASE64. The variables" + " are limited to 24 KiB in total.",
+            "The program gets the value on standard input, and the environment variables QUEUE_GROUP, " + "QUEUE_TOPIC, QUEUE_PARTITION, QUEUE_OFFSET, QUEUE_TIMESTAMP, QUEUE_DELIVERY_COUNT and " + "QUEUE_KEY. A header such as trace-id becomes QUEUE_HEADER_TRACE_ID. A key or header that is " + "not text is encoded in Base64, and the name of its variable ends with _BASE64. The key and the headers"
+ + " are limited to 24 KiB in total.",
             "After Ctrl-C or SIGTERM the worker takes no more records, and gives the program one minute to end. With --json,"
                     + " the program's output goes to standard error."
         },

@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Writes each line of standard input or of a file to a topic, as a record.",
             "With --json it reads objects as consume --json prints them, or an array of them. A key or value may be an object itself.",
-            "A file is checked before its first record is written; a pipe is written as it comes. The text of a record has at most 64 MiB."
+            "A file is checked before its first record is written; piped input is written as it arrives. The text of a record has at most 64 MiB."
         })
 public final class Produce implements Callable<Integer> {
     private final Streams streams;

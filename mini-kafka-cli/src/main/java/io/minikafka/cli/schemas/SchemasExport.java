@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "export",
         description =
-                "Prints all versions that this user may see, also soft-deleted ones, with their ids, guids and references, and all settings: one JSON object on each line.",
+                "Prints all versions that this user may see, including soft-deleted ones, with their ids, guids and references, and all settings: one JSON object on each line.",
         footer = "Example: mini-kafka schemas export > schemas.jsonl")
 public final class SchemasExport implements Callable<Integer> {
     private final Streams streams;

@@ -39,7 +39,7 @@ public final class TransactionsAbort implements Callable<Integer> {
     @Option(
             names = "--producer-id",
             paramLabel = "N",
-            description = "Aborts the transaction of this producer in the partition TOPIC-PARTITION.")
+            description = "Aborts the transaction of this producer in the partition that ID names.")
     private Long producerId;
 
     @Parameters(

@@ -33,8 +33,8 @@ public final class ClientTls {
             "security.protocol",
             PLAINTEXT,
             inAnyCase(PLAINTEXT, SSL, SASL + PLAINTEXT, SASL + SSL),
-            "SSL and SASL_SSL connect with TLS, and the two SASL values require credentials. A client that has"
-                    + " credentials authenticates with any of the four values");
+            "SSL and SASL_SSL connect with TLS, and the two SASL values require credentials. If credentials"
+ + " are set, the client authenticates regardless of this setting");
     public static final Key<String> TRUSTSTORE = new Key<>(
             "ssl.truststore.location",
             "",
