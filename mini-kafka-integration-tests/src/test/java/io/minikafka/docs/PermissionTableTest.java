@@ -77,7 +77,7 @@ final class PermissionTableTest {
             The broker authorizes each element of a request separately, so one topic can be denied while the others succeed. The error for a
             denied topic is the same whether or not the topic exists.
 
-            In the tables of requests, a comma means "and", and "or" separates complete alternatives. "Of each" marks a listing, whose
+            In the tables of requests, "A, B or C" means that the client needs both A and B, or else C. "Of each" marks a listing, whose
             response omits the elements for which the client lacks the permission.
 
             ## Queues
@@ -113,7 +113,7 @@ final class PermissionTableTest {
 
             Workers can subscribe to more topics later. The broker therefore stores which user last set the dead-letter topic or changed what
             is copied to it, and repeats the check for that user before it copies a record. If the check fails, the record waits, and `doctor`
-            reports the reason as long as the group has workers. Any of these actions releases the record:
+            reports the reason as long as the group has workers. Any of these actions ends the wait:
 
             - Grant that user READ on the source topic.
             - Choose a dead-letter topic that the user cannot read.
@@ -169,7 +169,8 @@ final class PermissionTableTest {
             - It keeps the names and types of all fields and enum values of the latest Avro or Protobuf version.
             - Any references that it adds are to shared subjects.
 
-            Producers do not get these rights for a name such as `common-address`, because the topic `common` may need it for a record.
+            Write access to some topic is not enough to create or extend a shared subject with a name such as `common-address`. The topic
+            `common` may later need that subject for a record named `address`.
 
             Every other change needs the permissions listed under [Schemas](#schemas), with the subject's name as TOPIC, for example
             `./mini-kafka acls add ann write acme/common.proto`. To prevent producers from adding versions, set the subject's mode to
