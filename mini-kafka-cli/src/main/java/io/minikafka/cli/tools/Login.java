@@ -70,6 +70,10 @@ public final class Login implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, GeneralSecurityException {
         SavedLogin saved = SavedLogin.of(common.bootstrap());
+        if (confirmation.isDryRun()) {
+            streams.err().println("The login for " + SafeText.of(common.bootstrap()) + " would be " + (forget ? "deleted" : "checked and saved") + "; nothing was changed");
+            return ExitCode.OK;
+        }
         if (forget) {
             saved.forget();
             streams.err().println("No login is saved for " + SafeText.of(common.bootstrap()) + " any more");

@@ -100,6 +100,7 @@ password=${file:data/broker-1/admin-password}
         assertThat(run(elsewhere, password, "login", "--yes"))
                 .satisfies(ended -> assertThat(ended.status).as(ended.output).isZero())
                 .satisfies(ended -> assertThat(ended.output).contains("SHA-256 of its certificate: "));
+        assertThat(run(elsewhere, "", "login", "--forget", "--dry-run").output).contains("would be deleted");
 
         assertThat(run(elsewhere, "", "topics", "list", "-b", nameOfThisMachine()).status)
                 .isZero();
