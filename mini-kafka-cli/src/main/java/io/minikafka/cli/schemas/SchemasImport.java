@@ -118,8 +118,7 @@ public final class SchemasImport implements Callable<Integer> {
             throw e;
         } finally {
             if (!common.json()) {
-                run.changedSettings.forEach(
-                        (subject, own) -> streams.out().line(SafeText.of(Export.describe(subject, own))));
+                changedSettings(run).forEach(line -> streams.out().line(SafeText.of(line)));
             }
             print(run.notices);
             print(target.unchecked());
@@ -130,6 +129,9 @@ public final class SchemasImport implements Callable<Integer> {
     private void requireComplete(ImportRun run, int versions) {
         List<String> refusals = Stream.concat(run.refusedVersions.stream(), run.refusedSettings.stream())
                 .toList();
+        if (common.json() && !refusals.isEmpty()) {
+            print(changedSettings(run)); // the report that would count them is not printed
+        }
         String next = dryRun ? "nothing was changed" : "all other versions are imported, and another import skips them";
         if (refusals.size() == 1) {
             throw new CliException(ExitCode.FAILED, refusals.get(0), next);
@@ -146,6 +148,10 @@ public final class SchemasImport implements Callable<Integer> {
                     next);
         }
     }
+
+    private static List<String> changedSettings(ImportRun run) {
+return run.changedSettings.entrySet().stream().map(own -> Export.describe(own.getKey(), own.getValue())).toList();
+}
 
     private void print(List<String> lines) {
         lines.forEach(line -> streams.err().println(SafeText.of(line)));
