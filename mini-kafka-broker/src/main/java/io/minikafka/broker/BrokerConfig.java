@@ -77,9 +77,13 @@ public record BrokerConfig(
 
     static final Key<Integer> BROKER_ID = new Key<>(
             "broker.id", null, Parser.int32(0, Integer.MAX_VALUE), "Id of this broker, for example --broker-id 1");
-    static final Key<String> HOST =
-            new Key<>("host", "127.0.0.1", Parser.word(), "Address to listen on. 0.0.0.0 means all interfaces; see also protected.mode");
-    static final Key<Integer> PORT = new Key<>("port", "9092", Parser.int32(0, 65_535), "TCP port to listen on; 0 selects a free port");
+    static final Key<String> HOST = new Key<>(
+            "host",
+            "127.0.0.1",
+            Parser.word(),
+            "Address to listen on. 0.0.0.0 means all interfaces; see also protected.mode");
+    static final Key<Integer> PORT =
+            new Key<>("port", "9092", Parser.int32(0, 65_535), "TCP port to listen on; 0 selects a free port");
     static final Key<Boolean> PROTECTED_MODE = new Key<>(
             "protected.mode",
             "true",
@@ -95,8 +99,8 @@ public record BrokerConfig(
             "0",
             Parser.int32(0, 65_535),
             "Port that the broker advertises to clients. With 0, each client is given the port that it connected to");
-    static final Key<String> DATA_DIR =
-            new Key<>("data.dir", "", Parser.text(), "Directory for all data. If unset, the broker uses data/broker-ID");
+    static final Key<String> DATA_DIR = new Key<>(
+            "data.dir", "", Parser.text(), "Directory for all data. If unset, the broker uses data/broker-ID");
     static final Key<Integer> NETWORK_THREADS = new Key<>(
             "num.network.threads",
             "2",
@@ -148,8 +152,8 @@ public record BrokerConfig(
             Parser.text(),
             "Topics to create at startup if they do not exist, separated by semicolons. Each entry gives the name,"
                     + " partitions, replicas and optional cleanup policy, as in orders:3:1;prices:1:1:compact");
-    static final Key<Integer> NUM_PARTITIONS = new Key<>(
-            "num.partitions", "1", Parser.int32(1, 10_000), "Default number of partitions for new topics");
+    static final Key<Integer> NUM_PARTITIONS =
+            new Key<>("num.partitions", "1", Parser.int32(1, 10_000), "Default number of partitions for new topics");
     static final Key<String> TOPIC_NAME_TEMPLATE = new Key<>(
             "topic.name.template",
             "",

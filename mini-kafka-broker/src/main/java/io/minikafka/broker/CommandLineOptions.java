@@ -229,9 +229,11 @@ record CommandLineOptions(
                 .customSynopsis("mini-kafka broker [FILE] [OPTION...]")
                 .description(
                         "Runs a Mini Kafka broker until it receives SIGTERM or Ctrl-C.",
-                        "FILE is a properties file, such as Kafka's server.properties. Environment variables such as" + " KAFKA_NODE_ID and MINI_KAFKA_PORT override it, and options override both.")
+                        "FILE is a properties file, such as Kafka's server.properties. Environment variables such as"
+                                + " KAFKA_NODE_ID and MINI_KAFKA_PORT override it, and options override both.")
                 .footer(
-                        "Subcommands, each with its own --help:", "  dump-log            Shows and checks the files of a log.",
+                        "Subcommands, each with its own --help:",
+                        "  dump-log            Shows and checks the files of a log.",
                         "  accept-loss         Discards damaged records of an internal topic.",
                         "  reset-admin         Gives the user admin a new password.",
                         "  new-cluster-key     Generates the key of a secure cluster.",
@@ -254,10 +256,7 @@ record CommandLineOptions(
                 .description("Enables TLS, authentication and ACLs. Generates a certificate and the"
                         + " first user, admin, whose password is in DIR/admin-password.")
                 .build());
-        spec.addOption(option(
-                        CONFIG,
-                        "FILE",
-                        "A properties file with settings. The positional FILE overrides it.")
+        spec.addOption(option(CONFIG, "FILE", "A properties file with settings. The positional FILE overrides it.")
                 .build());
         spec.addOption(OptionSpec.builder(SET, OVERRIDE)
                 .paramLabel("KEY=VALUE")
@@ -266,14 +265,13 @@ record CommandLineOptions(
                 .description("One setting, for example log.retention.ms=7d. May be repeated. Overrides the file.")
                 .build());
         spec.addOption(OptionSpec.builder(IGNORE_ENVIRONMENT)
-                .description("Ignores the KAFKA_* and MINI_KAFKA_* variables, except for the initial password of admin.")
+                .description(
+                        "Ignores the KAFKA_* and MINI_KAFKA_* variables, except for the initial password of admin.")
                 .build());
-        spec.addOption(OptionSpec.builder("-h", HELP)
-                .description("Prints this help.")
-                .build());
-        spec.addOption(OptionSpec.builder(VERSION)
-                .description("Prints the version.")
-                .build());
+        spec.addOption(
+                OptionSpec.builder("-h", HELP).description("Prints this help.").build());
+        spec.addOption(
+                OptionSpec.builder(VERSION).description("Prints the version.").build());
         return spec;
     }
 

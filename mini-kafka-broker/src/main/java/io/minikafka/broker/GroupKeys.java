@@ -52,8 +52,8 @@ final class GroupKeys {
             "5000",
             Parser.int32(1, Integer.MAX_VALUE),
             "Heartbeat interval of group members, in ms; at most a third of their session timeout");
-    private static final Key<Integer> GROUP_MAX_SIZE =
-            new Key<>("group.max.size", "1000", Parser.int32(1, Integer.MAX_VALUE), "Maximum number of members in a group");
+    private static final Key<Integer> GROUP_MAX_SIZE = new Key<>(
+            "group.max.size", "1000", Parser.int32(1, Integer.MAX_VALUE), "Maximum number of members in a group");
     private static final Key<Integer> INITIAL_REBALANCE_DELAY_MS = new Key<>(
             "group.initial.rebalance.delay.ms",
             "100",
@@ -83,8 +83,8 @@ final class GroupKeys {
                     + " empty group can always be converted. The value disabled also prevents classic members from joining a"
                     + " consumer group");
 
-    private static final Key<Integer> SHARE_MAX_SIZE =
-            new Key<>("group.share.max.size", "1000", Parser.int32(1, 1000), "Maximum number of members in a share group");
+    private static final Key<Integer> SHARE_MAX_SIZE = new Key<>(
+            "group.share.max.size", "1000", Parser.int32(1, 1000), "Maximum number of members in a share group");
     private static final Key<Integer> SHARE_SESSIONS = new Key<>(
             "group.share.max.share.sessions",
             "2000",

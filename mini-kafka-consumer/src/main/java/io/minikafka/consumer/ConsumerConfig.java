@@ -29,7 +29,10 @@ import org.slf4j.LoggerFactory;
 /** The settings of a consumer, with Kafka's names and defaults. Immutable. */
 public final class ConsumerConfig {
     public static final Key<String> GROUP_ID = new Key<>(
-            "group.id", "", Parser.text(), "Consumer group to join. It is required to subscribe to topics and to commit offsets");
+            "group.id",
+            "",
+            Parser.text(),
+            "Consumer group to join. It is required to subscribe to topics and to commit offsets");
     public static final Key<String> GROUP_INSTANCE_ID = new Key<>(
             "group.instance.id",
             "",
@@ -52,7 +55,10 @@ public final class ConsumerConfig {
             Parser.int32(0, Integer.MAX_VALUE),
             "Interval between automatic commits, in ms. The consumer also commits during a rebalance and in close()");
     public static final Key<Integer> MAX_POLL_RECORDS = new Key<>(
-            "max.poll.records", "500", Parser.int32(1, Integer.MAX_VALUE), "Maximum number of records that one poll returns");
+            "max.poll.records",
+            "500",
+            Parser.int32(1, Integer.MAX_VALUE),
+            "Maximum number of records that one poll returns");
     public static final Key<Integer> MAX_POLL_INTERVAL_MS = new Key<>(
             "max.poll.interval.ms",
             "300000",
@@ -74,7 +80,10 @@ public final class ConsumerConfig {
             Parser.int32(0, Integer.MAX_VALUE),
             "Number of bytes that the broker waits for before it responds to a fetch");
     public static final Key<Integer> FETCH_MAX_BYTES = new Key<>(
-            "fetch.max.bytes", "52428800", Parser.int32(0, Integer.MAX_VALUE), "Maximum amount of data that one fetch returns, in bytes");
+            "fetch.max.bytes",
+            "52428800",
+            Parser.int32(0, Integer.MAX_VALUE),
+            "Maximum amount of data that one fetch returns, in bytes");
     public static final Key<Integer> MAX_PARTITION_FETCH_BYTES = new Key<>(
             "max.partition.fetch.bytes",
             "1048576",
@@ -126,10 +135,7 @@ public final class ConsumerConfig {
             Parser.text(),
             "Broker-side filter that returns only records that meet this condition, such as value.total > 100");
     public static final Key<Boolean> FETCH_MATCH_CASE = new Key<>(
-            "fetch.match.case",
-            "false",
-            Parser.bool(),
-            "Whether fetch.search and fetch.where are case-sensitive");
+            "fetch.match.case", "false", Parser.bool(), "Whether fetch.search and fetch.where are case-sensitive");
     public static final Key<Boolean> FETCH_SKIP_UNTESTABLE = new Key<>(
             "fetch.skip.untestable",
             "false",

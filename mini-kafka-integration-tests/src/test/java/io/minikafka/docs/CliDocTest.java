@@ -175,7 +175,8 @@ final class CliDocTest {
 
         assertThat(subcommands().filter(command -> command.optionsMap().containsKey("--yes")))
                 .isNotEmpty()
-                .allSatisfy(command -> assertThat(table).contains(command.qualifiedName().replace("mini-kafka ", "`")));
+                .allSatisfy(command ->
+                        assertThat(table).contains(command.qualifiedName().replace("mini-kafka ", "`")));
     }
 
     private static Stream<CommandSpec> subcommands() {

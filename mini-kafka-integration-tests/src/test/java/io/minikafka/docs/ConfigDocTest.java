@@ -39,46 +39,31 @@ final class ConfigDocTest {
     @Test
     void theFileSaysWhatTheTablesSay() throws IOException {
         String expected = HEAD
-                + chapter(
-                        "Broker",
-                        """
+                + chapter("Broker", """
                         The broker reads its settings from a file, environment variables, `--set key=value` and flags. Each source overrides the ones
                         before it; see [Running a broker](../operate/running.md#configure-the-broker). If any setting is unknown or invalid, the broker reports all problems
-                        and does not start. It also accepts the names in [Kafka's settings](kafka-settings.md).""",
-                        BrokerConfig.KEYS)
-                + chapter(
-                        "Topic",
-                        """
+                        and does not start. It also accepts the names in [Kafka's settings](kafka-settings.md).""", BrokerConfig.KEYS)
+                + chapter("Topic", """
                         Set topic configs when you create the topic (`configs` of `createTopics`), or change them later with `mini-kafka configs set` or
-                        `alterConfigs`. Most of them override a [broker setting](#broker), whose row describes the meaning and the default.""",
-                        TopicConfig.KEYS)
-                + chapter(
-                        "Group",
-                        """
+                        `alterConfigs`. Most of them override a [broker setting](#broker), whose row describes the meaning and the default.""", TopicConfig.KEYS)
+                + chapter("Group", """
                         Change group configs with `mini-kafka queues set`, `kafka-configs --entity-type groups` or `alterConfigs`. You can set them before
                         the group exists, and they remain after it is deleted. The table lists all group configs of Apache Kafka 4.3.1 and those that
                         Mini Kafka adds. If a config that overrides a broker setting is unset, the broker setting applies.
 
                         A session timeout must be between `group.min.session.timeout.ms` and `group.max.session.timeout.ms`, and longer than the heartbeat
                         interval. At most 10,000 groups can have configs, and each value is limited to 1 KiB. A user with ALTER_CONFIGS on a group can
-                        redirect its dead letters to a topic of their own, if they have the [permissions for that](permissions.md#dead-letter-topics).""",
-                        GroupConfigKeys.ALL)
-                + chapter(
-                        "All clients",
-                        """
+                        redirect its dead letters to a topic of their own, if they have the [permissions for that](permissions.md#dead-letter-topics).""", GroupConfigKeys.ALL)
+                + chapter("All clients", """
                         These settings apply to producers, consumers and admin clients. A client rejects invalid values. It ignores an unknown setting,
-                        and logs a warning that suggests the closest known name.""",
-                        ClientConfig.KEYS)
+                        and logs a warning that suggests the closest known name.""", ClientConfig.KEYS)
                 + chapter("Producer", "", without(ClientConfig.KEYS, ProducerConfig.KEYS))
                 + chapter("Consumer", "", without(ClientConfig.KEYS, ConsumerConfig.KEYS))
                 + chapter("Share consumer", "", without(ClientConfig.KEYS, ShareConsumerConfig.KEYS))
                 + chapter("Admin client", "", without(ClientConfig.KEYS, AdminConfig.KEYS))
-                + chapter(
-                        "Serializers for schemas",
-                        """
+                + chapter("Serializers for schemas", """
                         Add these settings to a producer or consumer that uses the Avro, Protobuf or JSON Schema classes of `mini-kafka-serializers`.
-                        See [Java clients](../guides/java-clients.md#use-avro-protobuf-or-json-schema).""",
-                        SchemaSettings.KEYS);
+                        See [Java clients](../guides/java-clients.md#use-avro-protobuf-or-json-schema).""", SchemaSettings.KEYS);
 
         if (Boolean.getBoolean("minikafka.writeDocs")) {
             Files.createDirectories(Papers.file("docs"));

@@ -65,8 +65,7 @@ final class KafkaSettingsDocTest {
                 && !row.defaultText().isEmpty()
                 && !ourDefault.equals(row.defaultText());
         return differs
-                ? (ourDefault.isEmpty() ? "none" : "`" + ourDefault + "`") + " (Kafka: `"
-                        + row.defaultText() + "`)"
+                ? (ourDefault.isEmpty() ? "none" : "`" + ourDefault + "`") + " (Kafka: `" + row.defaultText() + "`)"
                 : "";
     }
 }

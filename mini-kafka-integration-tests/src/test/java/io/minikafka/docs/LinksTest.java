@@ -36,9 +36,14 @@ final class LinksTest {
     }
 
     private static List<Path> productFiles() throws IOException {
-        List<Path> roots = new ArrayList<>(Stream.of("mini-kafka", "mini-kafka-distribution/mini-kafka.cmd", "config", "scripts").map(Papers::file).toList());
+        List<Path> roots =
+                new ArrayList<>(Stream.of("mini-kafka", "mini-kafka-distribution/mini-kafka.cmd", "config", "scripts")
+                        .map(Papers::file)
+                        .toList());
         try (Stream<Path> modules = Files.list(Papers.file("."))) {
-            modules.map(module -> module.resolve("src/main")).filter(Files::isDirectory).forEach(roots::add);
+            modules.map(module -> module.resolve("src/main"))
+                    .filter(Files::isDirectory)
+                    .forEach(roots::add);
         }
         List<Path> all = new ArrayList<>();
         for (Path root : roots) {

@@ -96,8 +96,9 @@ final class LogRecovery {
     }
 
     private IOException refused(String damage) {
-        return new IOException(damage + ". If the other brokers have a controller, move " + folder
-                + " out of the data folder and start again: this broker keeps its records and gets the metadata from them."
-                + " If they cannot elect one, bring back a copy of the file, or see leave-cluster in docs/operate/cluster.md");
+        return new IOException(
+                damage + ". If the other brokers have a controller, move " + folder
+                        + " out of the data folder and start again: this broker keeps its records and gets the metadata from them."
+                        + " If they cannot elect one, bring back a copy of the file, or see leave-cluster in docs/operate/cluster.md");
     }
 }

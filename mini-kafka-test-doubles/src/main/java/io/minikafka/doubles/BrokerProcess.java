@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.awaitility.core.ConditionTimeoutException;
 import java.util.stream.Collectors;
+import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * A broker as a process of its own, with the smallest heap that it is made for. It runs from the test's class path, so
@@ -108,12 +108,16 @@ public final class BrokerProcess implements AutoCloseable {
 
     /** Waits until it has said that it is ready. */
     public void awaitReady() {
-        try { await().atMost(DEADLINE).pollInterval(Duration.ofMillis(5)).until(() -> {
-            if (!process.isAlive()) {
-                throw new AssertionError("ended with " + process.awaitEnd() + ": " + err());
-            }
-            return !out.isEmpty();
-        }); } catch (ConditionTimeoutException e) { throw new AssertionError("not ready after " + DEADLINE + ": " + err(), e); }
+        try {
+            await().atMost(DEADLINE).pollInterval(Duration.ofMillis(5)).until(() -> {
+                if (!process.isAlive()) {
+                    throw new AssertionError("ended with " + process.awaitEnd() + ": " + err());
+                }
+                return !out.isEmpty();
+            });
+        } catch (ConditionTimeoutException e) {
+            throw new AssertionError("not ready after " + DEADLINE + ": " + err(), e);
+        }
     }
 
     /** What it said when it was ready, by names. */

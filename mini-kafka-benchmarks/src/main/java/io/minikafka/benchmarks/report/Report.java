@@ -67,7 +67,8 @@ public final class Report {
         return Benchmarks.systems().stream()
                 .map(BrokerSystem::name)
                 .filter(name -> !name.equals(OURS))
-                .filter(name -> entries.values().stream().noneMatch(entry -> peers(entry).contains(name)))
+                .filter(name -> entries.values().stream()
+                        .noneMatch(entry -> peers(entry).contains(name)))
                 .toList();
     }
 

@@ -84,13 +84,11 @@ record DumpOptions(
                                 + " data directory of a broker.")
                 .build());
         spec.addOption(option(FROM, "OFFSET", "Shows records from this offset on."));
-        spec.addOption(
-                option(LIMIT, "N", "Stops after N records, or after N batches with " + BATCHES_ONLY + "."));
+        spec.addOption(option(LIMIT, "N", "Stops after N records, or after N batches with " + BATCHES_ONLY + "."));
         spec.addOption(flag(BATCHES_ONLY, "Shows batches and leaves out their records."));
         spec.addOption(flag(CHECK, "Shows only problems."));
-        spec.addOption(OptionSpec.builder("-h", HELP)
-                .description("Prints this help.")
-                .build());
+        spec.addOption(
+                OptionSpec.builder("-h", HELP).description("Prints this help.").build());
         return spec;
     }
 

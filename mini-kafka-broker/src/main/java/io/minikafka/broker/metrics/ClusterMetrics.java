@@ -22,8 +22,8 @@ public record ClusterMetrics(int brokerId, MetadataStore metadata, IsrChangeCoun
                 "",
                 "1 if this broker is the controller; the sum over all brokers should be 1",
                 () -> metadata.controller().equals(OptionalInt.of(brokerId)) ? 1 : 0);
-        Family brokers = meters.gauge(
-                "minikafka.cluster.brokers", "", "Brokers by state, in this broker's metadata", "state");
+        Family brokers =
+                meters.gauge("minikafka.cluster.brokers", "", "Brokers by state, in this broker's metadata", "state");
         meters.onScrape(() -> {
             for (BrokerImage.State state : BrokerImage.State.values()) {
                 long count = metadata.image().brokers().values().stream()

@@ -13,8 +13,7 @@ public record DiskMetrics(DataFolder folder, DiskStats stats) implements MetricS
 
     @Override
     public void addTo(Meters meters) {
-        Family free =
-                meters.gauge("minikafka.disk.free", "bytes", "Free space on the data directory's file system");
+        Family free = meters.gauge("minikafka.disk.free", "bytes", "Free space on the data directory's file system");
         Family total = meters.gauge("minikafka.disk.total", "bytes", "Size of the data directory's file system");
         meters.onScrape(() -> {
             try {

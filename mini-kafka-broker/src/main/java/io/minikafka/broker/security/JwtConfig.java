@@ -40,12 +40,12 @@ public record JwtConfig(
             Parser.anyNumberOf(Parser.word()),
             "Accepted audiences. A token must name one of them, so that tokens issued for other services are rejected");
     private static final Key<String> ISSUER = new Key<>(
-            "sasl.oauthbearer.expected.issuer", "", Parser.text(), "Issuer that a token must name. If unset, any issuer is accepted");
+            "sasl.oauthbearer.expected.issuer",
+            "",
+            Parser.text(),
+            "Issuer that a token must name. If unset, any issuer is accepted");
     private static final Key<String> USER_CLAIM = new Key<>(
-            "sasl.oauthbearer.sub.claim.name",
-            "sub",
-            Parser.word(),
-            "Token claim that contains the user name");
+            "sasl.oauthbearer.sub.claim.name", "sub", Parser.word(), "Token claim that contains the user name");
     private static final Key<Integer> SKEW_SECONDS = new Key<>(
             "sasl.oauthbearer.clock.skew.seconds",
             "30",

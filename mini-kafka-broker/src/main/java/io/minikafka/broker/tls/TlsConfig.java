@@ -50,8 +50,8 @@ public record TlsConfig(
             Parser.oneOf("off", "auto", "on"),
             "Whether clients can connect with TLS. The value on requires a certificate in the ssl.* settings, and auto"
                     + " generates one in the data directory");
-    private static final Key<Boolean> REQUIRED =
-            new Key<>("tls.required", "true", Parser.bool(), "Whether plaintext connections are rejected when TLS is enabled");
+    private static final Key<Boolean> REQUIRED = new Key<>(
+            "tls.required", "true", Parser.bool(), "Whether plaintext connections are rejected when TLS is enabled");
     private static final Key<String> PROVIDER = new Key<>(
             "ssl.provider",
             "auto",
@@ -72,8 +72,11 @@ public record TlsConfig(
             "",
             Parser.secret(),
             "Password of the private key. It is needed for an encrypted PEM key, or if it differs from the keystore password");
-    private static final Key<String> KEYSTORE =
-            new Key<>("ssl.keystore.location", "", Parser.text(), "Keystore file with the broker's certificate chain and private key, as an alternative to"
+    private static final Key<String> KEYSTORE = new Key<>(
+            "ssl.keystore.location",
+            "",
+            Parser.text(),
+            "Keystore file with the broker's certificate chain and private key, as an alternative to"
                     + " ssl.certificate.location and ssl.key.location");
     private static final Key<String> KEYSTORE_TYPE =
             new Key<>("ssl.keystore.type", "PKCS12", Parser.word(), TYPE_MEANING);
@@ -91,12 +94,15 @@ public record TlsConfig(
             "none",
             Parser.oneOf("none", "requested", "required"),
             "Whether the broker asks clients for a certificate (mutual TLS), which it verifies against ssl.truststore.location");
-    private static final Key<String> TRUSTSTORE =
-            new Key<>("ssl.truststore.location", "", Parser.text(), "Truststore file with the CA certificates used to verify client certificates");
+    private static final Key<String> TRUSTSTORE = new Key<>(
+            "ssl.truststore.location",
+            "",
+            Parser.text(),
+            "Truststore file with the CA certificates used to verify client certificates");
     private static final Key<String> TRUSTSTORE_TYPE =
             new Key<>("ssl.truststore.type", "PEM", Parser.word(), TYPE_MEANING);
-    private static final Key<Secret> TRUSTSTORE_PASSWORD =
-            new Key<>("ssl.truststore.password", "", Parser.secret(), "Password of the truststore; not needed for PEM or JKS");
+    private static final Key<Secret> TRUSTSTORE_PASSWORD = new Key<>(
+            "ssl.truststore.password", "", Parser.secret(), "Password of the truststore; not needed for PEM or JKS");
     private static final Key<Secret> TRUSTED_TEXT = new Key<>(
             "ssl.truststore.certificates",
             "",

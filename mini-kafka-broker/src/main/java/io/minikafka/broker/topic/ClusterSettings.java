@@ -15,8 +15,8 @@ final class ClusterSettings {
                     "-1",
                     Parser.int32Or(-1, 1, Integer.MAX_VALUE),
                     "Minimum number of replicas that must have a record before an acks=all write succeeds; -1 means half of"
-                    + " the replicas, rounded up. It has no effect on a single broker, and a value given at startup"
- + " applies only to new topics"),
+                            + " the replicas, rounded up. It has no effect on a single broker, and a value given at startup"
+                            + " applies only to new topics"),
             TopicSetting.of(
                     "unclean.leader.election.enable",
                     "unclean.leader.election.enable",

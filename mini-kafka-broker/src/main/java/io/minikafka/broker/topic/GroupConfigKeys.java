@@ -131,7 +131,8 @@ public final class GroupConfigKeys {
     }
 
     private static Key<Integer> inherited(String name, Parser<Integer> parser) {
-        return new Key<>(name, "", parser, "Overrides the broker setting " + GroupDefaults.PREFIX + name + " for this group");
+        return new Key<>(
+                name, "", parser, "Overrides the broker setting " + GroupDefaults.PREFIX + name + " for this group");
     }
 
     private static String topicOrNothing(String text) {

@@ -24,7 +24,7 @@ public final class GroupDefaults {
                     "5",
                     DELIVERIES,
                     "Maximum number of delivery attempts for a record in a queue. After the last attempt fails, the record is"
-                    + " dead-lettered or dropped"),
+                            + " dead-lettered or dropped"),
             new Key<>(
                     "group.share.partition.max.record.locks",
                     "2000",
@@ -35,7 +35,7 @@ public final class GroupDefaults {
                     "100000",
                     WAITING,
                     "Maximum number of records per partition that may wait in a queue for their delivery time, for an earlier"
-                    + " record with the same key, or to be dead-lettered. At the limit, the queue reads no new records"),
+                            + " record with the same key, or to be dead-lettered. At the limit, the queue reads no new records"),
             new Key<>(
                     "group.share.session.timeout.ms",
                     "45000",

@@ -25,7 +25,8 @@ final class TopicSettings {
                     + " time and delays large batches");
     static final TopicSetting<Integer> GZIP_LEVEL =
             levelOf(Compression.GZIP, "1 MB takes about 20 ms at level -1, and twice as long at 9");
-    static final TopicSetting<Integer> LZ4_LEVEL = levelOf(Compression.LZ4, "1 MB takes about 2 ms at level 9, and 70 ms at 17");
+    static final TopicSetting<Integer> LZ4_LEVEL =
+            levelOf(Compression.LZ4, "1 MB takes about 2 ms at level 9, and 70 ms at 17");
     static final TopicSetting<Integer> ZSTD_LEVEL =
             levelOf(Compression.ZSTD, "1 MB takes about 5 ms at level 3, and half a second at 19");
     static final TopicSetting<String> TIMESTAMP_TYPE = TopicSetting.of(

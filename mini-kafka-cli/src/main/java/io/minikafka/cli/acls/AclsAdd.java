@@ -16,8 +16,8 @@ import picocli.CommandLine.Option;
 /** {@code acls add}. */
 @Command(
         name = "add",
-        description =
-                "Adds an ACL that allows or denies an operation. A deny ACL overrides all allow ACLs. A " + "resource name that ends with * matches all names with that prefix.",
+        description = "Adds an ACL that allows or denies an operation. A deny ACL overrides all allow ACLs. A "
+                + "resource name that ends with * matches all names with that prefix.",
         footer = "Example: mini-kafka acls add ann read 'orders*'")
 public final class AclsAdd implements Callable<Integer> {
     private final Streams streams;

@@ -50,7 +50,8 @@ final class Permission {
             names = "--host",
             paramLabel = "IP",
             defaultValue = "*",
-            description = "Applies to connections from this address. Default: ${DEFAULT-VALUE}, which means all addresses.")
+            description =
+                    "Applies to connections from this address. Default: ${DEFAULT-VALUE}, which means all addresses.")
     private String host;
 
     String principal() {

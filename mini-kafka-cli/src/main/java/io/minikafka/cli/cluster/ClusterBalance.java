@@ -16,8 +16,8 @@ import picocli.CommandLine.Mixin;
 /** {@code cluster balance}. */
 @Command(
         name = "balance",
-        description =
-                "Reassigns partitions until replicas and leaders are spread evenly over the brokers, for " + "example after a broker has joined. Keeps the replicas of each partition spread over the " + "racks.")
+        description = "Reassigns partitions until replicas and leaders are spread evenly over the brokers, for "
+                + "example after a broker has joined. Keeps the replicas of each partition spread over the " + "racks.")
 public final class ClusterBalance implements Callable<Integer> {
     private final Streams streams;
 

@@ -49,8 +49,8 @@ public final class ClusterCommand implements Callable<Integer> {
 
     @Option(
             names = "--secure",
-            description =
-                    "Enables TLS, authentication and ACLs. The password of the user admin is in the data " + "directory of one of the brokers.")
+            description = "Enables TLS, authentication and ACLs. The password of the user admin is in the data "
+                    + "directory of one of the brokers.")
     private boolean secure;
 
     @Option(names = "--broker-archive", defaultValue = "", hidden = true)

@@ -31,7 +31,8 @@ public final class ClusterMove implements Callable<Integer> {
             required = true,
             split = ",",
             paramLabel = "BROKER",
-            description = "All brokers that should have a replica afterwards, such as 1,3. The first one is the preferred leader.")
+            description =
+                    "All brokers that should have a replica afterwards, such as 1,3. The first one is the preferred leader.")
     private List<Integer> target;
 
     @Parameters(

@@ -17,13 +17,15 @@ final class BrokerOptions {
 
     @Option(
             names = "--loggers",
-            description = "Selects the log levels of a broker, for example root=DEBUG. A change lasts until the broker stops.")
+            description =
+                    "Selects the log levels of a broker, for example root=DEBUG. A change lasts until the broker stops.")
     boolean loggers;
 
     @Option(
             names = "--group",
             paramLabel = "GROUP",
-            description = "Selects the configs of a group, such as a queue, instead of a topic's. The group need not exist yet.")
+            description =
+                    "Selects the configs of a group, such as a queue, instead of a topic's. The group need not exist yet.")
     String group; // null if it is not given
 
     boolean isGiven() {

@@ -14,8 +14,8 @@ import picocli.CommandLine.Parameters;
 /** {@code configs set}. */
 @Command(
         name = "set",
-        description =
-                "Sets configs of a topic or group. For brokers, sets topic defaults, throttles and log " + "levels. Changes apply immediately, without a restart.")
+        description = "Sets configs of a topic or group. For brokers, sets topic defaults, throttles and log "
+                + "levels. Changes apply immediately, without a restart.")
 public final class ConfigsSet implements Callable<Integer> {
     private final Streams streams;
 

@@ -36,8 +36,8 @@ public final class CommonOptions {
     @Option(
             names = "--context",
             paramLabel = "CONTEXT",
-            description =
-                    "A cluster that was saved with mini-kafka context. Default, unless an address is given: the " + "environment variable MINI_KAFKA_CONTEXT, else the current context.")
+            description = "A cluster that was saved with mini-kafka context. Default, unless an address is given: the "
+                    + "environment variable MINI_KAFKA_CONTEXT, else the current context.")
     private String contextName;
 
     @Option(
@@ -45,14 +45,17 @@ public final class CommonOptions {
             paramLabel = "TIME",
             defaultValue = "15s",
             converter = Timeout.class,
-            description = "How long to wait for a response from the broker, in seconds or with a unit, such as 2m. " + "Default: ${DEFAULT-VALUE}.")
+            description = "How long to wait for a response from the broker, in seconds or with a unit, such as 2m. "
+                    + "Default: ${DEFAULT-VALUE}.")
     private Duration timeout;
 
     @Option(
             names = "--command-config",
             paramLabel = "FILE",
-            description =
-                    "Properties file with client settings, such as user and password. A setting without effect " + "causes a warning, but a misspelt security or delivery setting is an error. Default: the " + "credentials that mini-kafka login has saved. A broker that was started in the current " + "directory needs no file.")
+            description = "Properties file with client settings, such as user and password. A setting without effect "
+                    + "causes a warning, but a misspelt security or delivery setting is an error. Default: the "
+                    + "credentials that mini-kafka login has saved. A broker that was started in the current "
+                    + "directory needs no file.")
     private Path configFile;
 
     @Spec(Spec.Target.MIXEE)

@@ -23,8 +23,11 @@ import picocli.CommandLine.ScopeType;
         name = "context",
         description = {
             "Saves the address and the client settings of a cluster under a name.",
-            "A command takes its address from these sources, in order of precedence: --bootstrap-server, " + "--context, MINI_KAFKA_BOOTSTRAP, MINI_KAFKA_CONTEXT, the current context, 127.0.0.1:9092. " + "With both options, it uses the given address with the settings of the context.",
-            "It takes its credentials from these sources, in order of precedence: --command-config, the " + "context, the credentials that mini-kafka login has saved for the address."
+            "A command takes its address from these sources, in order of precedence: --bootstrap-server, "
+                    + "--context, MINI_KAFKA_BOOTSTRAP, MINI_KAFKA_CONTEXT, the current context, 127.0.0.1:9092. "
+                    + "With both options, it uses the given address with the settings of the context.",
+            "It takes its credentials from these sources, in order of precedence: --command-config, the "
+                    + "context, the credentials that mini-kafka login has saved for the address."
         })
 public final class ContextCommand {
     private final Streams streams;

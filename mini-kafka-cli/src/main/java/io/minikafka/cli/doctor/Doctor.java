@@ -20,7 +20,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "doctor",
         description = {
-            "Looks for problems of a broker and says how to solve them. Checks the connection, versions, " + "readiness, clock, disk, partitions, transactions, queues, schemas, mirrors and settings. On " + "the broker's machine, it also checks the data directory and the limits of the operating " + "system.",
+            "Looks for problems of a broker and says how to solve them. Checks the connection, versions, "
+                    + "readiness, clock, disk, partitions, transactions, queues, schemas, mirrors and settings. On "
+                    + "the broker's machine, it also checks the data directory and the limits of the operating "
+                    + "system.",
             "The exit code is 1 if there is a problem, and 0 if there are only warnings."
         })
 public final class Doctor implements Callable<Integer> {
@@ -32,8 +35,8 @@ public final class Doctor implements Callable<Integer> {
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
-            description =
-                    "Checks this data directory, even if its broker is not running. Default: the data directory " + "of the broker.")
+            description = "Checks this data directory, even if its broker is not running. Default: the data directory "
+                    + "of the broker.")
     private Path dataDir;
 
     public Doctor(Streams streams) {

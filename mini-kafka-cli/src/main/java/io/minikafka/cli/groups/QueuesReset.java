@@ -13,7 +13,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "reset",
         description = {
-            "Changes the start offsets of a queue that has no workers. All records from the new offset on" + " are delivered, even if they were finished before. Earlier records are treated as finished, " + "so a topic with retention.consumed.by deletes them.",
+            "Changes the start offsets of a queue that has no workers. All records from the new offset on"
+                    + " are delivered, even if they were finished before. Earlier records are treated as finished, "
+                    + "so a topic with retention.consumed.by deletes them.",
             "Shows the old and the new start offset of each partition, and asks for confirmation."
         },
         footer = {"Example, which skips all records:", "  mini-kafka queues reset mailers --to latest"})

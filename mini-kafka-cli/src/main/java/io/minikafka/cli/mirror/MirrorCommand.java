@@ -88,17 +88,20 @@ public final class MirrorCommand {
 
     @Command(
             name = "verify",
-            description = "Compares the copied batches and their checksums with those of the source, and reports what " + "it could not compare. Fails if they differ, or if a topic is not copied.")
+            description = "Compares the copied batches and their checksums with those of the source, and reports what "
+                    + "it could not compare. Fails if they differ, or if a topic is not copied.")
     void verify(
             @Mixin CommonOptions common,
             @Option(
                             names = "--assume-compacted",
-                            description =
-                                    "If only one side has a record of a compacted topic, assumes that compaction"
- + " removed it from the other. This can hide a lost record.")
+                            description = "If only one side has a record of a compacted topic, assumes that compaction"
+                                    + " removed it from the other. This can hide a lost record.")
                     boolean assumesCompaction,
             @Parameters(index = "0", paramLabel = "MIRROR", description = NAME) String name,
-            @Parameters(index = "1..*", paramLabel = "TOPIC", description = "The topics to verify. Default: all topics that the mirror should copy.")
+            @Parameters(
+                            index = "1..*",
+                            paramLabel = "TOPIC",
+                            description = "The topics to verify. Default: all topics that the mirror should copy.")
                     List<String> topics) {
         new MirrorVerify(streams, common, name, assumesCompaction).run(topics == null ? List.of() : topics);
     }

@@ -21,8 +21,8 @@ import picocli.CommandLine.Parameters;
 /** {@code mirror promote}. The brokers decide whether something would stay behind; this command only stops waiting for that. */
 @Command(
         name = "promote",
-        description =
-                "Waits until everything is copied, and then makes the topics writable. Fails if there is an " + "obstacle that you have to resolve. Stop the producers and consumers at the source first.")
+        description = "Waits until everything is copied, and then makes the topics writable. Fails if there is an "
+                + "obstacle that you have to resolve. Stop the producers and consumers at the source first.")
 public final class MirrorPromote implements Runnable {
     private final Streams streams;
     private final Set<String> noted = new HashSet<>();
@@ -32,8 +32,8 @@ public final class MirrorPromote implements Runnable {
 
     @Option(
             names = "--force",
-            description =
-                    "Fails over without waiting for the source, and lists what was not copied. Asks for " + "confirmation on a terminal. Cannot be undone.")
+            description = "Fails over without waiting for the source, and lists what was not copied. Asks for "
+                    + "confirmation on a terminal. Cannot be undone.")
     private boolean force;
 
     @Mixin

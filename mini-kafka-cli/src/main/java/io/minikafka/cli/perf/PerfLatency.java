@@ -50,8 +50,8 @@ public final class PerfLatency implements Callable<Integer> {
             names = {"-n", "--records"},
             paramLabel = "N",
             defaultValue = "1000",
-            description =
-                    "Number of measured records. Another tenth of that number is sent first, to warm up. Default:" + " ${DEFAULT-VALUE}.")
+            description = "Number of measured records. Another tenth of that number is sent first, to warm up. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private int records;
 
     @Option(

@@ -13,8 +13,8 @@ final class LetterSelection {
     @Option(
             names = "--at",
             paramLabel = "PLACE",
-            description =
-                    "Selects the dead letter at this PARTITION:OFFSET of the dead-letter topic, such as 0:7. May " + "be repeated, or be a comma-separated list.")
+            description = "Selects the dead letter at this PARTITION:OFFSET of the dead-letter topic, such as 0:7. May "
+                    + "be repeated, or be a comma-separated list.")
     private List<String> places = List.of();
 
     @Mixin

@@ -32,7 +32,8 @@ final class QueueOptions {
     @Option(
             names = "--backoff",
             paramLabel = "TIME,...",
-            description = "How long a record waits after its first, second and later failures, for example 1s,10s,1m. " + "The last duration applies to all further failures.")
+            description = "How long a record waits after its first, second and later failures, for example 1s,10s,1m. "
+                    + "The last duration applies to all further failures.")
     private String backoff;
 
     @Option(
@@ -57,7 +58,8 @@ final class QueueOptions {
     @Option(
             names = "--dead-letters",
             paramLabel = "TOPIC|none",
-            description = "The dead-letter topic, which is created if necessary. With the value none, dead records are dropped.")
+            description =
+                    "The dead-letter topic, which is created if necessary. With the value none, dead records are dropped.")
     private String deadLetters;
 
     /** The configs of the options that are given, without the dead-letter topic. */

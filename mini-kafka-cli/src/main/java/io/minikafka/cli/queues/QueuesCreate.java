@@ -32,7 +32,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Creates a queue: a share group, its topic, and the topic dlq.TOPIC for dead letters.",
             "The group starts at the earliest record, and honours the headers x-delay and x-deliver-at. A new topic keeps each record until"
- + " it is finished, and then deletes it. If the queue exists, the command applies " + "the given options and adds any missing queue configs; the records are kept."
+                    + " it is finished, and then deletes it. If the queue exists, the command applies "
+                    + "the given options and adds any missing queue configs; the records are kept."
         },
         footer = {"Example:", "  mini-kafka queues create mailers jobs --backoff 1s,10s,1m --deliveries 4"})
 public final class QueuesCreate implements Callable<Integer> {

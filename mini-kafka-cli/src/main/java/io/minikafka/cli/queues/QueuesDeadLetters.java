@@ -14,8 +14,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "dead-letters",
         description = {
-            "Shows the dead letters of a queue that were neither retried nor discarded, with their " + "partitions, offsets and reasons.",
-            "The table shows the first 100, and truncates long texts. --json prints all of them in full, " + "as consume does."
+            "Shows the dead letters of a queue that were neither retried nor discarded, with their "
+                    + "partitions, offsets and reasons.",
+            "The table shows the first 100, and truncates long texts. --json prints all of them in full, "
+                    + "as consume does."
         },
         footer = {"Example:", "  mini-kafka queues dead-letters mailers --search 'disk quota'"})
 public final class QueuesDeadLetters implements Callable<Integer> {

@@ -25,7 +25,8 @@ import picocli.CommandLine.Parameters;
 /** {@code queues delete}. */
 @Command(
         name = "delete",
-        description = "Deletes share groups that have no workers, and their configs. Their topics remain, but no " + "longer retain records for these groups. topics delete removes the topics.")
+        description = "Deletes share groups that have no workers, and their configs. Their topics remain, but no "
+                + "longer retain records for these groups. topics delete removes the topics.")
 public final class QueuesDelete implements Callable<Integer> {
     private final Streams streams;
 

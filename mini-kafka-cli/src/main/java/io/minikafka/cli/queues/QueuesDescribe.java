@@ -27,7 +27,9 @@ import picocli.CommandLine.Parameters;
         name = "describe",
         description = {
             "Shows the workers of queues, and which records are ready, held or waiting, and why.",
-            "Records under BACKOFF wait after a failure, those under DELAY for the time in their header, " + "and those under KEY for an earlier record with the same key. Records under DEAD wait to be " + "copied to the dead-letter topic."
+            "Records under BACKOFF wait after a failure, those under DELAY for the time in their header, "
+                    + "and those under KEY for an earlier record with the same key. Records under DEAD wait to be "
+                    + "copied to the dead-letter topic."
         })
 public final class QueuesDescribe implements Callable<Integer> {
     private final Streams streams;

@@ -19,7 +19,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "discard",
         description = {
-            "Discards dead letters of a queue, so that no redrive copies them. Without a selection, it " + "discards all pending dead letters.",
+            "Discards dead letters of a queue, so that no redrive copies them. Without a selection, it "
+                    + "discards all pending dead letters.",
             "The records stay in the dead-letter topic."
         },
         footer = {

@@ -35,8 +35,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "redrive",
         description = {
-            "Retries the dead letters of a queue: copies them back to their partitions, as new records " + "without a delay. Without a selection, it copies all pending dead letters.",
-            "Each dead letter is copied once, even if the command is interrupted and repeated, because it" + " uses transactions. Its group id and transactional id are GROUP.redrive. The dead letters " + "stay in their topic."
+            "Retries the dead letters of a queue: copies them back to their partitions, as new records "
+                    + "without a delay. Without a selection, it copies all pending dead letters.",
+            "Each dead letter is copied once, even if the command is interrupted and repeated, because it"
+                    + " uses transactions. Its group id and transactional id are GROUP.redrive. The dead letters "
+                    + "stay in their topic."
         },
         footer = {
             "Example:",

@@ -20,7 +20,8 @@ import picocli.CommandLine.Parameters;
 /** {@code queues set}. */
 @Command(
         name = "set",
-        description = "Changes the configs of a queue with immediate effect. configs show --group GROUP lists all configs.",
+        description =
+                "Changes the configs of a queue with immediate effect. configs show --group GROUP lists all configs.",
         footer = {"Example:", "  mini-kafka queues set mailers --lock 5m share.isolation.level=read_committed"})
 public final class QueuesSet implements Callable<Integer> {
     private final Streams streams;

@@ -39,11 +39,18 @@ import picocli.CommandLine.Parameters;
         name = "work",
         customSynopsis = "mini-kafka queues work [OPTION]... GROUP [TOPIC]... --exec PROGRAM [ARG]...",
         description = {
-            "Runs a program for each record of a queue, one at a time, and renews the lock while it runs." + " Start more workers to process records in parallel.",
-            "Exit code 0 accepts the record. Exit code 65 rejects it, so that it is not retried. Any " + "other code releases it for another delivery. A dead letter includes the exit code and the " + "last line of the program's standard error.",
-            "The command warns if the group does not exist, or if the queue does not read a given topic " + "yet. On a terminal, it then asks for confirmation.",
-            "The program gets the value on standard input, and the environment variables QUEUE_GROUP, " + "QUEUE_TOPIC, QUEUE_PARTITION, QUEUE_OFFSET, QUEUE_TIMESTAMP, QUEUE_DELIVERY_COUNT and " + "QUEUE_KEY. A header such as trace-id becomes QUEUE_HEADER_TRACE_ID. A key or header that is " + "not text is encoded in Base64, and the name of its variable ends with _BASE64. The key and the headers"
- + " are limited to 24 KiB in total.",
+            "Runs a program for each record of a queue, one at a time, and renews the lock while it runs."
+                    + " Start more workers to process records in parallel.",
+            "Exit code 0 accepts the record. Exit code 65 rejects it, so that it is not retried. Any "
+                    + "other code releases it for another delivery. A dead letter includes the exit code and the "
+                    + "last line of the program's standard error.",
+            "The command warns if the group does not exist, or if the queue does not read a given topic "
+                    + "yet. On a terminal, it then asks for confirmation.",
+            "The program gets the value on standard input, and the environment variables QUEUE_GROUP, "
+                    + "QUEUE_TOPIC, QUEUE_PARTITION, QUEUE_OFFSET, QUEUE_TIMESTAMP, QUEUE_DELIVERY_COUNT and "
+                    + "QUEUE_KEY. A header such as trace-id becomes QUEUE_HEADER_TRACE_ID. A key or header that is "
+                    + "not text is encoded in Base64, and the name of its variable ends with _BASE64. The key and the headers"
+                    + " are limited to 24 KiB in total.",
             "After Ctrl-C or SIGTERM the worker takes no more records, and gives the program one minute to end. With --json,"
                     + " the program's output goes to standard error."
         },
@@ -71,8 +78,8 @@ public final class QueuesWork implements Callable<Integer> {
             arity = "1..*",
             paramLabel = "WORD",
             parameterConsumer = AllWords.class,
-            description =
-                    "The program and its arguments. This option takes all remaining arguments, so it must come " + "last. No shell interprets them.")
+            description = "The program and its arguments. This option takes all remaining arguments, so it must come "
+                    + "last. No shell interprets them.")
     private List<String> command;
 
     @Option(
@@ -84,14 +91,15 @@ public final class QueuesWork implements Callable<Integer> {
     @Option(
             names = "--time-limit",
             paramLabel = "TIME",
-            description =
-                    "Time limit for one record, such as 90s or 5m. When it is exceeded, the program and its " + "children get SIGTERM, and SIGKILL 5 s later, and the record is released. Default: no limit.")
+            description = "Time limit for one record, such as 90s or 5m. When it is exceeded, the program and its "
+                    + "children get SIGTERM, and SIGKILL 5 s later, and the record is released. Default: no limit.")
     private String timeLimit;
 
     @Option(
             names = "--decode",
-            description =
-                    "Decodes a value that has a schema to JSON, and sets QUEUE_SCHEMA_ID. A value that does not " + "match its schema is rejected. While the registry is unavailable, the worker keeps the record" + " and waits.")
+            description = "Decodes a value that has a schema to JSON, and sets QUEUE_SCHEMA_ID. A value that does not "
+                    + "match its schema is rejected. While the registry is unavailable, the worker keeps the record"
+                    + " and waits.")
     private boolean decode;
 
     @Option(

@@ -27,7 +27,8 @@ final class QuotaTarget {
     @Option(
             names = "--client-id",
             paramLabel = "CLIENT",
-            description = "Selects the quota of this client id, or with --user that of the combination; '*' is the " + "default for client ids without their own quota.")
+            description = "Selects the quota of this client id, or with --user that of the combination; '*' is the "
+                    + "default for client ids without their own quota.")
     private String clientId;
 
     AlterQuotas.Change change(Map<String, Double> set, List<String> remove) {

@@ -18,7 +18,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "set",
         description = {
-            "Sets quotas: producer_byte_rate and consumer_byte_rate in bytes per second, and " + "request_percentage as a percentage of one network thread's time.",
+            "Sets quotas: producer_byte_rate and consumer_byte_rate in bytes per second, and "
+                    + "request_percentage as a percentage of one network thread's time.",
             "The broker throttles clients that exceed their quota."
         },
         footer = "Example: mini-kafka quotas set --user billing producer_byte_rate=1MB")

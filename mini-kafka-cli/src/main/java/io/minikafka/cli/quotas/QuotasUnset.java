@@ -26,7 +26,10 @@ public final class QuotasUnset implements Callable<Integer> {
     @Mixin
     private Confirmation confirmation;
 
-    @Parameters(arity = "1..*", paramLabel = "QUOTA", description = "The names of the quotas, for example producer_byte_rate.")
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "QUOTA",
+            description = "The names of the quotas, for example producer_byte_rate.")
     private List<String> quotas;
 
     public QuotasUnset(Streams streams) {

@@ -35,7 +35,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "consume",
         description = {
-            "Prints the records of topics, one on each line. Exits at the end of the topics, unless " + "--follow is given.",
+            "Prints the records of topics, one on each line. Exits at the end of the topics, unless "
+                    + "--follow is given.",
             "A key or value that has a schema in the registry is printed as JSON.",
             "With --group it reads as a member of that group, and commits the offsets of the records that it has printed."
         })
@@ -76,8 +77,9 @@ public final class Consume implements Callable<Integer> {
     @Option(
             names = "--until",
             paramLabel = "POSITION",
-            description =
-                    "Stops before this position in each partition; accepts the same values as --from. With " + "--last, prints the last records before the position. With --follow, the position must be an " + "offset, and the command waits until it is reached.")
+            description = "Stops before this position in each partition; accepts the same values as --from. With "
+                    + "--last, prints the last records before the position. With --follow, the position must be an "
+                    + "offset, and the command waits until it is reached.")
     private String until;
 
     @Option(
@@ -95,8 +97,8 @@ public final class Consume implements Callable<Integer> {
     @Option(
             names = "--isolation-level",
             paramLabel = "LEVEL",
-            description =
-                    "read_committed prints only committed and non-transactional records. Default: isolation.level" + " of --command-config, else read_uncommitted.")
+            description = "read_committed prints only committed and non-transactional records. Default: isolation.level"
+                    + " of --command-config, else read_uncommitted.")
     private String isolationLevel;
 
     @Option(

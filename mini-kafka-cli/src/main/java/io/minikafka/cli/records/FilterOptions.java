@@ -12,15 +12,16 @@ public final class FilterOptions {
     @Option(
             names = "--search",
             paramLabel = "TEXT",
-            description =
-                    "Selects only records whose key, value or headers contain this text, ignoring case. The " + "broker runs the search, and first decodes records that have a schema.")
+            description = "Selects only records whose key, value or headers contain this text, ignoring case. The "
+                    + "broker runs the search, and first decodes records that have a schema.")
     private String search;
 
     @Option(
             names = "--where",
             paramLabel = "CONDITION",
-            description =
-                    "Selects only records that match this condition, such as 'value.customer.name == \"ann\" && " + "value.total > 100'. The broker evaluates it. It may use key, value, headers, timestamp, " + "partition and offset.")
+            description = "Selects only records that match this condition, such as 'value.customer.name == \"ann\" && "
+                    + "value.total > 100'. The broker evaluates it. It may use key, value, headers, timestamp, "
+                    + "partition and offset.")
     private String where;
 
     @Option(names = "--match-case", description = "Makes --search and --where case-sensitive.")
@@ -28,8 +29,8 @@ public final class FilterOptions {
 
     @Option(
             names = "--skip-untestable",
-            description =
-                    "Skips records that are too large or too deeply nested for --search and --where. Otherwise " + "the command fails at the first such record.")
+            description = "Skips records that are too large or too deeply nested for --search and --where. Otherwise "
+                    + "the command fails at the first such record.")
     private boolean skipsUntestable;
 
     @Option(

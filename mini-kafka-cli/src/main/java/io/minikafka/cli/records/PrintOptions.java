@@ -29,7 +29,8 @@ final class PrintOptions {
             names = "--format",
             paramLabel = "TEMPLATE",
             description = "Prints this line for each record, such as '{offset} {key} {value.total}'. It may have "
-                    + LineFormat.NAMES + ". A missing field is printed as null. \\t is a tab, \\n a line feed, \\{ a brace.")
+                    + LineFormat.NAMES
+                    + ". A missing field is printed as null. \\t is a tab, \\n a line feed, \\{ a brace.")
     private String template;
 
     @Option(
@@ -39,7 +40,11 @@ final class PrintOptions {
                     "Reads values as number (a big-endian integer of 1, 2, 4 or 8 bytes), float (4 or 8 bytes), uuid (16 bytes), hex, base64 or raw. Default: auto, which decodes those that have a schema.")
     private String valueType;
 
-    @Option(names = "--key-as", paramLabel = "TYPE", description = "Reads keys as number, float, uuid, hex, base64 or raw; --value-as explains these formats. " + "Default: auto.")
+    @Option(
+            names = "--key-as",
+            paramLabel = "TYPE",
+            description = "Reads keys as number, float, uuid, hex, base64 or raw; --value-as explains these formats. "
+                    + "Default: auto.")
     private String keyType;
 
     @Option(names = "--raw", description = "Prints the stored bytes, without decoding them by their schema.")

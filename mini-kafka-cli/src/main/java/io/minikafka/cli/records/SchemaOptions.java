@@ -31,7 +31,10 @@ final class SchemaOptions {
                     "Reads each value as JSON, and encodes it with the latest schema of TOPIC-value. The values may take several lines, or be in an array.")
     private boolean value;
 
-    @Option(names = "--key-schema", description = "Reads each key as JSON, and encodes it with the latest schema of TOPIC-key. A string must be" + " in quotes.")
+    @Option(
+            names = "--key-schema",
+            description = "Reads each key as JSON, and encodes it with the latest schema of TOPIC-key. A string must be"
+                    + " in quotes.")
     private boolean key;
 
     @Option(
@@ -41,7 +44,11 @@ final class SchemaOptions {
             description = "The Protobuf message of the values. Default: the first of the schema.")
     private String message;
 
-    @Option(names = "--key-message", paramLabel = "NAME", defaultValue = "", description = "The Protobuf message of the keys. Default: the first of the schema.")
+    @Option(
+            names = "--key-message",
+            paramLabel = "NAME",
+            defaultValue = "",
+            description = "The Protobuf message of the keys. Default: the first of the schema.")
     private String keyMessage;
 
     private Encoder values; // null until the schemas are known

@@ -59,8 +59,8 @@ final class OtherRegistry {
     @Option(
             names = "--from-config",
             paramLabel = "FILE",
-            description = "Properties file for the connection to that registry: " + BASIC + "=USER:PASSWORD or " + BEARER + ", and "
-                    + TRUSTED + " for a certificate in PEM.")
+            description = "Properties file for the connection to that registry: " + BASIC + "=USER:PASSWORD or "
+                    + BEARER + ", and " + TRUSTED + " for a certificate in PEM.")
     private Path configFile;
 
     @Option(

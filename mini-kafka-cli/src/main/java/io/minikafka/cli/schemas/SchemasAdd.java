@@ -34,7 +34,8 @@ import picocli.CommandLine.Parameters;
         name = "add",
         description = {
             "Adds a schema as the next version of a subject, if it is compatible. The subjects of a topic are TOPIC-value and TOPIC-key.",
-            "An import in a .proto file is resolved from --reference, else from the directories of " + "--proto-path, else from the latest version of the subject that has the import's name."
+            "An import in a .proto file is resolved from --reference, else from the directories of "
+                    + "--proto-path, else from the latest version of the subject that has the import's name."
         },
         footer = "Example: mini-kafka schemas add orders-value order.avsc")
 public final class SchemasAdd implements Callable<Integer> {
@@ -72,8 +73,9 @@ public final class SchemasAdd implements Callable<Integer> {
     @Option(
             names = {"-I", "--proto-path"},
             paramLabel = "DIRECTORY",
-            description =
-                    "Directory in which to find the imports of a .proto file, as for protoc. Each imported file " + "is registered under the subject that has the import's name, unless it is already there. May " + "be repeated.")
+            description = "Directory in which to find the imports of a .proto file, as for protoc. Each imported file "
+                    + "is registered under the subject that has the import's name, unless it is already there. May "
+                    + "be repeated.")
     private List<Path> directories = List.of();
 
     @Option(

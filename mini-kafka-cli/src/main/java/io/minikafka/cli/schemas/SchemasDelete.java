@@ -41,8 +41,8 @@ public final class SchemasDelete implements Callable<Integer> {
 
     @Option(
             names = "--permanent",
-            description =
-                    "Deletes permanently, including soft-deleted versions. Records with a schema that no other " + "subject has can no longer be decoded.")
+            description = "Deletes permanently, including soft-deleted versions. Records with a schema that no other "
+                    + "subject has can no longer be decoded.")
     private boolean permanent;
 
     public SchemasDelete(Streams streams) {

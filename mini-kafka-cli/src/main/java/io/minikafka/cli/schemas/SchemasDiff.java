@@ -19,7 +19,8 @@ import picocli.CommandLine.Parameters;
 /** {@code schemas diff}. */
 @Command(
         name = "diff",
-        description = "Prints the lines in which two versions differ, and whether each version can read data " + "written with the other.",
+        description = "Prints the lines in which two versions differ, and whether each version can read data "
+                + "written with the other.",
         footer = "Example: mini-kafka schemas diff orders-value 1 2")
 public final class SchemasDiff implements Callable<Integer> {
     private final Streams streams;

@@ -26,8 +26,9 @@ import picocli.CommandLine.Parameters;
 /** {@code schemas import}. */
 @Command(
         name = "import",
-        description =
-                "Imports the schemas of an export or of another registry with their versions, ids, guids, " + "references and settings. Changes nothing if an id or a version belongs to a different schema" + " here. Skips versions that already exist, so it can be repeated.",
+        description = "Imports the schemas of an export or of another registry with their versions, ids, guids, "
+                + "references and settings. Changes nothing if an id or a version belongs to a different schema"
+                + " here. Skips versions that already exist, so it can be repeated.",
         footer = "Example: mini-kafka schemas import --from http://localhost:8081")
 public final class SchemasImport implements Callable<Integer> {
     private final Streams streams;
@@ -49,8 +50,8 @@ public final class SchemasImport implements Callable<Integer> {
 
     @Option(
             names = "--force",
-            description =
-                    "Allows an id that was permanently deleted here to be reused for a different schema. Records " + "that still have such an id are then decoded incorrectly.")
+            description = "Allows an id that was permanently deleted here to be reused for a different schema. Records "
+                    + "that still have such an id are then decoded incorrectly.")
     private boolean force;
 
     public SchemasImport(Streams streams) {
@@ -150,8 +151,10 @@ public final class SchemasImport implements Callable<Integer> {
     }
 
     private static List<String> changedSettings(ImportRun run) {
-return run.changedSettings.entrySet().stream().map(own -> Export.describe(own.getKey(), own.getValue())).toList();
-}
+        return run.changedSettings.entrySet().stream()
+                .map(own -> Export.describe(own.getKey(), own.getValue()))
+                .toList();
+    }
 
     private void print(List<String> lines) {
         lines.forEach(line -> streams.err().println(SafeText.of(line)));

@@ -23,8 +23,8 @@ import picocli.CommandLine.Parameters;
 /** {@code schemas set}. */
 @Command(
         name = "set",
-        description =
-                "Changes the compatibility level or the mode of a subject, or the global defaults, and prints" + " the resulting settings.",
+        description = "Changes the compatibility level or the mode of a subject, or the global defaults, and prints"
+                + " the resulting settings.",
         footer = "Example: mini-kafka schemas set orders-value --compatibility full")
 public final class SchemasSet implements Callable<Integer> {
     private static final String DEFAULT = "default";

@@ -8,7 +8,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code dump-log}. Its program is in the jar of the broker. */
-@Command(name = "dump-log", description = "Shows and checks log files or data directories of a broker. See dump-log --help.")
+@Command(
+        name = "dump-log",
+        description = "Shows and checks log files or data directories of a broker. See dump-log --help.")
 public final class DumpLog implements Callable<Integer> {
     private final BrokerJar broker;
 

@@ -33,8 +33,9 @@ import picocli.CommandLine.Option;
 /** {@code login}: saves what further commands need to log in at a broker. */
 @Command(
         name = "login",
-        description =
-                "Saves the user name and password for a broker, so that later commands authenticate " + "automatically. If the broker has generated its own certificate, shows it first and asks " + "whether to trust it.",
+        description = "Saves the user name and password for a broker, so that later commands authenticate "
+                + "automatically. If the broker has generated its own certificate, shows it first and asks "
+                + "whether to trust it.",
         footer = "Example: mini-kafka login --user ann -b broker.example.com:9092")
 public final class Login implements Callable<Integer> {
     private final Streams streams;
@@ -45,19 +46,25 @@ public final class Login implements Callable<Integer> {
     @Mixin
     private Confirmation confirmation;
 
-    @Option(names = "--user", paramLabel = "USER", defaultValue = "admin", description = "The user name. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--user",
+            paramLabel = "USER",
+            defaultValue = "admin",
+            description = "The user name. Default: ${DEFAULT-VALUE}.")
     private String user;
 
     @Option(
             names = "--mechanism",
             paramLabel = "NAME",
-            description = "SCRAM-SHA-256 (the default), SCRAM-SHA-512 or PLAIN. Users from a listener's JAAS " + "configuration need PLAIN.")
+            description = "SCRAM-SHA-256 (the default), SCRAM-SHA-512 or PLAIN. Users from a listener's JAAS "
+                    + "configuration need PLAIN.")
     private String mechanism;
 
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
-            description = "The data directory of the broker, if it runs on this machine. The generated password of " + "admin and the broker's certificate are read from there.")
+            description = "The data directory of the broker, if it runs on this machine. The generated password of "
+                    + "admin and the broker's certificate are read from there.")
     private Path dataDir;
 
     @Option(names = "--forget", description = "Deletes the saved login for the broker.")
@@ -71,7 +78,9 @@ public final class Login implements Callable<Integer> {
     public Integer call() throws IOException, GeneralSecurityException {
         SavedLogin saved = SavedLogin.of(common.bootstrap());
         if (confirmation.isDryRun()) {
-            streams.err().println("The login for " + SafeText.of(common.bootstrap()) + " would be " + (forget ? "deleted" : "checked and saved") + "; nothing was changed");
+            streams.err()
+                    .println("The login for " + SafeText.of(common.bootstrap()) + " would be "
+                            + (forget ? "deleted" : "checked and saved") + "; nothing was changed");
             return ExitCode.OK;
         }
         if (forget) {

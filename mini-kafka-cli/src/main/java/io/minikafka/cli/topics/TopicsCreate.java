@@ -39,8 +39,8 @@ public final class TopicsCreate implements Callable<Integer> {
             names = {"-r", "--replication-factor"},
             paramLabel = "N",
             defaultValue = "-1",
-            description =
-                    "Number of replicas of each partition, each on a different broker. Default: " + "default.replication.factor of the broker.")
+            description = "Number of replicas of each partition, each on a different broker. Default: "
+                    + "default.replication.factor of the broker.")
     private int replicationFactor;
 
     @Option(

@@ -25,7 +25,8 @@ import picocli.CommandLine.Parameters;
         name = "abort",
         description = {
             "Aborts the open transaction of a transactional id. Its producer cannot continue, and must be started again.",
-            "With --producer-id, writes the abort marker into one partition. The broker refuses that if " + "the transaction belongs to a known transactional id."
+            "With --producer-id, writes the abort marker into one partition. The broker refuses that if "
+                    + "the transaction belongs to a known transactional id."
         })
 public final class TransactionsAbort implements Callable<Integer> {
     private final Streams streams;

@@ -29,9 +29,13 @@ public final class Credentials {
                     ScramMechanism.SCRAM_SHA_256.wireName, ScramMechanism.SCRAM_SHA_512.wireName, PLAIN, OAUTHBEARER),
             "SASL mechanism to authenticate with. PLAIN sends the password itself and is the mechanism for API tokens,"
                     + " and OAUTHBEARER sends a token from an identity provider");
-    private static final Key<String> USER =
-            new Key<>("user", "", Parser.text(), "User name to authenticate with. Leave it unset if the broker needs no authentication");
-    private static final Key<Secret> PASSWORD = new Key<>("password", "", Parser.secret(), "Password to authenticate with");
+    private static final Key<String> USER = new Key<>(
+            "user",
+            "",
+            Parser.text(),
+            "User name to authenticate with. Leave it unset if the broker needs no authentication");
+    private static final Key<Secret> PASSWORD =
+            new Key<>("password", "", Parser.secret(), "Password to authenticate with");
     private static final Key<Secret> JAAS = new Key<>(
             "sasl.jaas.config",
             "",

@@ -116,7 +116,9 @@ public final class Parser<T> {
     /** A comma-separated list that may be empty. */
     public static <T> Parser<List<T>> anyNumberOf(Parser<T> element) {
         return new Parser<>(
-                "list", "comma-separated list (may be empty), each: " + element.allowed(), text -> elements(text, element));
+                "list",
+                "comma-separated list (may be empty), each: " + element.allowed(),
+                text -> elements(text, element));
     }
 
     private static <T> List<T> elements(String text, Parser<T> element) {

@@ -34,7 +34,7 @@ public final class ClientTls {
             PLAINTEXT,
             inAnyCase(PLAINTEXT, SSL, SASL + PLAINTEXT, SASL + SSL),
             "SSL and SASL_SSL connect with TLS, and the two SASL values require credentials. If credentials"
- + " are set, the client authenticates regardless of this setting");
+                    + " are set, the client authenticates regardless of this setting");
     public static final Key<String> TRUSTSTORE = new Key<>(
             "ssl.truststore.location",
             "",
@@ -45,8 +45,8 @@ public final class ClientTls {
             TrustStore.PEM,
             Parser.word(),
             "Type of the truststore. PEM, PKCS12 and JKS are detected automatically, so set this only for other types");
-    public static final Key<Secret> TRUSTSTORE_PASSWORD =
-            new Key<>("ssl.truststore.password", "", Parser.secret(), "Password of the truststore; not needed for PEM or JKS");
+    public static final Key<Secret> TRUSTSTORE_PASSWORD = new Key<>(
+            "ssl.truststore.password", "", Parser.secret(), "Password of the truststore; not needed for PEM or JKS");
     public static final Key<String> KEYSTORE = new Key<>(
             "ssl.keystore.location",
             "",

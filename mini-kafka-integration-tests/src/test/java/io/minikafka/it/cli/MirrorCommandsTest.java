@@ -198,7 +198,9 @@ final class MirrorCommandsTest extends CliTestBase {
                     run("mirror", "create", "safe", "--from", from, "--source-config", right.toString(), "--no-wait");
 
             assertThat(refused.status()).isEqualTo(1);
-            assertThat(refused.err()).contains("password").doesNotContain("a wrong password", "docs/reference/settings.md");
+            assertThat(refused.err())
+                    .contains("password")
+                    .doesNotContain("a wrong password", "docs/reference/settings.md");
             assertThat(succeeds(created).err()).startsWith("mini-kafka mirror create: ignoring acks in " + right);
             assertThat(run("mirror", "resume", "safe", "--source-config", wrong.toString())
                             .status())

@@ -79,7 +79,9 @@ final class SchemasImportTest extends CliTestBase {
     void aRefusedVersionDoesNotHideTheChangedSettings(@TempDir Path directory) throws IOException {
         String export = version("invalid", 1, "nothing") + "{\"subject\":\"ours\",\"compatibility\":\"NONE\"}\n";
         try (Broker target = TestBroker.start(directory)) {
-            assertThat(schemas(target, export, "import", "-", "--dry-run", "--json").err()).contains("ours", "NONE");
+            assertThat(schemas(target, export, "import", "-", "--dry-run", "--json")
+                            .err())
+                    .contains("ours", "NONE");
             for (Ran ran : List.of(
                     schemas(target, export, "import", "-", "--dry-run"), schemas(target, export, "import", "-"))) {
                 assertThat(ran.status()).isEqualTo(1);

@@ -414,7 +414,11 @@ final class SchemaCopyTest implements SchemaLeader {
             String url = "https://" + TestBroker.addressOf(source);
             String pem = Files.readString(folder.resolve("source/tls/broker.pem"));
 
-            assertRefused(url, Map.of(), "schema.registry.ssl.truststore.location in the file of --source-config, or" + " schema.registry.ssl.truststore.certificates in the source config");
+            assertRefused(
+                    url,
+                    Map.of(),
+                    "schema.registry.ssl.truststore.location in the file of --source-config, or"
+                            + " schema.registry.ssl.truststore.certificates in the source config");
             copy.check(url, Map.of("schema.registry.ssl.truststore.certificates", pem.replace('\n', ' ')))
                     .join();
         }
