@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.logging.Level;
 import org.openqa.selenium.By;
 import org.openqa.selenium.JavascriptExecutor;
+import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
@@ -167,6 +168,12 @@ final class Browser implements AutoCloseable {
                 "arguments[0].scrollIntoView({block: 'center'})",
                 element); // the page's head lies over what is at the top
         element.click();
+    }
+
+    /** Presses a button with the keyboard. Unlike a click, this cannot miss while new rows move the button. */
+    void press(String css) {
+        WebElement button = await().until(ExpectedConditions.elementToBeClickable(By.cssSelector(css)));
+        button.sendKeys(Keys.ENTER);
     }
 
     /** Clicks the button or link that says this, of those that are in the element. */

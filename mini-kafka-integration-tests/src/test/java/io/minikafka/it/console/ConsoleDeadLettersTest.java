@@ -111,7 +111,7 @@ final class ConsoleDeadLettersTest {
 
         browser.screen(390, 844);
         browser.assertFitsAPhone();
-        browser.click("#redrive");
+        browser.press("#redrive");
         browser.awaitText("#effect", "2 dead letters will be copied from dlq.images to images");
         browser.awaitText("#effect", "1 dead letter will be skipped for good");
         browser.assertFitsAPhone();
@@ -157,7 +157,7 @@ final class ConsoleDeadLettersTest {
         assertThat(position("billers", "bills")).isEqualTo("1 settled:2-4,6-7");
         awaitExactly("#dead", "3");
 
-        browser.click("#redrive");
+        browser.press("#redrive");
         assertThat(runShownCommand()).startsWith("3 dead letters copied");
         assertThat(position("billers", "bills")).isEqualTo("9 settled:");
         awaitExactly("#dead", "0");
@@ -178,7 +178,7 @@ final class ConsoleDeadLettersTest {
         open(1, "queues/mailers");
         awaitExactly("#dead", "120");
         browser.find("tr[data-key='0:0']"); // the oldest that waits
-        browser.click("#redrive");
+        browser.press("#redrive");
         browser.awaitText("#effect", "120 dead letters will be copied");
 
         commit("mailers", "mails", "settled:1");
@@ -193,7 +193,7 @@ final class ConsoleDeadLettersTest {
         browser.click("dialog [type=submit]");
         browser.await().until(d -> browser.script("return window.stuck"));
         open(2, "queues/mailers");
-        browser.click("#redrive");
+        browser.press("#redrive");
         browser.awaitText("#effect", "will be copied");
         assertThat(browser.textOf("#effect")).doesNotContain("119");
         submit();
@@ -204,7 +204,7 @@ final class ConsoleDeadLettersTest {
         assertThat(values("mails", 0)).isEqualTo(values);
 
         write("dlq.mails", letter("mailers", "mails", 0, "x".repeat(3000)));
-        browser.click("#redrive");
+        browser.press("#redrive");
         browser.click("dialog [type=submit]");
         browser.awaitText("dialog .error", "mini-kafka queues redrive can.\nNothing was changed.");
         cancel();
@@ -212,7 +212,7 @@ final class ConsoleDeadLettersTest {
 
         commit("mailers", "mails", "settled:9,4");
         browser.awaitText("#dead-letters", "is an upper limit");
-        browser.click("#redrive");
+        browser.press("#redrive");
         browser.awaitText("#effect", "has the metadata \"settled:9,4\"");
         assertThat(browser.find("dialog [type=submit]").isEnabled()).isFalse();
     }
@@ -229,7 +229,7 @@ final class ConsoleDeadLettersTest {
         assertThat(position("coders", "videos")).isEqualTo("0 settled:23");
         browser.awaitText("#dead", "≤ 24");
 
-        browser.click("#redrive");
+        browser.press("#redrive");
         browser.awaitText("#effect", "19 dead letters will be copied");
         browser.awaitText("#effect", "More may be waiting");
         submit();
@@ -263,13 +263,13 @@ final class ConsoleDeadLettersTest {
             browser.type("input[name=password]", PASSWORD);
             browser.click("#login button");
 
-            browser.click("#redrive");
+            browser.press("#redrive");
             browser.awaitText("#effect", "no permission to describe topic pay");
             assertThat(browser.find("dialog [type=submit]").isEnabled()).isFalse();
             cancel();
 
             call.accept("createAcls", acl("TOPIC", "pay", "WRITE"));
-            browser.click("#redrive");
+            browser.press("#redrive");
             browser.awaitText("#effect", "Other groups may read pay");
             browser.click("dialog [name=force]");
             browser.click("dialog [type=submit]");
