@@ -111,7 +111,7 @@ final class ConsoleDeadLettersTest {
 
         browser.screen(390, 844);
         browser.assertFitsAPhone();
-        browser.press("#redrive");
+        browser.click("#redrive");
         browser.awaitText("#effect", "2 dead letters will be copied from dlq.images to images");
         browser.awaitText("#effect", "1 dead letter will be skipped for good");
         browser.assertFitsAPhone();
