@@ -47,6 +47,8 @@ final class AttackedBroker implements AutoCloseable {
         program.addAll(BrokerProcess.classPathAndMain());
         AttackedBroker broker = new AttackedBroker(BrokerProcess.start(program, folder.resolve("data"), words));
         broker.create("bystanders", "compressed");
+        // A bystander reads the first record as JSON. If the writer of 300 KB came first, that would be long work.
+        broker.produce("bystanders", Compression.NONE, new byte[100], List.of());
         broker.produce("compressed", Compression.GZIP, new byte[10_000], List.of());
         if (IS_QUIET) {
             broker.warmUp();
