@@ -114,6 +114,9 @@ public final class SchemasImport implements Callable<Integer> {
         try {
             run.run(plan);
         } catch (RuntimeException e) {
+            if (common.json()) {
+                print(changedSettings(run));
+            }
             print(run.refusedVersions);
             print(run.refusedSettings);
             throw e;

@@ -77,6 +77,12 @@ public final class Login implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, GeneralSecurityException {
         SavedLogin saved = SavedLogin.of(common.bootstrap());
+        if (!forget && !common.context().settings().isEmpty()) {
+            throw CliException.usage(
+                    "the context " + common.context().name() + " has settings of its own, which go before a login",
+                    "mini-kafka context add replaces them; --bootstrap-server " + common.bootstrap()
+                            + " saves a login for the address");
+        }
         if (confirmation.isDryRun()) {
             streams.err()
                     .println("The login for " + SafeText.of(common.bootstrap()) + " would be "
@@ -87,12 +93,6 @@ public final class Login implements Callable<Integer> {
             saved.forget();
             streams.err().println("No login is saved for " + SafeText.of(common.bootstrap()) + " any more");
             return ExitCode.OK;
-        }
-        if (!common.context().settings().isEmpty()) {
-            throw CliException.usage(
-                    "the context " + common.context().name() + " has settings of its own, which go before a login",
-                    "mini-kafka context add replaces them; --bootstrap-server " + common.bootstrap()
-                            + " saves a login for the address");
         }
         InetSocketAddress broker = Reach.require(common);
         Optional<ErrorCode> refusal = LocalBroker.refusal(broker);

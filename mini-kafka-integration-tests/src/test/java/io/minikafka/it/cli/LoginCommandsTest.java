@@ -77,6 +77,8 @@ password=${file:data/broker-1/admin-password}
 
         assertThat(added.status).as(added.output).isZero();
         assertThat(used.status).as(used.output).isZero();
+        assertThat(run(elsewhere, "", "login", "--context", "prod", "--dry-run").output)
+                .contains("has settings of its own");
         assertThat(run(elsewhere, "", "context", "list").output)
                 .contains("prod", "password")
                 .doesNotContain("admin");
