@@ -116,8 +116,22 @@ public final class ShareGroups implements QueueStore {
             if (!group.isShareGroup()) {
                 throw notFound(groupId);
             }
-            return reset(group, access.host(), dryRun, ends, ShareGroups::purged, StoredQueue::purge);
+            return reset(
+                    group, access.host(), dryRun, ends, (old, end) -> purgeTarget(group, old, end), StoredQueue::purge);
         });
+    }
+
+    private static Position purgeTarget(Group group, Position old, OffsetMove end) {
+        Position target = purged(old, end);
+        Optional<GroupQueue> queue = group.queues().find(new TopicIdPartition(end.partition(), end.topicId()));
+        if (queue.isPresent() && !queue.get().state.canPurge(target)) {
+            throw BrokerException.ofElement(
+                    ErrorCode.INVALID_RECORD_STATE,
+                    end.partition() + " has dead records that are not yet in the dead-letter topic, and its leader has"
+                            + " changed or restarted. Purge again after a worker has asked for jobs, or drop the dead"
+                            + " records too with queues reset --to latest");
+        }
+        return target;
     }
 
     /** Workers may have finished further records since the end was looked up. Those must not be delivered again. */

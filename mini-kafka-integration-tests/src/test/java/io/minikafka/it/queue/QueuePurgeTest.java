@@ -64,6 +64,36 @@ final class QueuePurgeTest {
         }
     }
 
+    @Test
+    void deadRecordsBlockAPurgeUntilAWorkerHasAskedTheNewLeader(@TempDir Path folder) throws IOException {
+        try (QueueCluster cluster = new QueueCluster(folder)) {
+            cluster.start();
+            try (TestQueue queue = cluster.queue("jobs")) {
+                queue.call(
+                        "createTopics",
+                        "{topics:[{name:'dlq.$',configs:{'errors.deadletterqueue.group.enable':'true'}}]}");
+                queue.create(QueueCluster.ledBy(cluster.leader, 1), "", "'errors.deadletterqueue.topic.name':'dlq.$'");
+                queue.call("deleteTopics", "{topics:['dlq.$']}");
+                queue.produce("dead");
+                queue.acknowledge("reject", queue.receive(1));
+
+                cluster.brokers.stop(cluster.leader);
+                queue.moveTo(cluster.brokers.broker(cluster.third).address());
+
+                eventually(() -> assertThat(alter(queue, "groupId:'jobs',purge:true", "latest")
+                                .toString())
+                        .contains("INVALID_RECORD_STATE", "after a worker has asked for jobs"));
+                eventually(() -> {
+                    assertThat(queue.receiveNow(1)).isEmpty();
+                    assertThat(alter(queue, "groupId:'jobs',purge:true", "latest")
+                                    .findValue("error"))
+                            .isNull();
+                });
+                queue.awaitDescribed("lag:1", "dead:1");
+            }
+        }
+    }
+
     private static JsonNode alter(TestQueue queue, String params, String to) throws IOException {
         return queue.client()
                 .call(

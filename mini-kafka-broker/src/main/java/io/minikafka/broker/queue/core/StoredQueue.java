@@ -111,6 +111,16 @@ public final class StoredQueue {
         return new Change(new Head(position, head.leaderEpoch(), Head.NO_OWNER, 0), allFreed());
     }
 
+    /**
+     * Whether {@link #purge} may keep the dead records. A new leader may have lost them, and given their offsets to other records.
+     * It finds that out from the epoch of the position, which a purge replaces. So its first write has to come before the purge.
+     */
+    public boolean canPurge(Position end) {
+        return head.position().epoch() == end.epoch()
+                || (head.leaderEpoch() == end.epoch() && head.write() > 0)
+                || pages.values().stream().allMatch(page -> page.dead().isEmpty());
+    }
+
     /** As {@link #reset} to {@code end}, but keeps the dead records, which still have to be copied to the dead-letter topic. */
     public Change purge(Position end) {
         if (isDamaged()) {

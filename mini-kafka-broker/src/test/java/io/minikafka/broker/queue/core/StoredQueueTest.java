@@ -60,6 +60,26 @@ final class StoredQueueTest {
     }
 
     @Test
+    void deadRecordsBlockAPurgeUntilANewLeaderHasComparedThemWithItsLog() {
+        Position end = Position.at(1_000, 5);
+        assertThat(queue.canPurge(Position.at(1_000, 4))).isTrue();
+        assertThat(queue.canPurge(end)).isFalse();
+
+        queue.apply(queue.load(5, "b"));
+        assertThat(queue.canPurge(end)).isFalse();
+
+        queue.apply(queue.write(write("b", 1)).orElseThrow());
+        assertThat(queue.canPurge(end)).isTrue();
+    }
+
+    @Test
+    void aQueueWithoutDeadRecordsCanBePurgedInAnyEpoch() {
+        queue.apply(queue.reset(Position.at(5, 4)));
+
+        assertThat(queue.canPurge(Position.at(1_000, 5))).isTrue();
+    }
+
+    @Test
     void aResetFreesAllPagesAndFencesTheOwner() {
         queue.apply(queue.reset(Position.at(5)));
 
