@@ -122,16 +122,16 @@ public final class ShareGroups implements QueueStore {
     }
 
     private static Position purgeTarget(Group group, Position old, OffsetMove end) {
-        Position target = purged(old, end);
         Optional<GroupQueue> queue = group.queues().find(new TopicIdPartition(end.partition(), end.topicId()));
-        if (queue.isPresent() && !queue.get().state.canPurge(target)) {
+        if (queue.isPresent() && !queue.get().state.canPurge(end.logEnd(), end.leaderEpoch())) {
             throw BrokerException.ofElement(
                     ErrorCode.INVALID_RECORD_STATE,
-                    end.partition() + " has dead records that are not yet in the dead-letter topic, and its leader has"
-                            + " changed or restarted. Purge again after a worker has asked for jobs, or drop the dead"
-                            + " records too with queues reset --to latest");
+                    end.partition()
+                            + " has a new leader, which has not yet compared the queue with its log. Purge again"
+                            + " after a worker has asked for jobs of this topic. To run no job, stop the workers and drop all"
+                            + " records, including dead ones, with queues reset --to latest");
         }
-        return target;
+        return purged(old, end);
     }
 
     /** Workers may have finished further records since the end was looked up. Those must not be delivered again. */

@@ -147,7 +147,10 @@ final class RefusedLoads {
                 });
     }
 
-    /** Only the owner of a partition's state may report, so it loads the first part. A repeated write changes nothing. */
+    /**
+     * Only the owner of a partition's state may report, so it loads the first part. A repeated write changes nothing. A write without
+     * a position would tell the coordinator that this leader has compared the queue with its log, and so allow a purge.
+     */
     private CompletableFuture<QueueWrite> writeOf(Refused one) {
         if (one.stored != null) {
             return CompletableFuture.completedFuture(one.stored);
@@ -160,7 +163,7 @@ final class RefusedLoads {
                 .thenApply(QueueStore.Loaded::head)
                 .thenCompose(head -> finder.apply(head.position())
                         .thenApply(start -> head.position().hasBegun()
-                                ? new QueueWrite(head.owner(), head.write(), Optional.empty(), List.of())
+                                ? new QueueWrite(head.owner(), head.write(), Optional.of(head.position()), List.of())
                                 : new QueueWrite(
                                         head.owner(),
                                         head.write() + 1,

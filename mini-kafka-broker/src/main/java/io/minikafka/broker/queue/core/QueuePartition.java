@@ -58,10 +58,6 @@ public final class QueuePartition {
         Position position = head.position();
         queue.next = position.hasBegun() ? position.nextIn(log) : startIfNew;
         pages.forEach(page -> queue.restore(page, now));
-        if (position.epoch() != head.leaderEpoch()
-                && pages.stream().anyMatch(page -> !page.dead().isEmpty())) {
-            queue.settlement.change(); // see StoredQueue.canPurge
-        }
         if (queue.next != position.next() || position.epoch() < 0) {
             queue.settlement.change();
             queue.startRound = queue.settlement.round();

@@ -24,6 +24,7 @@ public final class StoredQueue {
     private final NavigableMap<Integer, Page> pages = new TreeMap<>();
     private Head head = new Head(Position.NOT_BEGUN, -1, Head.NO_OWNER, 0);
     private long bytes = HEAD_BYTES;
+    private int checkedEpoch = -1; // of the latest leader that has stored all that it corrected at its load
 
     /** The records to append; a tombstone for each page that {@linkplain Page#isFree is free}. */
     public record Change(Head head, List<Page> pages) {}
@@ -91,6 +92,9 @@ public final class StoredQueue {
     public Optional<Change> write(QueueWrite write) {
         checkOwner(write.owner());
         if (write.number() == head.write()) {
+            if (write.position().isEmpty()) { // the leader has nothing left to store
+                checkedEpoch = head.leaderEpoch();
+            }
             return Optional.empty();
         }
         if (write.number() != head.write() + 1 || write.position().isEmpty()) {
@@ -112,13 +116,18 @@ public final class StoredQueue {
     }
 
     /**
-     * Whether {@link #purge} may keep the dead records. A new leader may have lost them, and given their offsets to other records.
-     * It finds that out from the epoch of the position, which a purge replaces. So its first write has to come before the purge.
+     * Whether a purge to this end of the log is safe. A new leader may have lost records, and given their offsets to others. It finds
+     * that out from the epoch of the position, which a purge replaces. So dead records, and a position beyond the end, can be kept
+     * only after that leader has stored its corrections.
      */
-    public boolean canPurge(Position end) {
-        return head.position().epoch() == end.epoch()
-                || (head.leaderEpoch() == end.epoch() && head.write() > 0)
-                || pages.values().stream().allMatch(page -> page.dead().isEmpty());
+    public boolean canPurge(long logEnd, int leaderEpoch) {
+        if (leaderEpoch < head.leaderEpoch()) {
+            return false; // the end is that of an earlier leader
+        }
+        Position position = head.position();
+        return Math.max(position.epoch(), checkedEpoch) >= leaderEpoch
+                || (position.next() <= logEnd
+                        && pages.values().stream().allMatch(page -> page.dead().isEmpty()));
     }
 
     /** As {@link #reset} to {@code end}, but keeps the dead records, which still have to be copied to the dead-letter topic. */
@@ -149,6 +158,13 @@ public final class StoredQueue {
     public void apply(Change change) {
         head = change.head();
         change.pages().forEach(this::replay);
+        // A leader splits its changes only when a write is full, so a write that is less than half full is the last
+        // part.
+        if (head.write() > 0
+                && checkedEpoch < head.leaderEpoch()
+                && change.pages().stream().mapToLong(Page::bytes).sum() < Page.MAX_CALL_BYTES / 2) {
+            checkedEpoch = head.leaderEpoch();
+        }
     }
 
     public Head head() {

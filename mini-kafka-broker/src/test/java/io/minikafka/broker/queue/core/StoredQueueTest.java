@@ -61,22 +61,47 @@ final class StoredQueueTest {
 
     @Test
     void deadRecordsBlockAPurgeUntilANewLeaderHasComparedThemWithItsLog() {
-        Position end = Position.at(1_000, 5);
-        assertThat(queue.canPurge(Position.at(1_000, 4))).isTrue();
-        assertThat(queue.canPurge(end)).isFalse();
+        assertThat(queue.canPurge(1_000, 4)).isTrue();
+        assertThat(queue.canPurge(1_000, 5)).isFalse();
 
         queue.apply(queue.load(5, "b"));
-        assertThat(queue.canPurge(end)).isFalse();
+        assertThat(queue.canPurge(1_000, 5)).isFalse();
 
         queue.apply(queue.write(write("b", 1)).orElseThrow());
-        assertThat(queue.canPurge(end)).isTrue();
+        assertThat(queue.canPurge(1_000, 5)).isTrue();
     }
 
     @Test
-    void aQueueWithoutDeadRecordsCanBePurgedInAnyEpoch() {
+    void withoutDeadRecordsOnlyAPositionBeyondTheEndBlocksAPurge() {
         queue.apply(queue.reset(Position.at(5, 4)));
 
-        assertThat(queue.canPurge(Position.at(1_000, 5))).isTrue();
+        assertThat(queue.canPurge(5, 5)).isTrue();
+        assertThat(queue.canPurge(4, 5)).isFalse();
+    }
+
+    @Test
+    void aFullWriteOfANewLeaderDoesNotAllowAPurgeBecauseMoreCorrectionsMayFollow() {
+        queue.apply(queue.load(5, "b"));
+        List<Page> freed = IntStream.range(2, 2_000).mapToObj(Page::free).toList();
+
+        queue.apply(queue.write(new QueueWrite("b", 1, Optional.of(POSITION), freed))
+                .orElseThrow());
+        assertThat(queue.canPurge(1_000, 5)).isFalse();
+
+        assertThat(queue.write(new QueueWrite("b", 1, Optional.empty(), List.of())))
+                .isEmpty();
+        assertThat(queue.canPurge(1_000, 5)).isTrue();
+    }
+
+    @Test
+    void neitherAReportWithoutALoadNorTheEndOfAnEarlierLeaderAllowsAPurge() {
+        queue.apply(queue.load(5, "b"));
+
+        assertThat(queue.write(new QueueWrite("b", 0, Optional.of(POSITION), List.of())))
+                .isEmpty();
+
+        assertThat(queue.canPurge(1_000, 5)).isFalse();
+        assertThat(queue.canPurge(1_000, 4)).isFalse();
     }
 
     @Test
