@@ -45,6 +45,7 @@ final class DemoTest {
         assertThat(endsWith()).as(output()).isZero();
         assertThat(out())
                 .contains("4,891 events from dpkg-events.log, keyed by package (631 keys)")
+                .containsPattern("up at 127.0.0.1:1[01]\\d{3},") // not an ephemeral port
                 .containsPattern("consumer-[12] owns partitions \\d \\d \\d, consumer-[12] owns partitions \\d \\d \\d")
                 .containsPattern("halfway, at event 2,\\d+: consumer-[12] is killed")
                 .containsPattern("partition +written +processed +again +owner before +owner after +lag")
@@ -148,7 +149,8 @@ final class DemoTest {
     }
 
     private void awaitTraffic() {
-        await().atMost(Duration.ofSeconds(60)).until(() -> out().contains("producers begin"));
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> assertThat(out()).as(output()).contains("producers begin"));
     }
 
     private int endsWith() throws InterruptedException {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -19,6 +20,12 @@ final class Brokers {
     private static final Duration START_LIMIT = Duration.ofMinutes(2); // a new cluster grows first
     private static final int LOOK_MS = 10;
     private static final Pattern READY = Pattern.compile("mini-kafka ready: ");
+
+    /** Below the ephemeral ports, any of which the system may give to another program while a broker starts. */
+    private static final int FIRST_PORT = 10_000;
+
+    private static final int LAST_PORT = 11_999;
+    private static final int PORT_ATTEMPTS = 1_000;
 
     private final Workspace workspace;
     private final List<String> java;
@@ -36,16 +43,24 @@ final class Brokers {
     }
 
     private static List<Integer> freePorts(int count) throws IOException {
-        List<ServerSocket> sockets = new ArrayList<>();
-        try {
-            for (int i = 0; i < count; i++) {
-                sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-            }
-            return sockets.stream().map(ServerSocket::getLocalPort).toList();
-        } finally {
-            for (ServerSocket socket : sockets) {
-                socket.close();
-            }
+        List<Integer> free = ThreadLocalRandom.current()
+                .ints(PORT_ATTEMPTS, FIRST_PORT, LAST_PORT + 1)
+                .distinct()
+                .filter(Brokers::isFree)
+                .limit(count)
+                .boxed()
+                .toList();
+        if (free.size() < count) {
+            throw new IOException("too few ports from " + FIRST_PORT + " to " + LAST_PORT + " are free at 127.0.0.1");
+        }
+        return free;
+    }
+
+    private static boolean isFree(int port) {
+        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            return socket.isBound();
+        } catch (IOException e) {
+            return false;
         }
     }
 
