@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The demo as a user runs it: real processes, real sockets, one of them killed. */
-@Timeout(180)
+@Timeout(300)
 final class DemoTest {
     private static final String CLASS_PATH = System.getProperty("java.class.path");
     private static final Pattern ADDRESS = Pattern.compile("(?:broker 1 is|3 brokers are) up at (\\S+),");
@@ -45,7 +45,7 @@ final class DemoTest {
         assertThat(endsWith()).as(output()).isZero();
         assertThat(out())
                 .contains("4,891 events from dpkg-events.log, keyed by package (631 keys)")
-                .containsPattern("up at 127.0.0.1:1[01]\\d{3},") // not an ephemeral port
+                .containsPattern("up at 127.0.0.1:10\\d{3},") // not an ephemeral port
                 .containsPattern("consumer-[12] owns partitions \\d \\d \\d, consumer-[12] owns partitions \\d \\d \\d")
                 .containsPattern("halfway, at event 2,\\d+: consumer-[12] is killed")
                 .containsPattern("partition +written +processed +again +owner before +owner after +lag")
@@ -148,9 +148,10 @@ final class DemoTest {
                 .start();
     }
 
-    private void awaitTraffic() {
-        await().atMost(Duration.ofSeconds(60))
-                .untilAsserted(() -> assertThat(out()).as(output()).contains("producers begin"));
+    /** Waits longer than the demo does, so that the demo can say why it has not started. */
+    private void awaitTraffic() throws IOException {
+        await().atMost(Duration.ofMinutes(4)).until(() -> !demo.isAlive() || out().contains("producers begin"));
+        assertThat(out()).as(output()).contains("producers begin");
     }
 
     private int endsWith() throws InterruptedException {

@@ -49,7 +49,7 @@ final class OlderFoldersTest extends BrokerTestBase {
 
     private static final String SOURCE_PASSWORD = "source-secret-1";
 
-    /** The metadata of the cluster has them. No other test takes ports as low as these. */
+    /** The metadata of the cluster has them. No other test takes these ports. */
     private static final List<Integer> CLUSTER_PORTS = List.of(11391, 11392, 11393);
 
     /** Written by commit 7656b216, whose broker was stopped. */

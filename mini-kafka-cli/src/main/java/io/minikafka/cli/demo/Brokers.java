@@ -24,7 +24,7 @@ final class Brokers {
     /** Below the ephemeral ports, any of which the system may give to another program while a broker starts. */
     private static final int FIRST_PORT = 10_000;
 
-    private static final int LAST_PORT = 11_999;
+    private static final int LAST_PORT = 10_999;
     private static final int PORT_ATTEMPTS = 1_000;
 
     private final Workspace workspace;
