@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The demo as a user runs it: real processes, real sockets, one of them killed. */
-@Timeout(300)
+@Timeout(180)
 final class DemoTest {
     private static final String CLASS_PATH = System.getProperty("java.class.path");
     private static final Pattern ADDRESS = Pattern.compile("(?:broker 1 is|3 brokers are) up at (\\S+),");
@@ -148,9 +148,8 @@ final class DemoTest {
                 .start();
     }
 
-    /** Waits longer than the demo does, so that the demo can say why it has not started. */
     private void awaitTraffic() throws IOException {
-        await().atMost(Duration.ofMinutes(4)).until(() -> !demo.isAlive() || out().contains("producers begin"));
+        await().atMost(Duration.ofSeconds(60)).until(() -> !demo.isAlive() || out().contains("producers begin"));
         assertThat(out()).as(output()).contains("producers begin");
     }
 
