@@ -128,7 +128,7 @@ public final class ShareGroups implements QueueStore {
                     ErrorCode.INVALID_RECORD_STATE,
                     end.partition()
                             + " has a new leader, which has not yet compared the queue with its log. Purge again"
-                            + " after a worker has asked for jobs of this topic. To run no job, stop the workers and drop all"
+                            + " after a worker has asked for jobs of this topic. If no job may run, stop the workers and drop all"
                             + " records, including dead ones, with queues reset --to latest");
         }
         return purged(old, end);

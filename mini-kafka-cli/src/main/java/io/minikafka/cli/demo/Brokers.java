@@ -21,7 +21,7 @@ final class Brokers {
     private static final int LOOK_MS = 10;
     private static final Pattern READY = Pattern.compile("mini-kafka ready: ");
 
-    /** Below the ephemeral ports, any of which the system may give to another program while a broker starts. */
+    /** The demo avoids ephemeral ports, because the system could give one to another program before the broker binds it. */
     private static final int FIRST_PORT = 10_000;
 
     private static final int LAST_PORT = 10_999;

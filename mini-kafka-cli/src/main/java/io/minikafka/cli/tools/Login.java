@@ -79,7 +79,7 @@ public final class Login implements Callable<Integer> {
         SavedLogin saved = SavedLogin.of(common.bootstrap());
         if (!forget && !common.context().settings().isEmpty()) {
             throw CliException.usage(
-                    "the context " + common.context().name() + " has settings of its own, which go before a login",
+                    "the context " + common.context().name() + " has settings of its own, which override a saved login",
                     "mini-kafka context add replaces them; --bootstrap-server " + common.bootstrap()
                             + " saves a login for the address");
         }

@@ -24,7 +24,9 @@ public final class StoredQueue {
     private final NavigableMap<Integer, Page> pages = new TreeMap<>();
     private Head head = new Head(Position.NOT_BEGUN, -1, Head.NO_OWNER, 0);
     private long bytes = HEAD_BYTES;
-    private int checkedEpoch = -1; // of the latest leader that has stored all that it corrected at its load
+
+    /** The epoch of the latest leader that has compared the queue with its log and has stored the result. */
+    private int checkedEpoch = -1;
 
     /** The records to append; a tombstone for each page that {@linkplain Page#isFree is free}. */
     public record Change(Head head, List<Page> pages) {}
@@ -158,8 +160,8 @@ public final class StoredQueue {
     public void apply(Change change) {
         head = change.head();
         change.pages().forEach(this::replay);
-        // A leader splits its changes only when a write is full, so a write that is less than half full is the last
-        // part.
+        // A leader splits its changes only when a write is full.
+        // A write that is less than half full is therefore the last part.
         if (head.write() > 0
                 && checkedEpoch < head.leaderEpoch()
                 && change.pages().stream().mapToLong(Page::bytes).sum() < Page.MAX_CALL_BYTES / 2) {
