@@ -108,10 +108,12 @@ final class Round {
                     .thenCompose(groups -> {
                         findings.delays.addAll(groups.missing());
                         SourceCheck.noteHidden(groups, configured, findings);
-                        return ends().thenCompose(ends -> findings.attempt(
-                                        "the configs of groups are not copied",
-                                        parts.groupConfigs().copy(mirror, source, configured, groups, findings))
-                                .thenCompose(copied -> copyOffsets(here, expected, groups, ends, timeMs)));
+                        return HiddenTopics.check(source, mirror.topics(), configured, groups, findings)
+                                .thenCompose(checked -> ends())
+                                .thenCompose(ends -> findings.attempt(
+                                                "the configs of groups are not copied",
+                                                parts.groupConfigs().copy(mirror, source, configured, groups, findings))
+                                        .thenCompose(copied -> copyOffsets(here, expected, groups, ends, timeMs)));
                     });
         });
     }

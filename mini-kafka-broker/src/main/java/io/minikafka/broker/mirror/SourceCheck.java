@@ -141,10 +141,7 @@ record SourceCheck(String clusterId, List<String> topics, List<String> skipped, 
                                             copied.stream()
                                                     .map(theirs.topics()::get)
                                                     .toList()),
-                                    source.groups(copied, List.of(), false)
-                                            .thenAcceptBoth(
-                                                    source.configured(),
-                                                    (groups, configured) -> noteHidden(groups, configured, findings)),
+                                    checkHidden(source, mirror, copied, findings),
                                     mirror.schemasFrom.isEmpty()
                                             ? noteUncopiedSchemas(parts.cluster(), source, theirs, findings)
                                             : CompletableFuture.completedFuture(null),
@@ -154,6 +151,15 @@ record SourceCheck(String clusterId, List<String> topics, List<String> skipped, 
                                     List.copyOf(copied),
                                     List.copyOf(findings.skipped),
                                     Sentences.limited(findings.all())));
+                }));
+    }
+
+    private static CompletableFuture<Void> checkHidden(
+            Source source, NewMirror mirror, Set<String> copied, Findings findings) {
+        return source.groups(copied, List.of(), false)
+                .thenCompose(groups -> source.configured().thenCompose(configured -> {
+                    noteHidden(groups, configured, findings);
+                    return HiddenTopics.check(source, mirror.topicPattern, configured, groups, findings);
                 }));
     }
 

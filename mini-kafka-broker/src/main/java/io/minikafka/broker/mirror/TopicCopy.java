@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /** Gives this cluster the topics, partitions and configs of the sources. Writes nothing if nothing differs. On the mirror thread. */
 public final class TopicCopy {
@@ -58,6 +59,12 @@ public final class TopicCopy {
                 .toList();
     }
 
+    /** Whether a mirror with this pattern should copy a topic of which only the name is known. */
+    static Predicate<String> isWanted(String pattern) {
+        Pattern compiled = compile(pattern);
+        return name -> !INTERNAL_AT_SOURCES.contains(name) && compiled.matches(name);
+    }
+
     private static Pattern compile(String pattern) {
         return ClientRegex.compile(pattern.isEmpty() ? ".*" : pattern);
     }
@@ -66,11 +73,10 @@ public final class TopicCopy {
     static Set<String> wanted(
             MirrorImage mirror, MetadataImage image, Source.Configured configured, Source.Cluster theirs) {
         Set<String> names = new TreeSet<>(matching(mirror.topics(), theirs));
-        Pattern pattern = compile(mirror.topics());
+
         configured.topics().stream() // those that the user may not see, or that have just been deleted
-                .filter(name -> !theirs.topics().containsKey(name)
-                        && !INTERNAL_AT_SOURCES.contains(name)
-                        && pattern.matches(name))
+                .filter(name -> !theirs.topics().containsKey(name))
+                .filter(isWanted(mirror.topics()))
                 .forEach(names::add);
         image.topicsOf(mirror.name()).forEach(topic -> names.add(topic.name()));
         return names;

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -46,6 +47,15 @@ final class KafkaSource implements Source {
             }
             return new Cluster(response.clusterId == null ? "" : response.clusterId, topics);
         });
+    }
+
+    @Override
+    public CompletableFuture<Set<String>> deniedTopics(Collection<String> names) {
+        return brokers.metadata(names)
+                .thenApply(response -> response.topics.stream()
+                        .filter(topic -> topic.errorCode == ErrorCode.TOPIC_AUTHORIZATION_FAILED.number())
+                        .map(topic -> topic.name)
+                        .collect(Collectors.toSet()));
     }
 
     /** The partitions come in any order. */

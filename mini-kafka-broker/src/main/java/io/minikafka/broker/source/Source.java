@@ -35,6 +35,9 @@ public interface Source extends AutoCloseable {
     /** All topics that the user may describe. */
     CompletableFuture<Cluster> metadata();
 
+    /** Those of {@code names} that the user may not describe, whether or not such a topic exists. Creates no topic. */
+    CompletableFuture<Set<String>> deniedTopics(Collection<String> names);
+
     /** Has an entry for each of {@code partitions}. Finds their leaders by itself. */
     CompletableFuture<Map<TopicPartition, Offset>> offsets(Collection<TopicPartition> partitions, long timestamp);
 

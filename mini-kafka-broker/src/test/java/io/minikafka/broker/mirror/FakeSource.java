@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -122,6 +123,11 @@ final class FakeSource implements Source {
     @Override
     public CompletableFuture<Map<String, Configs>> groupConfigs(Collection<String> groups) {
         throw new AssertionError("copying needs no groups");
+    }
+
+    @Override
+    public CompletableFuture<Set<String>> deniedTopics(Collection<String> names) {
+        throw new AssertionError("copying needs no ACLs");
     }
 
     @Override

@@ -5,6 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.minikafka.admin.MiniKafkaAdmin;
 import io.minikafka.broker.Broker;
+import io.minikafka.common.acl.Acl;
+import io.minikafka.common.acl.AclFilter;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.acl.AclPermission;
+import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.mirror.MirrorChange;
 import io.minikafka.common.mirror.MirrorState;
 import io.minikafka.common.mirror.NewMirror;
@@ -14,10 +19,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.DescribeConfigsResponseData;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData;
 import org.apache.kafka.common.message.ListGroupsResponseData;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -79,6 +86,62 @@ final class MirrorOfOtherBrokersTest {
                             .findPath("startOffset")
                             .asLong())
                     .isEqualTo(1);
+        }
+    }
+
+    @Test
+    void aSourceWithoutAListOfAllTopicsIsNotPromotedWhileItCouldHideOne(@TempDir Path folder) throws Exception {
+        String password = "correct-horse-battery";
+        Acl secret = Acl.of(AclPermission.DENY, "User:ann", "*", AclOperation.ALL, ResourceType.TOPIC, "secret*");
+        try (Broker source = TestBroker.start(
+                        folder.resolve("source"),
+                        "offsets.topic.num.partitions=1",
+                        "authentication=required",
+                        "authorization=acl",
+                        "admin.password=" + password);
+                Broker target = TestBroker.start(folder.resolve("target"), "offsets.topic.num.partitions=1");
+                EditingRelay relay = new EditingRelay(source.address(), (header, response) -> actAsKafka40(response));
+                MiniKafkaAdmin there = new MiniKafkaAdmin(Map.of(
+                        "bootstrap.servers", TestBroker.addressOf(source), "user", "admin", "password", password));
+                RawClient raw = new RawClient(target.address());
+                MiniKafkaAdmin here = new MiniKafkaAdmin(Map.of("bootstrap.servers", TestBroker.addressOf(target)))) {
+            there.rpc("createUser", "{\"name\":\"ann\",\"password\":\"" + password + "\"}")
+                    .get();
+            there.rpc("createTopics", "{\"topics\":[{\"name\":\"orders\"},{\"name\":\"secrets\"}]}")
+                    .get();
+            there.createAcls(List.of(
+                            secret,
+                            Acl.of(AclPermission.ALLOW, "User:ann", "*", AclOperation.ALL, ResourceType.TOPIC, "*"),
+                            Acl.of(
+                                    AclPermission.ALLOW,
+                                    "User:ann",
+                                    "*",
+                                    AclOperation.DESCRIBE,
+                                    ResourceType.CLUSTER,
+                                    "kafka-cluster")))
+                    .get();
+            String mirror = "{name:'move',source:'%s',sourceConfig:{user:'ann',password:'%s'}}"
+                    .formatted(relay.address(), password);
+            String remedy = "allow it DESCRIBE on the topics 'secret*'";
+
+            assertThat(raw.call("createMirror", mirror).result().toString()).contains(remedy);
+            here.alterMirror("move", new MirrorChange(MirrorChange.Action.PROMOTE))
+                    .get();
+            await().atMost(Duration.ofSeconds(40))
+                    .untilAsserted(() -> assertThat(here.describeMirrors().get().get(0).waitingFor)
+                            .contains(remedy));
+            there.deleteAcls(List.of(AclFilter.of(secret))).get();
+
+            await().atMost(Duration.ofSeconds(40))
+                    .until(() -> here.describeMirrors().get().get(0).state == MirrorState.PROMOTED);
+            assertThat(raw.call("metadata", "{}").result().findValuesAsText("name"))
+                    .contains("orders", "secrets");
+        }
+    }
+
+    private static void actAsKafka40(ApiMessage response) {
+        if (response instanceof ApiVersionsResponseData versions) {
+            versions.apiKeys().removeIf(api -> api.apiKey() == ApiKeys.LIST_CONFIG_RESOURCES.id);
         }
     }
 
