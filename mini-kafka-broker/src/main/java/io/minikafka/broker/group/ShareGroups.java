@@ -127,7 +127,10 @@ public final class ShareGroups implements QueueStore {
             throw BrokerException.ofElement(
                     ErrorCode.INVALID_RECORD_STATE,
                     end.partition()
-                            + " has a new leader, which has not yet compared the queue with its log. Purge again"
+                            + (queue.get().state.isDamaged()
+                                    ? " has a damaged queue state, from which dead records may be missing."
+                                    : " has a new leader, which has not yet compared the queue with its log.")
+                            + " Purge again"
                             + " after a worker has asked for jobs of this topic. If no job may run, stop the workers and drop all"
                             + " records, including dead ones, with queues reset --to latest");
         }

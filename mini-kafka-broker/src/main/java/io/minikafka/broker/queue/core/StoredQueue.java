@@ -126,6 +126,9 @@ public final class StoredQueue {
         if (leaderEpoch < head.leaderEpoch()) {
             return false; // the end is that of an earlier leader
         }
+        if (isDamaged()) {
+            return false; // a lost page may have held dead records
+        }
         Position position = head.position();
         return Math.max(position.epoch(), checkedEpoch) >= leaderEpoch
                 || (position.next() <= logEnd
@@ -134,9 +137,7 @@ public final class StoredQueue {
 
     /** As {@link #reset} to {@code end}, but keeps the dead records, which still have to be copied to the dead-letter topic. */
     public Change purge(Position end) {
-        if (isDamaged()) {
-            return reset(end);
-        }
+
         List<Page> kept = pages.values().stream()
                 .map(page -> new Page(page.slot(), List.of(), page.dead()))
                 .toList();

@@ -123,6 +123,13 @@ final class StoredQueueTest {
     }
 
     @Test
+    void aMissingPageBlocksAPurgeBecauseItMayHaveHeldDeadRecords() {
+        queue.replay(Page.free(1));
+
+        assertThat(queue.canPurge(1_000, 4)).isFalse();
+    }
+
+    @Test
     void aPageFromBeforeTheStartIsDamageAlthoughTheSumIsRight() {
         queue.replay(new Page(0, List.of(new Run(1, 6, 0, 0)), List.of()));
 
