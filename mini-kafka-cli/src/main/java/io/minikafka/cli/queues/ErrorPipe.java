@@ -38,7 +38,12 @@ final class ErrorPipe implements AutoCloseable {
 
     private ErrorPipe() {}
 
-    /** If there can be no such pipe, the program shares the standard error of the worker, and {@link #copyTo} copies nothing. */
+    /** The program shares the standard error of the worker, and {@link #copyTo} copies nothing. */
+    static ErrorPipe none() {
+        return new ErrorPipe();
+    }
+
+    /** If the system cannot create such a pipe, the result behaves as {@link #none} does. */
     static ErrorPipe open() {
         ErrorPipe pipe = new ErrorPipe();
         try {

@@ -85,28 +85,27 @@ final class JobProcess implements AutoCloseable {
     }
 
     /**
-     * Starts the program. Its standard error is copied to {@code err}.
+     * Starts the program.
      *
      * @param value null for no input
-     * @param diverted whether its standard output goes to {@code err}, too; else it shares that of this process
      */
-    static JobProcess start(
-            List<String> command, JobVariables variables, byte[] value, boolean diverted, PrintStream err) {
-        ProcessBuilder builder = new ProcessBuilder(command);
-        if (!diverted) {
+    static JobProcess start(JobRunner.Program program, JobVariables variables, byte[] value) {
+        PrintStream err = program.err();
+        ProcessBuilder builder = new ProcessBuilder(program.command());
+        if (!program.diverted()) {
             builder.redirectOutput(ProcessBuilder.Redirect.INHERIT);
         }
         variables.putInto(builder.environment());
         LastLine lastError = new LastLine(err);
         List<Thread> outputs = new ArrayList<>();
         Process process;
-        try (ErrorPipe pipe = ErrorPipe.open()) {
+        try (ErrorPipe pipe = program.inheritsError() ? ErrorPipe.none() : ErrorPipe.open()) {
             outputs.add(inBackground("job-error", () -> pipe.copyTo(lastError)));
             process = builder.redirectError(pipe.redirect()).start();
         } catch (IOException e) {
             throw new CliException(ExitCode.FAILED, e.getMessage(), "the record is released", e);
         }
-        if (diverted) {
+        if (program.diverted()) {
             outputs.add(inBackground("job-output", () -> {
                 try (InputStream out = process.getInputStream()) {
                     out.transferTo(err);

@@ -34,8 +34,18 @@ final class JobRunner {
     private final JobReport report;
     private final BooleanSupplier stopping;
 
-    /** @param diverted whether its standard output goes to {@code err}, too */
-    record Program(List<String> command, Optional<Duration> timeLimit, boolean diverted, PrintStream err) {}
+    /**
+     * The program that runs for each job.
+     *
+     * @param diverted whether its standard output goes to {@code err}
+     * @param inheritsError whether it shares the worker's standard error; otherwise its own is copied to {@code err}
+     */
+    record Program(
+            List<String> command,
+            Optional<Duration> timeLimit,
+            boolean diverted,
+            boolean inheritsError,
+            PrintStream err) {}
 
     JobRunner(String groupId, Program program, Optional<Decoder> decoder, JobReport report, BooleanSupplier stopping) {
         this.groupId = groupId;
@@ -110,7 +120,7 @@ final class JobRunner {
     }
 
     private JobResult execute(HeldJob job, JobVariables variables, byte[] input) throws InterruptedException {
-        try (JobProcess process = JobProcess.start(program.command, variables, input, program.diverted, program.err)) {
+        try (JobProcess process = JobProcess.start(program, variables, input)) {
             long startedNanos = System.nanoTime();
             long wantedNanos = startedNanos; // the last time at which nobody had asked to stop
             boolean timedOut = false;

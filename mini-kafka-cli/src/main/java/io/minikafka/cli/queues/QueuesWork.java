@@ -96,6 +96,12 @@ public final class QueuesWork implements Callable<Integer> {
     private String timeLimit;
 
     @Option(
+            names = "--inherit-stderr",
+            description = "Gives the program the worker's standard error instead of a pipe, and keeps its last line "
+                    + "out of dead letters.")
+    private boolean inheritStderr;
+
+    @Option(
             names = "--decode",
             description = "Decodes a value that has a schema to JSON, and sets QUEUE_SCHEMA_ID. A value that does not "
                     + "match its schema is rejected. While the registry is unavailable, the worker keeps the record"
@@ -149,7 +155,8 @@ public final class QueuesWork implements Callable<Integer> {
             JobReport report = new JobReport(streams, common.json(), session, groupId);
             List<String> chosen = chooseTopics(new WorkerTopics(session, groupId), report);
             try (Decoder decoder = decode ? Decoder.connect(common, streams.err(), "queues work") : null) {
-                JobRunner.Program program = new JobRunner.Program(command, limit, common.json(), streams.err());
+                JobRunner.Program program =
+                        new JobRunner.Program(command, limit, common.json(), inheritStderr, streams.err());
                 work(
                         all,
                         chosen,

@@ -91,6 +91,16 @@ final class QueueWorkerTest extends CliTestBase {
     }
 
     @Test
+    void anInheritedStandardErrorStaysOutOfTheDeadLetter() {
+        ok(run("queues", "create", "keepers", "confidential"));
+        produce("confidential", "job\n");
+
+        run(work("keepers -n 1 --inherit-stderr", "echo not for the dead letter >&2; exit 65"));
+
+        awaitDeadLetters("confidential", "exit code 65 of sh");
+    }
+
+    @Test
     void aReleaseByReceiptHasAReasonToo() {
         ok(run("queues", "create", "callers", "calls", "--deliveries", "2"));
         produce("calls", "job\n");
