@@ -4,6 +4,7 @@ import io.minikafka.broker.dump.BrokerLock;
 import io.minikafka.broker.log.LogRepair;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.broker.tool.ExitStatus;
 import io.minikafka.common.text.StandardStreams;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,7 +46,7 @@ final class AcceptLoss {
         boolean isConfirmed = rest.removeAll(List.of("-y", "--yes"));
         if (rest.size() != 1 || rest.get(0).startsWith("-")) {
             err.println(USAGE);
-            return Main.EXIT_USAGE;
+            return ExitStatus.USAGE;
         }
         try {
             Path partition = Path.of(rest.get(0)).toAbsolutePath().normalize();
@@ -68,7 +69,7 @@ final class AcceptLoss {
             return 0;
         } catch (IOException e) {
             err.println(LogRepair.COMMAND + ": " + (e.getClass() == IOException.class ? e.getMessage() : e));
-            return Main.EXIT_FAILED;
+            return ExitStatus.FAILED;
         }
     }
 

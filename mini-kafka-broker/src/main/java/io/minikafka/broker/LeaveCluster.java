@@ -8,6 +8,7 @@ import io.minikafka.broker.metadata.QuorumLog;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.broker.tool.ExitStatus;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.error.BrokerException;
@@ -50,22 +51,22 @@ final class LeaveCluster {
             CommandLineOptions parsed = CommandLineOptions.parse(options.toArray(new String[0]));
             if (options.isEmpty() || parsed.answer().isPresent()) {
                 (options.isEmpty() ? err : out).println(USAGE);
-                return options.isEmpty() ? Main.EXIT_USAGE : 0;
+                return options.isEmpty() ? ExitStatus.USAGE : 0;
             }
             BrokerConfig config = parsed.config();
             if (!Files.exists(config.dataDir().resolve("meta.json"))) {
                 err.println("leave-cluster: " + config.dataDir() + " is not the data folder of a broker");
-                return Main.EXIT_FAILED;
+                return ExitStatus.FAILED;
             }
             try (DataFolder folder = DataFolder.open(config.dataDir(), config.brokerId(), FileSystem.local())) {
                 return leave(folder, config.brokerId(), losesData, opener, out, err);
             }
         } catch (ConfigException e) {
             err.println("leave-cluster: " + e.getMessage());
-            return Main.EXIT_USAGE;
+            return ExitStatus.USAGE;
         } catch (IOException | BrokerException e) {
             err.println("leave-cluster: " + e.getMessage());
-            return Main.EXIT_FAILED;
+            return ExitStatus.FAILED;
         }
     }
 
@@ -80,13 +81,13 @@ final class LeaveCluster {
         Path log = folder.path().resolve("quorum");
         if (!folder.isInCluster() || !Files.exists(log)) {
             err.println("leave-cluster: " + folder.path() + " has no metadata of a cluster");
-            return finished(folder, Main.EXIT_FAILED);
+            return finished(folder, ExitStatus.FAILED);
         }
         MetadataImage image = opener.get().read(log);
         String lost = names(image, partition -> !partition.replicas().contains(broker));
         if (!lost.isEmpty() && !losesData) {
             err.println("leave-cluster: only other brokers had " + lost + "; " + LOSE_DATA + " gives them up");
-            return finished(folder, Main.EXIT_FAILED);
+            return finished(folder, ExitStatus.FAILED);
         }
         String behind = names(
                 image,

@@ -4,7 +4,7 @@ import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Parser;
 import java.util.Map;
 
-/** The setting {@code log.format}. It concerns the whole process, so only {@link Main} obeys it. */
+/** The setting {@code log.format}. It concerns the whole process, so only {@code Main} obeys it. */
 final class LogFormat {
     static final Key<String> KEY = new Key<>(
             "log.format",

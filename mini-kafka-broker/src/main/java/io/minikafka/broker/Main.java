@@ -4,6 +4,7 @@ import io.minikafka.broker.cluster.QuorumJar;
 import io.minikafka.broker.dump.DumpLog;
 import io.minikafka.broker.log.LogRepair;
 import io.minikafka.broker.tls.TlsConfig;
+import io.minikafka.broker.tool.ExitStatus;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.SettingText;
 import io.minikafka.common.rpc.NameCache;
@@ -25,8 +26,7 @@ import org.slf4j.LoggerFactory;
  * {@code dump-log} it runs {@link DumpLog} instead, and so on.
  */
 public final class Main {
-    static final int EXIT_FAILED = 1;
-    static final int EXIT_USAGE = 2;
+
     private static final Duration STOP_LIMIT = Duration.ofSeconds(30);
 
     /** For handshakes of TLS: all that Java has, but for those with SHA-1 and SHA-224. */
@@ -95,7 +95,7 @@ public final class Main {
             SettingText.advice(e.getMessage()).ifPresent(advice -> System.err.println("Note: " + advice + "."));
             System.err.println(
                     "Try --help, or docs/reference/settings.md for all settings, and docs/reference/kafka-settings.md for those of Kafka.");
-            return EXIT_USAGE;
+            return ExitStatus.USAGE;
         } catch (IOException | RuntimeException e) {
             Logger log = LoggerFactory.getLogger(Main.class);
             log.debug("Start failed", e);
@@ -103,10 +103,10 @@ public final class Main {
             if (e instanceof BindException) {
                 System.err.println("Try another --port, or stop the program that uses it.");
             }
-            return EXIT_FAILED;
+            return ExitStatus.FAILED;
         } catch (OutOfMemoryError e) {
             System.err.println("mini-kafka cannot start: not enough memory (" + e.getMessage() + "); -Xmx allows more");
-            return EXIT_FAILED;
+            return ExitStatus.FAILED;
         }
     }
 
@@ -114,7 +114,8 @@ public final class Main {
         Broker broker = Broker.start(config);
         Runtime.getRuntime().addShutdownHook(new Thread(broker::close, "mini-kafka-shutdown"));
         broker.watch()
-                .thenAccept(reason -> end("mini-kafka cannot go on and ends; start it again. " + reason, EXIT_FAILED));
+                .thenAccept(reason ->
+                        end("mini-kafka cannot go on and ends; start it again. " + reason, ExitStatus.FAILED));
         broker.removal()
                 .thenRun(() -> end(
                         "mini-kafka ends, since it was removed from its cluster. If it is started again, it joins again",

@@ -1,6 +1,7 @@
 package io.minikafka.broker;
 
 import io.minikafka.broker.tls.ClusterKey;
+import io.minikafka.broker.tool.ExitStatus;
 import io.minikafka.common.config.ConfigException;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -27,20 +28,20 @@ final class NewClusterKey {
         }
         if (args.length != 1 || !args[0].endsWith(SUFFIX)) {
             err.println(USAGE);
-            return Main.EXIT_USAGE;
+            return ExitStatus.USAGE;
         }
         Path file = Path.of(args[0]);
         if (Files.exists(file)) {
             err.println(
                     "new-cluster-key: " + file + " exists already; rotate-cluster-key changes the key of a cluster");
-            return Main.EXIT_FAILED;
+            return ExitStatus.FAILED;
         }
         Path certificate = ClusterKey.certificateOf(file);
         try {
             ClusterKey.make(file, certificate);
         } catch (IOException | ConfigException e) {
             err.println("new-cluster-key: " + e.getMessage());
-            return Main.EXIT_FAILED;
+            return ExitStatus.FAILED;
         }
         out.println(file + " is for the brokers, and secret; " + certificate + " is for their clients");
         return 0;

@@ -4,6 +4,7 @@ import io.minikafka.broker.dump.BrokerLock;
 import io.minikafka.broker.security.FirstUser;
 import io.minikafka.broker.security.Users;
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.broker.tool.ExitStatus;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -28,24 +29,24 @@ final class ResetAdmin {
         }
         if (args.length != 2 || !args[0].equals("--data-dir")) {
             err.println(USAGE);
-            return Main.EXIT_USAGE;
+            return ExitStatus.USAGE;
         }
         try {
             return reset(Path.of(args[1]), out, err);
         } catch (IOException e) {
             err.println("reset-admin: " + e);
-            return Main.EXIT_FAILED;
+            return ExitStatus.FAILED;
         }
     }
 
     private static int reset(Path folder, PrintStream out, PrintStream err) throws IOException {
         if (!Files.exists(folder.resolve("meta.json"))) {
             err.println("reset-admin: " + folder + " is not the data folder of a broker");
-            return Main.EXIT_FAILED;
+            return ExitStatus.FAILED;
         }
         if (BrokerLock.isHeld(folder)) {
             err.println("reset-admin: a broker runs on " + folder + "; stop it first");
-            return Main.EXIT_FAILED;
+            return ExitStatus.FAILED;
         }
         String password = Users.randomPassword().value();
         Path file = FirstUser.nextPasswordFile(folder);

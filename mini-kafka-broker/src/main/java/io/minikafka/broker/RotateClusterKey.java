@@ -2,6 +2,7 @@ package io.minikafka.broker;
 
 import io.minikafka.broker.tls.ClusterKey;
 import io.minikafka.broker.tls.ClusterKeyFiles;
+import io.minikafka.broker.tool.ExitStatus;
 import io.minikafka.common.config.ConfigException;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -35,19 +36,19 @@ final class RotateClusterKey {
         }
         if (args.length != 2 || args[0].startsWith("-") || args[1].startsWith("-")) {
             err.println(USAGE);
-            return Main.EXIT_USAGE;
+            return ExitStatus.USAGE;
         }
         Path file = Path.of(args[0]);
         Path folder = Path.of(args[1]);
         if (Files.exists(folder)) {
             err.println(COMMAND + ": " + folder + " exists already; allowed: a new folder");
-            return Main.EXIT_FAILED;
+            return ExitStatus.FAILED;
         }
         try {
             ClusterKeyFiles.rotate(new ClusterKey(file, Optional.empty()), folder);
         } catch (IOException | ConfigException e) {
             err.println(COMMAND + ": " + e.getMessage());
-            return Main.EXIT_FAILED;
+            return ExitStatus.FAILED;
         }
         out.println(STEPS.formatted(
                 folder,

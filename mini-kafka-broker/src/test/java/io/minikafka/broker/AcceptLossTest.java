@@ -3,6 +3,7 @@ package io.minikafka.broker;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.tool.ExitStatus;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -48,7 +49,7 @@ final class AcceptLossTest {
     @ParameterizedTest
     @ValueSource(strings = {"n\n", "\n", "", "yellow\n"})
     void anyAnswerButYesChangesNothing(String answer) {
-        assertThat(run(typed(answer))).isEqualTo(Main.EXIT_FAILED);
+        assertThat(run(typed(answer))).isEqualTo(ExitStatus.FAILED);
 
         assertThat(err.toString(UTF_8))
                 .containsSubsequence("give up 100 damaged bytes", QUESTION, "nothing was changed");

@@ -55,7 +55,7 @@ final class ArchitectureTest {
 
     /** The broker's packages, from the bottom up to the root. A package may use only those on earlier lines. */
     private static final List<List<String>> LAYERS = List.of(
-            List.of("overload", "training"),
+            List.of("overload", "tool", "training"),
             List.of("clock", "config", "storage", "stats", "group.classic", "queue.core"),
             List.of("health"),
             List.of("log", "security"),
