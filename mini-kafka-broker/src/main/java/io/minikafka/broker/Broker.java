@@ -2,6 +2,7 @@ package io.minikafka.broker;
 
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.cluster.QuorumJar;
+import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.metadata.QuorumLog;
 import io.minikafka.broker.metrics.BrokerMetrics;
 import io.minikafka.broker.request.RequestHook;

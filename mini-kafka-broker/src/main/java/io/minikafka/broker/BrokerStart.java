@@ -1,6 +1,9 @@
 package io.minikafka.broker;
 
 import io.minikafka.broker.clock.BrokerClock;
+import io.minikafka.broker.config.BrokerConfig;
+import io.minikafka.broker.config.ClusterKeys;
+import io.minikafka.broker.config.MessageSizeCheck;
 import io.minikafka.broker.group.GroupConfig;
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.group.LeaderLag;

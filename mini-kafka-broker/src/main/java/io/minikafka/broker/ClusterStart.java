@@ -8,11 +8,15 @@ import io.minikafka.broker.cluster.ClusterOffsets;
 import io.minikafka.broker.cluster.ClusterTransactions;
 import io.minikafka.broker.cluster.Peers;
 import io.minikafka.broker.cluster.RaftRelay;
+import io.minikafka.broker.cluster.forward.Forwarder;
+import io.minikafka.broker.cluster.replica.ReplicaContext;
+import io.minikafka.broker.cluster.replica.ReplicaManager;
+import io.minikafka.broker.cluster.replica.ReplicaThreads;
+import io.minikafka.broker.config.BoundListeners;
 import io.minikafka.broker.connection.ProtocolService;
-import io.minikafka.broker.forward.Forwarder;
 import io.minikafka.broker.group.LeaderLag;
 import io.minikafka.broker.group.LeaderOffsets;
-import io.minikafka.broker.handler.MemberHandlers;
+import io.minikafka.broker.handler.ControllerHandlers;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.metadata.QuorumLog;
@@ -20,9 +24,6 @@ import io.minikafka.broker.metrics.ClusterMetrics;
 import io.minikafka.broker.overload.TokenBucket;
 import io.minikafka.broker.records.FollowerFetches;
 import io.minikafka.broker.records.RecordHandlers;
-import io.minikafka.broker.replica.ReplicaContext;
-import io.minikafka.broker.replica.ReplicaManager;
-import io.minikafka.broker.replica.ReplicaThreads;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Forwarding;
 import io.minikafka.broker.request.HandlerSet;
@@ -86,7 +87,7 @@ final class ClusterStart {
 
     /** What the other brokers may ask while this one starts. */
     HandlerSet handlers() {
-        return new MemberHandlers(mode.requests());
+        return new ControllerHandlers(mode.requests());
     }
 
     /** Takes the connections of other voters to the metadata log. */

@@ -1,10 +1,19 @@
 package io.minikafka.broker;
 
 import io.minikafka.broker.cluster.QuorumJar;
-import io.minikafka.broker.dump.DumpLog;
+import io.minikafka.broker.config.BrokerConfig;
+import io.minikafka.broker.config.CommandLineOptions;
+import io.minikafka.broker.config.LogFormat;
+import io.minikafka.broker.config.ValueOrigins;
 import io.minikafka.broker.log.LogRepair;
 import io.minikafka.broker.tls.TlsConfig;
+import io.minikafka.broker.tool.AcceptLoss;
 import io.minikafka.broker.tool.ExitStatus;
+import io.minikafka.broker.tool.LeaveCluster;
+import io.minikafka.broker.tool.NewClusterKey;
+import io.minikafka.broker.tool.ResetAdmin;
+import io.minikafka.broker.tool.RotateClusterKey;
+import io.minikafka.broker.tool.dump.DumpLog;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.SettingText;
 import io.minikafka.common.rpc.NameCache;

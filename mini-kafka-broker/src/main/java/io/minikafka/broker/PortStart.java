@@ -1,5 +1,8 @@
 package io.minikafka.broker;
 
+import io.minikafka.broker.config.BoundListeners;
+import io.minikafka.broker.config.ListenerConfig;
+import io.minikafka.broker.config.Listeners;
 import io.minikafka.broker.connection.FirstRead;
 import io.minikafka.broker.connection.ListenerPolicy;
 import io.minikafka.broker.connection.ListenerScope;

@@ -1,5 +1,7 @@
 package io.minikafka.broker;
 
+import io.minikafka.broker.config.BrokerConfig;
+import io.minikafka.broker.config.ListenerConfig;
 import io.minikafka.broker.handler.AclHandlers;
 import io.minikafka.broker.handler.LoginHandler;
 import io.minikafka.broker.handler.QuotaHandlers;

@@ -1,6 +1,7 @@
 package io.minikafka.broker;
 
 import io.minikafka.broker.clock.BrokerClock;
+import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.health.PeriodicTasks;
 import io.minikafka.broker.log.SteadyClock;
 import io.minikafka.broker.metrics.BrokerMetrics;

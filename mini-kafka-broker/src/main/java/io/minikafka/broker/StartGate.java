@@ -1,5 +1,6 @@
 package io.minikafka.broker;
 
+import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.connection.ConnectionMemory;
 import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.connection.ProtocolService;

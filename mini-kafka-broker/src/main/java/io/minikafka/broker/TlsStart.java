@@ -1,5 +1,7 @@
 package io.minikafka.broker;
 
+import io.minikafka.broker.config.ListenerConfig;
+import io.minikafka.broker.config.Listeners;
 import io.minikafka.broker.connection.EncryptedInbox;
 import io.minikafka.broker.connection.EncryptedOutbox;
 import io.minikafka.broker.connection.ProtocolService;

@@ -1,5 +1,6 @@
 package io.minikafka.broker;
 
+import io.minikafka.broker.config.TransactionSettings;
 import io.minikafka.broker.coordinator.CoordinatorClock;
 import io.minikafka.broker.coordinator.CoordinatorRuntime;
 import io.minikafka.broker.coordinator.InternalTopicLogs;

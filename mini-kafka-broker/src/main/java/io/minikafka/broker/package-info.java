@@ -1,2 +1,2 @@
-/** The program: its command line, its settings, and the one place that builds and takes down all of its parts. */
+/** The program: its entry point, and the one place that builds and takes down all of its parts. */
 package io.minikafka.broker;

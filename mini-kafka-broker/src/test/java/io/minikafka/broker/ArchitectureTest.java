@@ -12,6 +12,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.minikafka.broker.config.CommandLineOptions;
 import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.group.GroupLag;
@@ -55,22 +56,22 @@ final class ArchitectureTest {
 
     /** The broker's packages, from the bottom up to the root. A package may use only those on earlier lines. */
     private static final List<List<String>> LAYERS = List.of(
-            List.of("overload", "tool", "training"),
-            List.of("clock", "config", "storage", "stats", "group.classic", "queue.core"),
+            List.of("overload", "tool.training"),
+            List.of("clock", "config.kafka", "storage", "stats", "group.classic", "queue.core"),
             List.of("health"),
             List.of("log", "security"),
             List.of("connection", "tls"),
             List.of("network", "metadata"),
-            List.of("topic", "dump", "source"),
-            List.of("coordinator", "replica"),
-            List.of("group", "controller", "schema"),
+            List.of("topic", "tool.dump", "source"),
+            List.of("coordinator", "cluster.replica"),
+            List.of("group", "cluster.controller", "schema"),
             List.of("request", "transaction", "filter"),
             List.of("records"),
             List.of("queue"),
             List.of("cluster", "rpc", "restproxy"),
             List.of("handler", "http"),
-            List.of("mirror"),
-            List.of("kafka", "http.stream", "forward", "metrics"),
+            List.of("config", "mirror"),
+            List.of("kafka", "http.stream", "cluster.forward", "metrics", "tool"),
             List.of(""));
 
     private static final Set<Class<?>> DOORS = Set.of(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.minikafka.broker.config.CommandLineOptions;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Topics.Spec;

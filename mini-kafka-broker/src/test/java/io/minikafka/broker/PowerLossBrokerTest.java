@@ -3,6 +3,7 @@ package io.minikafka.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.clock.BrokerClock;
+import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.disk.PowerLossDisk;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.TopicPartition;

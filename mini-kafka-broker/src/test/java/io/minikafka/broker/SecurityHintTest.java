@@ -2,6 +2,7 @@ package io.minikafka.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.config.BrokerConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

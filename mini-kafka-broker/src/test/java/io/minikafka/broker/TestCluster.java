@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.broker.cluster.MemoryQuorum;
+import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.security.LoginPolicy;
 import io.minikafka.broker.storage.FileSystem;

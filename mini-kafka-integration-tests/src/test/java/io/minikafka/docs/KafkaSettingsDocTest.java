@@ -2,10 +2,10 @@ package io.minikafka.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minikafka.broker.BrokerConfig;
-import io.minikafka.broker.config.KafkaSetting;
-import io.minikafka.broker.config.KafkaSetting.Fate;
-import io.minikafka.broker.config.KafkaTable;
+import io.minikafka.broker.config.BrokerConfig;
+import io.minikafka.broker.config.kafka.KafkaSetting;
+import io.minikafka.broker.config.kafka.KafkaSetting.Fate;
+import io.minikafka.broker.config.kafka.KafkaTable;
 import io.minikafka.broker.topic.TopicConfig;
 import io.minikafka.common.config.Key;
 import java.io.IOException;

@@ -3,9 +3,9 @@ package io.minikafka.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.Broker;
-import io.minikafka.broker.BrokerConfig;
 import io.minikafka.broker.BrokerState;
 import io.minikafka.broker.clock.BrokerClock;
+import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.http.HttpConfig;
 import io.minikafka.broker.http.HttpServer;
 import io.minikafka.broker.kafka.KafkaService;

@@ -1,7 +1,7 @@
 package io.minikafka.it;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.minikafka.broker.dump.DumpLog;
+import io.minikafka.broker.tool.dump.DumpLog;
 import io.minikafka.doubles.RawClient;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

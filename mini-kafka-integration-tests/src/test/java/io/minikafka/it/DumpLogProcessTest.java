@@ -189,7 +189,7 @@ final class DumpLogProcessTest {
             assertThat(lines.filter(line -> line.contains("io.minikafka.broker."))
                             .map(line -> line.replaceFirst(".*(io\\.minikafka\\.broker\\.\\S+).*", "$1")))
                     .contains("io.minikafka.broker.Main", "io.minikafka.broker.Broker")
-                    .noneMatch(name -> name.startsWith("io.minikafka.broker.dump."));
+                    .noneMatch(name -> name.startsWith("io.minikafka.broker.tool."));
         }
     }
 }

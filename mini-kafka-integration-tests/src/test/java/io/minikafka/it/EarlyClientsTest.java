@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.Broker;
-import io.minikafka.broker.BrokerConfig;
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.cluster.FreePorts;
+import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.doubles.RawHttp;

@@ -2,7 +2,7 @@ package io.minikafka.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minikafka.broker.BrokerConfig;
+import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Settings;
 import io.minikafka.consumer.ConsumerConfig;

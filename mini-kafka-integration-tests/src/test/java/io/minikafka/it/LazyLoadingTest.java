@@ -26,12 +26,7 @@ final class LazyLoadingTest {
     private static final List<String> HTTP = List.of(
             "io.netty.handler.codec.http.", "io.minikafka.broker.http.HttpServer", "io.minikafka.broker.http.Router");
     private static final List<String> CODECS = List.of("com.github.luben.", "net.jpountz.", "org.xerial.");
-    private static final List<String> CLUSTER = List.of(
-            "io.minikafka.broker.cluster.",
-            "io.minikafka.broker.controller.",
-            "io.minikafka.broker.forward.",
-            "io.minikafka.broker.replica.",
-            "org.apache.ratis.");
+    private static final List<String> CLUSTER = List.of("io.minikafka.broker.cluster.", "org.apache.ratis.");
 
     private static final List<String> SECURITY = List.of(
             "io.minikafka.broker.security.Acl",

@@ -1,8 +1,8 @@
 package io.minikafka.it;
 
 import io.minikafka.broker.Broker;
-import io.minikafka.broker.BrokerConfig;
 import io.minikafka.broker.clock.BrokerClock;
+import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.storage.FileSystem;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.Broker;
-import io.minikafka.broker.BrokerConfig;
 import io.minikafka.broker.cluster.FreePorts;
+import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.common.tls.TrustStore;
 import io.minikafka.doubles.BrokerProcess;
 import java.io.IOException;

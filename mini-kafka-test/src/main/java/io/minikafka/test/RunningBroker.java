@@ -1,9 +1,9 @@
 package io.minikafka.test;
 
 import io.minikafka.broker.Broker;
-import io.minikafka.broker.BrokerConfig;
 import io.minikafka.broker.BrokerState;
 import io.minikafka.broker.clock.TestClock;
+import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.schema.SchemaLookup;

@@ -1,6 +1,6 @@
 package io.minikafka.broker.cluster;
 
-import io.minikafka.broker.controller.ElectionConfig;
+import io.minikafka.broker.cluster.controller.ElectionConfig;
 import io.minikafka.common.api.NodeRole;
 import java.net.InetSocketAddress;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.minikafka.broker.cluster;
 
 import io.minikafka.broker.clock.TimerClock;
-import io.minikafka.broker.replica.BrokerConnections;
+import io.minikafka.broker.cluster.replica.BrokerConnections;
 import io.minikafka.broker.tls.ClusterKey;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.EventExecutor;

@@ -1,5 +1,6 @@
 package io.minikafka.broker.cluster;
 
+import io.minikafka.broker.cluster.replica.IsrProposal;
 import io.minikafka.broker.health.FailureLog;
 import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.metadata.BrokerImage;
@@ -8,7 +9,6 @@ import io.minikafka.broker.metadata.MetadataCommand;
 import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.QuorumLog;
 import io.minikafka.broker.metadata.SourceSecrets;
-import io.minikafka.broker.replica.IsrProposal;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.AlterPartitions;

@@ -1,6 +1,7 @@
 package io.minikafka.broker.cluster;
 
-import io.minikafka.broker.controller.ControllerRequest;
+import io.minikafka.broker.cluster.controller.ControllerRequest;
+import io.minikafka.broker.cluster.replica.IsrProposal;
 import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.CommandJson;
@@ -10,7 +11,6 @@ import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataJson;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.SourceSecrets;
-import io.minikafka.broker.replica.IsrProposal;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.AlterPartitions;
 import io.minikafka.common.api.ApiMessage;

@@ -78,15 +78,16 @@ final class ClusterSearch {
         }
         requireRoleForTopics();
         isNew = true;
-        Forming.Step step = next();
+        ClusterBootstrap.Step step = next();
         for (; !step.reason().isEmpty(); step = next()) {
-            if (step.kind() == Forming.Kind.FOLLOW && context.config().role().mayVote()) {
+            if (step.kind() == ClusterBootstrap.Kind.FOLLOW
+                    && context.config().role().mayVote()) {
                 voter.prepare();
             }
             waiting.set(step.reason());
             TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
         }
-        if (step.kind() == Forming.Kind.JOIN) {
+        if (step.kind() == ClusterBootstrap.Kind.JOIN) {
             return step.clusterId();
         }
         if (!context.config().role().mayVote()) {
@@ -156,7 +157,8 @@ final class ClusterSearch {
         }
     }
 
-    private Forming.Step next() {
-        return Forming.next(self(), Survey.of(peers, context.config().brokers()).join());
+    private ClusterBootstrap.Step next() {
+        return ClusterBootstrap.next(
+                self(), Survey.of(peers, context.config().brokers()).join());
     }
 }

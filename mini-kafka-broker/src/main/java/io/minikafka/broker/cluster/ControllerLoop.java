@@ -1,9 +1,9 @@
 package io.minikafka.broker.cluster;
 
 import io.minikafka.broker.clock.TimerClock;
-import io.minikafka.broker.controller.Controller;
-import io.minikafka.broker.controller.ControllerRequest;
-import io.minikafka.broker.controller.Decision;
+import io.minikafka.broker.cluster.controller.Controller;
+import io.minikafka.broker.cluster.controller.ControllerRequest;
+import io.minikafka.broker.cluster.controller.Decision;
 import io.minikafka.broker.metadata.MetadataEntry;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.QuorumLog;

@@ -1,6 +1,6 @@
 package io.minikafka.broker.cluster;
 
-import io.minikafka.broker.controller.ControllerRequest;
+import io.minikafka.broker.cluster.controller.ControllerRequest;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.QuorumLog;

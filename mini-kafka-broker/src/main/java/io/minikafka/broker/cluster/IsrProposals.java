@@ -1,8 +1,8 @@
 package io.minikafka.broker.cluster;
 
+import io.minikafka.broker.cluster.replica.IsrProposal;
+import io.minikafka.broker.cluster.replica.IsrRequests;
 import io.minikafka.broker.metadata.MetadataImage;
-import io.minikafka.broker.replica.IsrProposal;
-import io.minikafka.broker.replica.IsrRequests;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.AlterPartitions;
 import io.minikafka.common.error.BrokerException;

@@ -1,6 +1,6 @@
 package io.minikafka.broker.cluster;
 
-import io.minikafka.broker.controller.Controller;
+import io.minikafka.broker.cluster.controller.Controller;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataEntry;
 import io.minikafka.broker.metadata.MetadataFeatures;

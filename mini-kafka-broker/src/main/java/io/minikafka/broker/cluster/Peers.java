@@ -1,7 +1,7 @@
 package io.minikafka.broker.cluster;
 
+import io.minikafka.broker.cluster.replica.BrokerConnections;
 import io.minikafka.broker.overload.ClientKey;
-import io.minikafka.broker.replica.BrokerConnections;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.ApiRequest;

@@ -1,11 +1,11 @@
 package io.minikafka.broker.metrics;
 
+import io.minikafka.broker.cluster.replica.IsrChangeCounts;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicImage;
-import io.minikafka.broker.replica.IsrChangeCounts;
 import java.util.Locale;
 import java.util.OptionalInt;
 import java.util.function.BiPredicate;

@@ -1,10 +1,10 @@
 package io.minikafka.broker.records;
 
+import io.minikafka.broker.cluster.replica.FollowerFetch;
+import io.minikafka.broker.cluster.replica.LeaderRole;
 import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.log.PartitionLog;
-import io.minikafka.broker.replica.FollowerFetch;
-import io.minikafka.broker.replica.LeaderRole;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;

@@ -1,6 +1,6 @@
 package io.minikafka.broker.topic;
 
-import io.minikafka.broker.config.KafkaTable;
+import io.minikafka.broker.config.kafka.KafkaTable;
 import io.minikafka.broker.metadata.BrokerConfigs;
 import io.minikafka.broker.metadata.MetadataCommand.AlterBrokerConfigs;
 import io.minikafka.broker.metadata.MetadataFormat;

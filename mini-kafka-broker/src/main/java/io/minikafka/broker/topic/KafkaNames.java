@@ -1,7 +1,7 @@
 package io.minikafka.broker.topic;
 
-import io.minikafka.broker.config.KafkaSetting;
-import io.minikafka.broker.config.KafkaTable;
+import io.minikafka.broker.config.kafka.KafkaSetting;
+import io.minikafka.broker.config.kafka.KafkaTable;
 import io.minikafka.common.api.DescribeConfigs.Entry;
 import java.nio.file.Path;
 import java.util.List;

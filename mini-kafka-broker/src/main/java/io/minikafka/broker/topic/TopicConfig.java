@@ -25,8 +25,8 @@ import static io.minikafka.broker.topic.TopicSettings.TIMESTAMP_BEFORE_MAX_MS;
 import static io.minikafka.broker.topic.TopicSettings.TIMESTAMP_TYPE;
 import static io.minikafka.broker.topic.TopicSettings.ZSTD_LEVEL;
 
-import io.minikafka.broker.config.KafkaSetting;
-import io.minikafka.broker.config.KafkaTable;
+import io.minikafka.broker.config.kafka.KafkaSetting;
+import io.minikafka.broker.config.kafka.KafkaTable;
 import io.minikafka.broker.log.CompactionConfig;
 import io.minikafka.broker.log.FlushConfig;
 import io.minikafka.broker.log.FlushPolicy;

@@ -2,9 +2,9 @@ package io.minikafka.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minikafka.broker.controller.Controller;
-import io.minikafka.broker.controller.ControllerRequest;
-import io.minikafka.broker.controller.ElectionConfig;
+import io.minikafka.broker.cluster.controller.Controller;
+import io.minikafka.broker.cluster.controller.ControllerRequest;
+import io.minikafka.broker.cluster.controller.ElectionConfig;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataEntry;
 import io.minikafka.broker.metadata.MetadataImage;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.minikafka.broker.controller.ElectionConfig;
+import io.minikafka.broker.cluster.controller.ElectionConfig;
 import io.minikafka.broker.metadata.BrokerImage.State;
 import io.minikafka.broker.metadata.MetadataCommand;
 import io.minikafka.broker.metadata.MetadataImage;

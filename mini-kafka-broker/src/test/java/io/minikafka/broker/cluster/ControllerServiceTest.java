@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.clock.BrokerClock;
+import io.minikafka.broker.cluster.controller.Controller;
+import io.minikafka.broker.cluster.controller.ControllerRequest;
+import io.minikafka.broker.cluster.controller.ElectionConfig;
 import io.minikafka.broker.connection.TestShares;
-import io.minikafka.broker.controller.Controller;
-import io.minikafka.broker.controller.ControllerRequest;
-import io.minikafka.broker.controller.ElectionConfig;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.BrokerImage.State;
 import io.minikafka.broker.metadata.MetadataImage;

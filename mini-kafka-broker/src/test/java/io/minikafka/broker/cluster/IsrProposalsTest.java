@@ -2,10 +2,10 @@ package io.minikafka.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.cluster.replica.IsrProposal;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicImage;
-import io.minikafka.broker.replica.IsrProposal;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.AlterPartitions;
 import io.minikafka.common.error.BrokerException;

@@ -4,7 +4,7 @@ import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.connection.FirstRead;
 import io.minikafka.broker.connection.MemoryBudget;
 import io.minikafka.broker.connection.OpenConnections;
-import io.minikafka.broker.handler.MemberHandlers;
+import io.minikafka.broker.handler.ControllerHandlers;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.network.NetworkConfig;
@@ -57,7 +57,7 @@ final class Member {
         mode = new ClusterMode(context, folder, quorum, metadata, reason -> {}, () -> {});
         Dispatcher dispatcher = new Dispatcher(
                 new RequestStats(System::nanoTime), new Offload(slow, slow), new WaitingRequests(1 << 30));
-        dispatcher.with(new MemberHandlers(mode.requests()));
+        dispatcher.with(new ControllerHandlers(mode.requests()));
         RpcService rpc = new RpcService(new JsonRpc(dispatcher), 100 << 20);
         NetworkConfig network =
                 new NetworkConfig("127.0.0.1", port, 1, 100 << 20, -1, 1000, 1000, Duration.ofMinutes(10));

@@ -3,10 +3,10 @@ package io.minikafka.broker.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.clock.BrokerClock;
-import io.minikafka.broker.controller.ElectionConfig;
+import io.minikafka.broker.cluster.controller.ElectionConfig;
+import io.minikafka.broker.cluster.replica.BrokerConnections;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataImage;
-import io.minikafka.broker.replica.BrokerConnections;
 import io.minikafka.broker.security.SecurityImage;
 import io.minikafka.common.api.BrokerHeartbeat;
 import io.minikafka.common.api.NodeRole;

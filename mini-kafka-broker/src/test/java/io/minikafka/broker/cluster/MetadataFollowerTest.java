@@ -3,9 +3,9 @@ package io.minikafka.broker.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.minikafka.broker.cluster.replica.BrokerConnections;
 import io.minikafka.broker.log.CapturedLog;
 import io.minikafka.broker.metadata.MetadataImage;
-import io.minikafka.broker.replica.BrokerConnections;
 import io.minikafka.common.client.ClientThread;
 import java.time.Duration;
 import java.util.List;

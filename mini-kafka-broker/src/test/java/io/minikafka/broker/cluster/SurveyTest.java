@@ -57,9 +57,9 @@ final class SurveyTest {
                         new DescribeCluster.Result(tagged(1, "blue"), "cluster", -1, List.of(), 0, 1, List.of()));
         answers(3, "cluster");
 
-        assertThat(Forming.next(tagged(2, "blue"), survey).kind()).isEqualTo(Forming.Kind.JOIN);
-        assertThat(Forming.next(tagged(2, ""), survey).kind()).isEqualTo(Forming.Kind.JOIN);
-        assertThatThrownBy(() -> Forming.next(tagged(2, "green"), survey))
+        assertThat(ClusterBootstrap.next(tagged(2, "blue"), survey).kind()).isEqualTo(ClusterBootstrap.Kind.JOIN);
+        assertThat(ClusterBootstrap.next(tagged(2, ""), survey).kind()).isEqualTo(ClusterBootstrap.Kind.JOIN);
+        assertThatThrownBy(() -> ClusterBootstrap.next(tagged(2, "green"), survey))
                 .hasMessageContaining("broker 1 has the cluster.tag (CLUSTER_ID) \"blue\", and this one has \"green\"");
     }
 

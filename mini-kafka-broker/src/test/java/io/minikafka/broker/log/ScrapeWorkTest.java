@@ -3,8 +3,8 @@ package io.minikafka.broker.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.Broker;
-import io.minikafka.broker.BrokerConfig;
 import io.minikafka.broker.clock.BrokerClock;
+import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.common.api.CreateTopics;
 import io.minikafka.common.client.ClientConfig;

@@ -2,6 +2,7 @@ package io.minikafka.broker.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.cluster.replica.ReplicaBroker;
 import io.minikafka.broker.disk.FaultyDisk;
 import io.minikafka.broker.log.Batches;
 import io.minikafka.broker.log.LogRegion;
@@ -9,7 +10,6 @@ import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicIds;
 import io.minikafka.broker.metadata.TopicImage;
-import io.minikafka.broker.replica.ReplicaBroker;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.security.Authorizer;
 import io.minikafka.broker.security.SecurityImage;

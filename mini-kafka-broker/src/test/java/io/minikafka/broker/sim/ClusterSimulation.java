@@ -1,7 +1,7 @@
 package io.minikafka.broker.sim;
 
-import io.minikafka.broker.controller.ControllerRequest.BrokerGone;
-import io.minikafka.broker.controller.ControllerRequest.ChangeMetadata;
+import io.minikafka.broker.cluster.controller.ControllerRequest.BrokerGone;
+import io.minikafka.broker.cluster.controller.ControllerRequest.ChangeMetadata;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataCommand;
 import io.minikafka.broker.metadata.MetadataImage;

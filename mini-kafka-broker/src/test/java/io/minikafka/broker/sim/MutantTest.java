@@ -17,11 +17,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 final class MutantTest {
     private static final int SEEDS = 2_000;
-    private static final String CHANGE = "controller/PartitionChange.java";
-    private static final String TABLE = "controller/BrokerTable.java";
-    private static final String ISR = "controller/IsrChanges.java";
-    private static final String LEADER = "replica/LeaderState.java";
-    private static final String FOLLOWER = "replica/FollowerState.java";
+    private static final String CHANGE = "cluster/controller/PartitionChange.java";
+    private static final String TABLE = "cluster/controller/BrokerTable.java";
+    private static final String ISR = "cluster/controller/IsrChanges.java";
+    private static final String LEADER = "cluster/replica/LeaderState.java";
+    private static final String FOLLOWER = "cluster/replica/FollowerState.java";
 
     static Stream<Mutant> mutants() {
         return Stream.of(

@@ -1,8 +1,8 @@
 package io.minikafka.broker.sim;
 
-import io.minikafka.broker.controller.ControllerRequest;
-import io.minikafka.broker.controller.ControllerRequest.Heartbeat;
-import io.minikafka.broker.controller.ControllerRequest.RegisterBroker;
+import io.minikafka.broker.cluster.controller.ControllerRequest;
+import io.minikafka.broker.cluster.controller.ControllerRequest.Heartbeat;
+import io.minikafka.broker.cluster.controller.ControllerRequest.RegisterBroker;
 import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;

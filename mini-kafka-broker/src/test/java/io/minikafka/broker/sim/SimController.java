@@ -1,9 +1,9 @@
 package io.minikafka.broker.sim;
 
-import io.minikafka.broker.controller.Controller;
-import io.minikafka.broker.controller.ControllerRequest;
-import io.minikafka.broker.controller.Decision;
-import io.minikafka.broker.controller.ElectionConfig;
+import io.minikafka.broker.cluster.controller.Controller;
+import io.minikafka.broker.cluster.controller.ControllerRequest;
+import io.minikafka.broker.cluster.controller.Decision;
+import io.minikafka.broker.cluster.controller.ElectionConfig;
 import io.minikafka.broker.metadata.MetadataEntry;
 import io.minikafka.common.error.BrokerException;
 import java.util.ArrayList;

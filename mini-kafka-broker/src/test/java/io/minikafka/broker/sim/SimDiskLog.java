@@ -1,12 +1,12 @@
 package io.minikafka.broker.sim;
 
+import io.minikafka.broker.cluster.replica.ReplicaLog;
 import io.minikafka.broker.log.Batches;
 import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.log.LogConfig;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.log.LogSpec;
 import io.minikafka.broker.log.PartitionLog;
-import io.minikafka.broker.replica.ReplicaLog;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordBatches;

@@ -1,8 +1,8 @@
 package io.minikafka.broker.sim;
 
-import io.minikafka.broker.controller.ControllerRequest.ElectUnclean;
-import io.minikafka.broker.controller.ControllerRequest.ReassignPartition;
-import io.minikafka.broker.controller.ControllerRequest.RemoveBroker;
+import io.minikafka.broker.cluster.controller.ControllerRequest.ElectUnclean;
+import io.minikafka.broker.cluster.controller.ControllerRequest.ReassignPartition;
+import io.minikafka.broker.cluster.controller.ControllerRequest.RemoveBroker;
 import io.minikafka.common.TopicPartition;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package io.minikafka.broker.sim;
 
+import io.minikafka.broker.cluster.replica.ReplicaLog;
 import io.minikafka.broker.log.EpochEnd;
-import io.minikafka.broker.replica.ReplicaLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,15 +1,15 @@
 package io.minikafka.broker.sim;
 
-import io.minikafka.broker.controller.ControllerRequest.AlterPartition;
+import io.minikafka.broker.cluster.controller.ControllerRequest.AlterPartition;
+import io.minikafka.broker.cluster.replica.FollowerFetch;
+import io.minikafka.broker.cluster.replica.FollowerState;
+import io.minikafka.broker.cluster.replica.HighWatermark;
+import io.minikafka.broker.cluster.replica.IsrProposal;
+import io.minikafka.broker.cluster.replica.LeaderState;
 import io.minikafka.broker.coordinator.StateRecord;
 import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicImage;
-import io.minikafka.broker.replica.FollowerFetch;
-import io.minikafka.broker.replica.FollowerState;
-import io.minikafka.broker.replica.HighWatermark;
-import io.minikafka.broker.replica.IsrProposal;
-import io.minikafka.broker.replica.LeaderState;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;

@@ -2,7 +2,7 @@ package io.minikafka.broker.topic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minikafka.broker.BrokerConfig;
+import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.metadata.LocalMetadata;
 import io.minikafka.broker.metadata.MetadataCommand;
 import io.minikafka.broker.storage.FileSystem;

@@ -1,7 +1,7 @@
 package io.minikafka.compatibility.suite;
 
 import io.minikafka.broker.Broker;
-import io.minikafka.broker.BrokerConfig;
+import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.topic.TopicRegistry;
 import java.io.IOException;
 import java.io.UncheckedIOException;

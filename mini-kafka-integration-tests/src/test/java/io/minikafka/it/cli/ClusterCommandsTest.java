@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.Broker;
-import io.minikafka.broker.BrokerConfig;
 import io.minikafka.broker.TestCluster;
+import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.log.Batches;
 import io.minikafka.broker.log.CapturedLog;
 import io.minikafka.broker.metadata.BrokerImage;

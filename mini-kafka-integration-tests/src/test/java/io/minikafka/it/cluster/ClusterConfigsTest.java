@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.Broker;
-import io.minikafka.broker.BrokerConfig;
 import io.minikafka.broker.TestCluster;
+import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.PartitionImage;
 import java.nio.file.Path;

@@ -84,7 +84,7 @@ final class QuickStartsTest {
                 "MINI_KAFKA_OPTS=-Xlog:class+load ./mini-kafka broker --broker-id 1 --port none 2>&1 || true");
 
         assertThat(output.lines()
-                        .filter(line -> line.contains(" io.minikafka.broker.config.ZooKeeperVariables source")))
+                        .filter(line -> line.contains(" io.minikafka.broker.config.kafka.ZooKeeperVariables source")))
                 .singleElement()
                 .asString()
                 .contains("shared objects file");

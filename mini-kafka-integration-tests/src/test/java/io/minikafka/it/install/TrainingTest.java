@@ -3,7 +3,7 @@ package io.minikafka.it.install;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.Broker;
-import io.minikafka.broker.training.Training;
+import io.minikafka.broker.tool.training.Training;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.it.TestBroker;
 import java.io.IOException;

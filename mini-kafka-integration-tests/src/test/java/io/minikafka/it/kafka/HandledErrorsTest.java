@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.Broker;
-import io.minikafka.broker.BrokerConfig;
 import io.minikafka.broker.clock.BrokerClock;
+import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.RequestHook;
 import io.minikafka.broker.storage.FileSystem;

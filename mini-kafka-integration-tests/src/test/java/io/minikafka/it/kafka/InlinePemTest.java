@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.Broker;
-import io.minikafka.broker.BrokerConfig;
+import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.tls.ClusterKey;
 import io.minikafka.common.tls.KeyStoreFile;
 import io.minikafka.it.TestBroker;

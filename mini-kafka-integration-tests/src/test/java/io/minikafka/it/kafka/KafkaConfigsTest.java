@@ -3,8 +3,8 @@ package io.minikafka.it.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.minikafka.broker.config.KafkaSetting;
-import io.minikafka.broker.config.KafkaTable;
+import io.minikafka.broker.config.kafka.KafkaSetting;
+import io.minikafka.broker.config.kafka.KafkaTable;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.minikafka.it.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.admin.AdminConfig;
-import io.minikafka.broker.BrokerConfig;
+import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.topic.GroupConfigKeys;
 import io.minikafka.broker.topic.TopicConfig;
 import io.minikafka.common.config.ConfigException;

@@ -3,12 +3,12 @@ package io.minikafka.it.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.admin.AdminConfig;
-import io.minikafka.broker.BrokerConfig;
-import io.minikafka.broker.config.KafkaSetting;
-import io.minikafka.broker.config.KafkaSetting.Fate;
-import io.minikafka.broker.config.KafkaTable;
-import io.minikafka.broker.config.Synonyms;
-import io.minikafka.broker.config.Translation;
+import io.minikafka.broker.config.BrokerConfig;
+import io.minikafka.broker.config.kafka.KafkaSetting;
+import io.minikafka.broker.config.kafka.KafkaSetting.Fate;
+import io.minikafka.broker.config.kafka.KafkaTable;
+import io.minikafka.broker.config.kafka.Synonyms;
+import io.minikafka.broker.config.kafka.Translation;
 import io.minikafka.broker.topic.TopicConfig;
 import io.minikafka.common.config.ConfigException;
 import io.minikafka.common.config.Key;

@@ -3,7 +3,7 @@ package io.minikafka.it.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.Broker;
-import io.minikafka.broker.BrokerConfig;
+import io.minikafka.broker.config.BrokerConfig;
 import io.netty.util.LeakPresenceDetector;
 import java.io.IOException;
 import java.nio.file.Path;

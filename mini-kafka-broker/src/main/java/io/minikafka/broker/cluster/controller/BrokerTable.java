@@ -1,0 +1,203 @@
+package io.minikafka.broker.cluster.controller;
+
+import io.minikafka.broker.cluster.controller.ControllerRequest.BrokerGone;
+import io.minikafka.broker.cluster.controller.ControllerRequest.Heartbeat;
+import io.minikafka.broker.cluster.controller.ControllerRequest.RegisterBroker;
+import io.minikafka.broker.metadata.BrokerImage;
+import io.minikafka.broker.metadata.BrokerImage.State;
+import io.minikafka.broker.metadata.MetadataFormat;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.NodeRole;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** Which brokers are registered and alive. */
+final class BrokerTable {
+    private final long sessionTimeoutMs;
+    private final Map<Integer, Long> heardMs = new TreeMap<>();
+    private final Map<Integer, Set<TopicPartition>> offline = new TreeMap<>(); // as in the last heartbeats
+    private final Map<Integer, Long> starting =
+            new TreeMap<>(); // the previous epochs of brokers without a heartbeat yet
+
+    BrokerTable(long sessionTimeoutMs) {
+        this.sessionTimeoutMs = sessionTimeoutMs;
+    }
+
+    void register(RegisterBroker request, Draft draft) {
+        requireFormat(request.id(), request.format(), ErrorCode.UNSUPPORTED_VERSION, draft);
+        BrokerImage before = draft.brokers().get(request.id());
+        if (before != null
+                && before.state() == State.ACTIVE
+                && !before.folderId().equals(request.folderId())) {
+            throw new BrokerException(
+                    ErrorCode.DUPLICATE_BROKER_REGISTRATION,
+                    "broker " + request.id() + " is alive on " + before.host() + ":" + before.port());
+        }
+        if (!request.role().hasPartitions() && Placement.load(draft).containsKey(request.id())) {
+            throw new BrokerException(
+                    ErrorCode.KAFKA_INVALID_REQUEST,
+                    "process.roles is controller, and broker " + request.id()
+                            + " has partitions; allowed: the role broker" + " too, until \"cluster remove "
+                            + request.id() + "\" has moved them away");
+        }
+        boolean newFolder = before == null || !before.folderId().equals(request.folderId());
+        boolean leaving = before != null && before.leaving();
+        draft.put(new BrokerImage(
+                request.id(),
+                request.folderId(),
+                draft.nextVersion(),
+                request.host(),
+                request.port(),
+                request.rack(),
+                request.format(),
+                State.FENCED,
+                leaving,
+                request.endpoints(),
+                request.role()));
+        heardMs.put(request.id(), draft.nowMs);
+        offline.remove(request.id());
+        if (request.tailLost() || newFolder || isOldCopy(request, before)) {
+            loseTails(request.id(), id -> true, draft);
+        }
+        starting.put(request.id(), request.previousEpoch());
+        removeFromIsrs(request.id(), draft);
+    }
+
+    /**
+     * Whether the broker has run with a later state of its data directory. That is not so if it only repeats its registration, and
+     * not known if one of the two starts was that of a release which does not store its epoch.
+     */
+    private boolean isOldCopy(RegisterBroker request, BrokerImage before) {
+        return before.epoch() > 0 // otherwise it has just founded the cluster
+                && before.format() >= MetadataFormat.STORED_FORMAT
+                && request.format() >= MetadataFormat.STORED_FORMAT
+                && request.previousEpoch() != before.epoch()
+                && !Long.valueOf(request.previousEpoch()).equals(starting.get(request.id()));
+    }
+
+    /** An older broker would skip what it does not know, such as a retention for all brokers, and act on the rest. */
+    private static void requireFormat(int id, int format, ErrorCode refusal, Draft draft) {
+        if (format < MetadataFormat.NEWEST && format < draft.formatInUse()) {
+            throw new BrokerException(
+                    refusal,
+                    "broker " + id + " is of an older release, which knows metadata formats up to " + format
+                            + ", and the cluster uses format " + draft.formatInUse() + "; upgrade the broker");
+        }
+    }
+
+    void heartbeat(Heartbeat request, Draft draft) {
+        BrokerImage broker = requireEpoch(draft, request.id(), request.epoch());
+        // A controller of an earlier release may have admitted it. All releases end their process at this error.
+        requireFormat(broker.id(), broker.format(), ErrorCode.STALE_BROKER_EPOCH, draft);
+        heardMs.put(request.id(), draft.nowMs);
+        starting.remove(request.id());
+        offline.put(request.id(), request.offline());
+        if (!request.offline().isEmpty()) {
+            loseTails(request.id(), request.offline()::contains, draft);
+        }
+        if (request.stopping()) {
+            retire(broker, State.STOPPING, draft);
+        } else if (broker.state() != State.ACTIVE && request.version() >= broker.epoch()) {
+            draft.put(broker.with(State.ACTIVE));
+        }
+    }
+
+    /** Whether the broker has said that it cannot serve its replica of the partition. */
+    boolean isOffline(int id, TopicPartition partition) {
+        return offline.getOrDefault(id, Set.of()).contains(partition);
+    }
+
+    void gone(BrokerGone request, Draft draft) {
+        retire(requireEpoch(draft, request.id(), request.epoch()), State.FENCED, draft);
+    }
+
+    void leave(int id, Draft draft) {
+        BrokerImage broker = draft.brokers().get(id);
+        if (broker == null) {
+            throw notRegistered(id);
+        }
+        requireAnother(broker, NodeRole::hasPartitions, "broker", draft);
+        requireAnother(broker, NodeRole::mayVote, "controller", draft);
+        draft.put(broker.leave());
+    }
+
+    private static void requireAnother(BrokerImage leaving, Predicate<NodeRole> role, String name, Draft draft) {
+        if (role.test(leaving.role())
+                && draft.brokers().values().stream()
+                        .noneMatch(
+                                other -> other.id() != leaving.id() && !other.leaving() && role.test(other.role()))) {
+            throw new BrokerException(
+                    ErrorCode.KAFKA_INVALID_REQUEST,
+                    "broker " + leaving.id() + " cannot leave: no other " + name + " stays");
+        }
+    }
+
+    void fenceSilent(Draft draft) {
+        for (BrokerImage broker : List.copyOf(draft.brokers().values())) {
+            // A new controller has heard nobody yet.
+            long heard = heardMs.computeIfAbsent(broker.id(), id -> draft.nowMs);
+            if (draft.nowMs - heard >= sessionTimeoutMs) {
+                retire(broker, State.FENCED, draft);
+            }
+        }
+    }
+
+    /** The earliest end of a session. */
+    long nextTimeoutMs(Draft draft) {
+        return draft.brokers().values().stream()
+                .filter(broker -> broker.state() != State.FENCED)
+                .mapToLong(broker -> heardMs.get(broker.id()) + sessionTimeoutMs)
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+
+    private static void retire(BrokerImage broker, State state, Draft draft) {
+        if (broker.state() != state) {
+            draft.put(broker.with(state));
+            removeFromIsrs(broker.id(), draft);
+        }
+    }
+
+    private static void removeFromIsrs(int id, Draft draft) {
+        draft.partitions((partitionId, partition) -> partition.isr().contains(id))
+                .forEach(partitionId -> draft.change(partitionId, partition -> partition.removeFromIsr(id)));
+    }
+
+    /** The broker may lack the ends of some logs, even if it was in sync before. */
+    private static void loseTails(int id, Predicate<TopicPartition> lost, Draft draft) {
+        draft.partitions((partitionId, partition) ->
+                        (partition.isr().contains(id) || partition.elr().contains(id)) && lost.test(partitionId))
+                .forEach(partitionId -> draft.change(partitionId, partition -> partition.lostTail(id)));
+    }
+
+    /**
+     * The broker, if this is its newest start.
+     *
+     * @throws BrokerException if not. {@link ErrorCode#NOT_CONTROLLER} if this controller was replaced, and does not know the
+     *     newest start
+     */
+    static BrokerImage requireEpoch(Draft draft, int id, long epoch) {
+        if (epoch >= draft.nextVersion()) {
+            throw new BrokerException(
+                    ErrorCode.NOT_CONTROLLER, "broker " + id + " was registered by a newer controller than this one");
+        }
+        BrokerImage broker = draft.brokers().get(id);
+        if (broker == null) {
+            throw notRegistered(id);
+        }
+        if (broker.epoch() != epoch) {
+            throw new BrokerException(
+                    ErrorCode.STALE_BROKER_EPOCH, "broker " + id + " has epoch " + broker.epoch() + ", not " + epoch);
+        }
+        return broker;
+    }
+
+    private static BrokerException notRegistered(int id) {
+        return new BrokerException(ErrorCode.BROKER_ID_NOT_REGISTERED, "broker " + id + " is not registered");
+    }
+}

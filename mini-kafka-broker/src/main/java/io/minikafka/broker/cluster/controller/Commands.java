@@ -1,0 +1,66 @@
+package io.minikafka.broker.cluster.controller;
+
+import io.minikafka.broker.metadata.MetadataCommand;
+import io.minikafka.broker.metadata.MetadataFormat;
+import io.minikafka.broker.metadata.MetadataImage;
+import io.minikafka.broker.metadata.TopicImage;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Decides what the commands of clients mean in a cluster: which brokers get the replicas, and who may lead. */
+final class Commands {
+    private Commands() {}
+
+    static void apply(MetadataCommand command, Draft draft) {
+        MetadataFormat.requireAll(draft.brokers(), command);
+        change(command, draft);
+        draft.useFormat(command.format()); // only now, because the command may have been refused
+    }
+
+    private static void change(MetadataCommand command, Draft draft) {
+        if (command instanceof MetadataCommand.ChangeSecurity security) {
+            draft.change(security.change());
+            return;
+        }
+        MetadataImage after = command.applyTo(draft.image());
+        Optional<TopicImage> topic = after.topic(command.name());
+        if (command instanceof MetadataCommand.AlterBrokerConfigs alter) {
+            draft.putConfigs(alter.broker(), after.brokerConfigs().of(alter.broker()));
+            reviewEligible(name -> true, draft);
+        } else if (command instanceof MetadataCommand.AlterGroupConfigs alter) {
+            draft.putConfigs(alter.group(), after.groupConfigs());
+        } else if (command.name().isEmpty()) {
+            draft.setNextProducerId(after.nextProducerId());
+            draft.setMirrors(after.mirrors());
+            after.topics().values().stream() // those that a mirror has released
+                    .filter(other -> !other.mirror()
+                            .equals(draft.topics().get(other.name()).mirror()))
+                    .forEach(draft::put);
+        } else if (topic.isPresent()) {
+            draft.put(Placement.place(topic.get(), draft));
+            leaveOutInactive(command.name(), draft);
+            reviewEligible(command.name()::equals, draft);
+        } else {
+            draft.removeTopic(command.name());
+        }
+    }
+
+    /** New partitions may have replicas on brokers that do not run now. */
+    private static void leaveOutInactive(String topic, Draft draft) {
+        draft.partitions((id, partition) ->
+                        id.topic().equals(topic) && !partition.isr().stream().allMatch(draft::isActive))
+                .forEach(id -> draft.change(
+                        id,
+                        change -> change.setIsr(draft.partition(id).isr().stream()
+                                .filter(draft::isActive)
+                                .toList())));
+    }
+
+    /** Replicas outside the ISR are no eligible leaders any more if the command has lowered the minimum. */
+    private static void reviewEligible(Predicate<String> topics, Draft draft) {
+        draft.partitions((id, partition) ->
+                        topics.test(id.topic()) && !partition.elr().isEmpty())
+                .forEach(id -> draft.change(
+                        id, change -> change.setIsr(draft.partition(id).isr())));
+    }
+}

@@ -1,0 +1,63 @@
+package io.minikafka.broker.cluster.controller;
+
+import io.minikafka.broker.metadata.MetadataCommand;
+import io.minikafka.broker.metadata.MetadataEntry;
+import io.minikafka.broker.metadata.MetadataImage;
+import io.minikafka.common.error.BrokerException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides about the cluster. Whatever must survive a change of the controller is in the image; this object only knows when it
+ * has heard of whom. The caller has one decision in the metadata log at a time, and collects requests meanwhile.
+ */
+public final class Controller {
+    private static final long TICK_MS = 500;
+
+    final BrokerTable brokers;
+    final UncleanElections lostTails;
+    private final Reassignments moves;
+
+    /** Of an image whose partitions need no decision, or -1. So the heartbeats of an idle cluster look at none of them. */
+    private long settledVersion = -1;
+
+    public Controller(long sessionTimeoutMs, ElectionConfig elections) {
+        brokers = new BrokerTable(sessionTimeoutMs);
+        lostTails = new UncleanElections(elections.unclean());
+        moves = new Reassignments(elections.preferred());
+    }
+
+    /**
+     * Returns the image as it would be after a command.
+     *
+     * @throws BrokerException if the controller would refuse it
+     */
+    public static MetadataImage preview(MetadataImage image, MetadataCommand command) {
+        Draft draft = new Draft(image, 0);
+        Commands.apply(command, draft);
+        return new MetadataEntry(image.version(), draft.changes()).applyTo(image);
+    }
+
+    public Decision decide(MetadataImage image, List<ControllerRequest> requests, long nowMs) {
+        Draft draft = new Draft(image, nowMs);
+        List<Decision.Answer> answers = new ArrayList<>();
+        for (ControllerRequest request : requests) {
+            Optional<BrokerException> refusal = Optional.empty();
+            try {
+                request.decide(this, draft);
+            } catch (BrokerException e) {
+                refusal = Optional.of(e);
+            }
+            answers.add(new Decision.Answer(refusal, draft.nextProducerId()));
+        }
+        brokers.fenceSilent(draft);
+        if (image.version() != settledVersion || draft.hasChanges() || lostTails.isWaiting() || moves.isWaiting()) {
+            draft.electLeaders();
+            lostTails.elect(draft);
+            moves.advance(draft);
+            settledVersion = draft.hasChanges() ? -1 : image.version();
+        }
+        return new Decision(draft.changes(), answers, Math.min(brokers.nextTimeoutMs(draft), nowMs + TICK_MS));
+    }
+}

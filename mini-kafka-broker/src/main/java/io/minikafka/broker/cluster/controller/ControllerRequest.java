@@ -1,0 +1,142 @@
+package io.minikafka.broker.cluster.controller;
+
+import io.minikafka.broker.cluster.replica.IsrProposal;
+import io.minikafka.broker.log.EpochEnd;
+import io.minikafka.broker.metadata.MetadataCommand;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.Endpoint;
+import io.minikafka.common.api.NodeRole;
+import io.minikafka.common.error.BrokerException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** What brokers and administrators ask of the controller. */
+public sealed interface ControllerRequest {
+    /**
+     * Lets the controller decide.
+     *
+     * @throws BrokerException if it refuses. Then it has changed nothing.
+     */
+    void decide(Controller controller, Draft draft);
+
+    /**
+     * A broker has started.
+     *
+     * @param tailLost whether the ends of its logs may be missing, because the machine has stopped or the disk is new
+     * @param previousEpoch of the last start with this data directory; 0 if it is not known
+     */
+    record RegisterBroker(
+            int id,
+            String folderId,
+            String host,
+            int port,
+            String rack,
+            int format,
+            boolean tailLost,
+            List<Endpoint> endpoints,
+            NodeRole role,
+            long previousEpoch)
+            implements ControllerRequest {
+        /** Of a broker with one address for brokers and clients. */
+        public RegisterBroker(
+                int id, String folderId, String host, int port, String rack, int format, boolean tailLost) {
+            this(id, folderId, host, port, rack, format, tailLost, List.of(), NodeRole.COMBINED, 0);
+        }
+
+        @Override
+        public void decide(Controller controller, Draft draft) {
+            controller.brokers.register(this, draft);
+        }
+    }
+
+    /**
+     * A broker is alive.
+     *
+     * @param version the metadata that it has applied
+     * @param offline its replicas that it cannot serve, because their disk has failed
+     * @param logEnds the last epochs and the ends of its replicas that have no leader
+     */
+    record Heartbeat(
+            int id,
+            long epoch,
+            long version,
+            boolean stopping,
+            Set<TopicPartition> offline,
+            Map<TopicPartition, EpochEnd> logEnds)
+            implements ControllerRequest {
+        @Override
+        public void decide(Controller controller, Draft draft) {
+            controller.brokers.heartbeat(this, draft);
+            controller.lostTails.report(this);
+        }
+    }
+
+    /** Nobody listens on the port of a broker any more. */
+    record BrokerGone(int id, long epoch) implements ControllerRequest {
+        @Override
+        public void decide(Controller controller, Draft draft) {
+            controller.brokers.gone(this, draft);
+        }
+    }
+
+    /** The leader of a partition wants another ISR. */
+    record AlterPartition(int id, long epoch, TopicPartition partition, IsrProposal proposal)
+            implements ControllerRequest {
+        @Override
+        public void decide(Controller controller, Draft draft) {
+            BrokerTable.requireEpoch(draft, id, epoch);
+            IsrChanges.alter(this, controller.brokers, draft);
+        }
+    }
+
+    /**
+     * A client changes topics, or a broker needs producer ids.
+     *
+     * @param repeated whether an earlier controller may have decided the command
+     */
+    record ChangeMetadata(MetadataCommand command, boolean repeated) implements ControllerRequest {
+        @Override
+        public void decide(Controller controller, Draft draft) {
+            if (!repeated || !command.isDone(draft.image())) {
+                Commands.apply(command, draft);
+            }
+        }
+    }
+
+    /**
+     * Moves a partition to other brokers.
+     *
+     * @param target the new replicas, the preferred leader first; empty to take back a move
+     */
+    record ReassignPartition(TopicPartition partition, List<Integer> target) implements ControllerRequest {
+        @Override
+        public void decide(Controller controller, Draft draft) {
+            Reassignments.begin(partition, target, draft);
+        }
+    }
+
+    /** The replicas of a broker move away. Then it is no part of the cluster any more. */
+    record RemoveBroker(int id) implements ControllerRequest {
+        @Override
+        public void decide(Controller controller, Draft draft) {
+            controller.brokers.leave(id, draft);
+        }
+    }
+
+    /** An administrator wants the first replica to lead again. */
+    record ElectPreferred(TopicPartition partition) implements ControllerRequest {
+        @Override
+        public void decide(Controller controller, Draft draft) {
+            Reassignments.preferFirstReplica(partition, draft);
+        }
+    }
+
+    /** An administrator accepts that committed records are lost. */
+    record ElectUnclean(TopicPartition partition) implements ControllerRequest {
+        @Override
+        public void decide(Controller controller, Draft draft) {
+            controller.lostTails.electUnclean(partition, draft);
+        }
+    }
+}

@@ -1,0 +1,289 @@
+package io.minikafka.broker.cluster.controller;
+
+import io.minikafka.broker.metadata.BrokerConfigs;
+import io.minikafka.broker.metadata.BrokerImage;
+import io.minikafka.broker.metadata.BrokerImage.State;
+import io.minikafka.broker.metadata.GroupConfigs;
+import io.minikafka.broker.metadata.MetadataChange;
+import io.minikafka.broker.metadata.MetadataFormat;
+import io.minikafka.broker.metadata.MetadataImage;
+import io.minikafka.broker.metadata.MirrorImage;
+import io.minikafka.broker.metadata.PartitionImage;
+import io.minikafka.broker.metadata.TopicImage;
+import io.minikafka.broker.security.SecurityChange;
+import io.minikafka.broker.security.SecurityImage;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** The image as it will be after the decisions made so far, and the changes that lead there. */
+final class Draft {
+    final long nowMs;
+    private final long base;
+    private final Set<Integer> known; // the brokers before
+    private final Map<String, TopicImage> topics;
+    private final Map<Integer, BrokerImage> brokers;
+    private final Map<String, Optional<TopicImage>> changedTopics = new TreeMap<>();
+    private final Map<Integer, Optional<BrokerImage>> changedBrokers = new TreeMap<>();
+    private final Map<TopicPartition, PartitionImage> changedPartitions = new HashMap<>();
+    private final long firstProducerId;
+    private long nextProducerId;
+    private final List<SecurityChange> securityChanges = new ArrayList<>();
+    private SecurityImage security;
+    private final List<MetadataChange> configChanges = new ArrayList<>();
+    private BrokerConfigs brokerConfigs;
+    private GroupConfigs groupConfigs;
+    private final Map<String, MirrorImage> firstMirrors;
+    private Map<String, MirrorImage> mirrors;
+    private final MetadataImage first;
+    private int format;
+
+    Draft(MetadataImage image, long nowMs) {
+        this.nowMs = nowMs;
+        base = image.version();
+        topics = new TreeMap<>(image.topics());
+        brokers = new TreeMap<>(image.brokers());
+        known = image.brokers().keySet();
+        firstProducerId = image.nextProducerId();
+        nextProducerId = firstProducerId;
+        security = image.security();
+        brokerConfigs = image.brokerConfigs();
+        groupConfigs = image.groupConfigs();
+        firstMirrors = image.mirrors();
+        mirrors = firstMirrors;
+        first = image;
+        format = image.format();
+    }
+
+    /** The version of the metadata once the changes are applied. */
+    long nextVersion() {
+        return base + 1;
+    }
+
+    Map<String, TopicImage> topics() {
+        return topics;
+    }
+
+    Map<Integer, BrokerImage> brokers() {
+        return brokers;
+    }
+
+    boolean isActive(int broker) {
+        BrokerImage image = brokers.get(broker);
+        return image != null && image.state() == State.ACTIVE;
+    }
+
+    void put(TopicImage topic) {
+        topics.put(topic.name(), topic);
+        changedTopics.put(topic.name(), Optional.of(topic));
+    }
+
+    void removeTopic(String name) {
+        topics.remove(name);
+        changedTopics.put(name, Optional.empty());
+        changedPartitions.keySet().removeIf(id -> id.topic().equals(name));
+    }
+
+    long nextProducerId() {
+        return nextProducerId;
+    }
+
+    void setNextProducerId(long next) {
+        nextProducerId = next;
+    }
+
+    void change(SecurityChange change) {
+        security = change.applyTo(security);
+        securityChanges.add(change);
+    }
+
+    void putConfigs(int broker, Map<String, String> configs) {
+        brokerConfigs = brokerConfigs.with(broker, configs);
+        configChanges.add(new MetadataChange.PutBrokerConfigs(broker, configs));
+    }
+
+    /** @param all the configs of all groups, of which only those of {@code group} have changed */
+    void putConfigs(String group, GroupConfigs all) {
+        groupConfigs = all;
+        configChanges.add(new MetadataChange.PutGroupConfigs(group, all.stored(group)));
+    }
+
+    Map<String, MirrorImage> mirrors() {
+        return mirrors;
+    }
+
+    void setMirrors(Map<String, MirrorImage> all) {
+        mirrors = all;
+    }
+
+    /** See {@link MetadataFormat#inUse}. */
+    int formatInUse() {
+        return Math.max(format, MetadataFormat.inUse(first));
+    }
+
+    void useFormat(int used) {
+        format = Math.max(format, used);
+    }
+
+    /** See {@link BrokerConfigs#withSharedDefaults}. */
+    TopicImage withSharedDefaults(String topic) {
+        return brokerConfigs.withSharedDefaults(topics.get(topic));
+    }
+
+    /** The image with the changes so far, except those of partitions. */
+    MetadataImage image() {
+        return new MetadataImage(
+                base, topics, brokers, nextProducerId, security, brokerConfigs, groupConfigs, mirrors, format);
+    }
+
+    void put(BrokerImage broker) {
+        brokers.put(broker.id(), broker);
+        changedBrokers.put(broker.id(), Optional.of(broker));
+    }
+
+    void removeBroker(int id) {
+        brokers.remove(id);
+        changedBrokers.put(id, Optional.empty());
+    }
+
+    /** @throws BrokerException {@link ErrorCode#UNKNOWN_TOPIC_OR_PARTITION} */
+    PartitionImage partition(TopicPartition id) {
+        PartitionImage changed = changedPartitions.get(id);
+        if (changed != null) {
+            return changed;
+        }
+        TopicImage topic = topics.get(id.topic());
+        if (topic == null || id.partition() < 0 || id.partition() >= topic.partitionCount()) {
+            throw new BrokerException(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, id + " does not exist");
+        }
+        return topic.replicas().get(id.partition());
+    }
+
+    /** The partitions to which {@code condition} applies, sorted. */
+    List<TopicPartition> partitions(BiPredicate<TopicPartition, PartitionImage> condition) {
+        List<TopicPartition> found = new ArrayList<>();
+        forEachPartition((id, partition) -> {
+            if (condition.test(id, partition)) {
+                found.add(id);
+            }
+        });
+        return found;
+    }
+
+    /** Visits all partitions, sorted. */
+    void forEachPartition(BiConsumer<TopicPartition, PartitionImage> visitor) {
+        for (TopicImage topic : topics.values()) {
+            for (int number = 0; number < topic.partitionCount(); number++) {
+                TopicPartition id = new TopicPartition(topic.name(), number);
+                visitor.accept(
+                        id, changedPartitions.getOrDefault(id, topic.replicas().get(number)));
+            }
+        }
+    }
+
+    /** Whether a broker, a topic, a partition or a config has changed. */
+    boolean hasChanges() {
+        return !(changedBrokers.isEmpty()
+                && changedTopics.isEmpty()
+                && changedPartitions.isEmpty()
+                && configChanges.isEmpty());
+    }
+
+    /** Changes a partition, which then has a leader if a replica can lead. */
+    void change(TopicPartition id, Consumer<PartitionChange> decision) {
+        PartitionImage before = partition(id);
+        PartitionChange change = new PartitionChange(withSharedDefaults(id.topic()), before);
+        decision.accept(change);
+        change.elect(this::isActive);
+        changedPartitions.put(id, change.build());
+    }
+
+    /**
+     * Elects leaders where the one that leads does not run, or where none leads though a replica can: it has just started, or
+     * the last controller has ended before it had written all of its decision.
+     */
+    void electLeaders() {
+        partitions((id, partition) -> partition.leader() == PartitionImage.NO_LEADER
+                        ? Stream.of(partition.isr(), partition.elr())
+                                .flatMap(List::stream)
+                                .anyMatch(this::isActive)
+                        : !isActive(partition.leader()))
+                .forEach(id -> change(id, partition -> {}));
+    }
+
+    /** Their order matters if they do not fit into one entry of the metadata log: see {@link Decision#entries}. */
+    List<MetadataChange> changes() {
+        Stream<MetadataChange> ofFirstBrokers = changedBrokers.keySet().stream()
+                .filter(this::comesFirst)
+                .map(id -> new MetadataChange.PutBroker(brokers.get(id)));
+        Stream<MetadataChange> ofOtherBrokers = changedBrokers.entrySet().stream()
+                .filter(broker -> !comesFirst(broker.getKey()))
+                .map(broker -> broker.getValue()
+                        .<MetadataChange>map(MetadataChange.PutBroker::new)
+                        .orElseGet(() -> new MetadataChange.RemoveBroker(broker.getKey())));
+        Stream<MetadataChange> ofTopics = changedTopics.entrySet().stream()
+                .map(topic -> topic.getValue()
+                        .<MetadataChange>map(image -> new MetadataChange.PutTopic(withPartitions(image)))
+                        .orElseGet(() -> new MetadataChange.RemoveTopic(topic.getKey())));
+        Stream<MetadataChange> ofPartitions = changedPartitions.entrySet().stream()
+                .filter(partition ->
+                        !changedTopics.containsKey(partition.getKey().topic()))
+                .sorted(Map.Entry.comparingByKey())
+                .map(partition -> new MetadataChange.PutPartition(partition.getKey(), partition.getValue()));
+        Stream<MetadataChange> ofProducers = Stream.of(nextProducerId)
+                .filter(next -> next != firstProducerId)
+                .map(MetadataChange.PutNextProducerId::new);
+        Stream<MetadataChange> ofSecurity = securityChanges.stream().map(MetadataChange.ChangeSecurity::new);
+        Stream<MetadataChange> ofFormat =
+                Stream.of(format).filter(used -> used != first.format()).map(MetadataChange.PutFormat::new);
+        return Stream.of(
+                        ofFormat,
+                        ofFirstBrokers,
+                        ofTopics,
+                        ofPartitions,
+                        configChanges.stream(),
+                        ofSecurity,
+                        ofOtherBrokers,
+                        ofProducers,
+                        mirrorChanges().stream())
+                .flatMap(change -> change)
+                .toList();
+    }
+
+    /** They come last: a mirror is created after the producer ids have moved, and promoted after its topics are released. */
+    private List<MetadataChange> mirrorChanges() {
+        List<MetadataChange> changes = new ArrayList<>();
+        for (String name : firstMirrors.keySet()) {
+            if (!mirrors.containsKey(name)) {
+                changes.add(new MetadataChange.RemoveMirror(name));
+            }
+        }
+        for (MirrorImage mirror : mirrors.values()) {
+            if (!mirror.equals(firstMirrors.get(mirror.name()))) {
+                changes.add(new MetadataChange.PutMirror(mirror));
+            }
+        }
+        return changes;
+    }
+
+    /** Whether partitions may be changed because of what has changed about this broker. */
+    private boolean comesFirst(int broker) {
+        return isActive(broker) || (brokers.containsKey(broker) && !known.contains(broker));
+    }
+
+    private TopicImage withPartitions(TopicImage topic) {
+        return topic.withReplicas(
+                topic.partitions().stream().map(this::partition).toList());
+    }
+}

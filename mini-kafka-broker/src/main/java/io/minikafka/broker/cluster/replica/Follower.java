@@ -1,0 +1,61 @@
+package io.minikafka.broker.cluster.replica;
+
+import java.util.function.LongSupplier;
+
+/** What a leader knows about one of its followers. */
+final class Follower {
+    static final long PATIENCE_MS = 100;
+
+    private static final long UNKNOWN = -1;
+
+    long brokerEpoch = UNKNOWN;
+    long position = UNKNOWN;
+    private long caughtUpMs;
+    private LongSupplier lagMs = FollowerFetch.NO_WAIT; // of the last fetch
+    private long leadersEnd = Long.MAX_VALUE; // at the last fetch
+    private long fetchedMs;
+    private long awaitedSinceMs = Long.MIN_VALUE / 2;
+    private long disconnectedMs = Long.MAX_VALUE;
+
+    /** A new follower has some time to begin. */
+    Follower(long nowMs) {
+        caughtUpMs = nowMs;
+    }
+
+    void fetched(FollowerFetch fetch, long endOffset, long nowMs) {
+        if (fetch.brokerEpoch() > brokerEpoch) {
+            brokerEpoch = fetch.brokerEpoch();
+            leadersEnd = Long.MAX_VALUE;
+        }
+        position = fetch.storedOffset();
+        caughtUpMs = caughtUpMs(nowMs);
+        lagMs = fetch.lagMs();
+        if (fetch.offset() >= endOffset) {
+            caughtUpMs = nowMs;
+        } else if (fetch.offset() >= leadersEnd) {
+            caughtUpMs = Math.max(caughtUpMs, fetchedMs);
+            // Only one fetch behind. Under load it would stay so forever if the high watermark did not wait.
+            awaitedSinceMs = nowMs - awaitedSinceMs > 10 * PATIENCE_MS ? nowMs : awaitedSinceMs;
+        }
+        leadersEnd = endOffset;
+        fetchedMs = nowMs;
+        disconnectedMs = Long.MAX_VALUE;
+    }
+
+    void disconnected(long nowMs) {
+        disconnectedMs = Math.min(disconnectedMs, nowMs);
+    }
+
+    /** Whether the high watermark waits for this follower, so that it can join the ISR. */
+    boolean isAwaited(long nowMs) {
+        return nowMs - awaitedSinceMs < PATIENCE_MS && disconnectedMs == Long.MAX_VALUE;
+    }
+
+    boolean keepsUp(long nowMs, long lagTimeMaxMs) {
+        return nowMs - caughtUpMs(nowMs) <= lagTimeMaxMs && nowMs - disconnectedMs <= PATIENCE_MS;
+    }
+
+    private long caughtUpMs(long nowMs) {
+        return Math.max(caughtUpMs, nowMs - lagMs.getAsLong());
+    }
+}

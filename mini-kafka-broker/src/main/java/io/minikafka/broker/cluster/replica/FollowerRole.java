@@ -1,0 +1,308 @@
+package io.minikafka.broker.cluster.replica;
+
+import io.minikafka.broker.log.EpochEnd;
+import io.minikafka.broker.log.LogManager;
+import io.minikafka.broker.log.LogSpec;
+import io.minikafka.broker.log.PartitionLog;
+import io.minikafka.broker.metadata.PartitionImage;
+import io.minikafka.broker.topic.Partition;
+import io.minikafka.broker.topic.PartitionRole;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.record.RecordBatch;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * This broker follows the leader of a partition in one leader epoch.
+ *
+ * <p>Threads: the fetcher's event loop appends, and a thread for slow work truncates, never both at the same time: the event loop
+ * leaves a partition alone that is being truncated. {@code lock} guards appends against the metadata thread, which ends this role.
+ * It is not held during a truncation, because nobody should wait for the disk.
+ */
+final class FollowerRole implements PartitionRole {
+    private final Partition partition;
+    private final LogManager logs;
+    private final ReplicaContext context;
+    private final int leader;
+    private final Supplier<BrokerException> refusal; // of what only the leader does
+    private volatile Optional<ReplicaFetcher> fetcher = Optional.empty(); // written by the metadata thread
+    private final ReentrantLock lock = new ReentrantLock();
+    private final FollowerState state;
+    private boolean ended; // guarded by the lock, as the next one
+    private CompletableFuture<Void> truncation = CompletableFuture.completedFuture(null); // the last one
+    private volatile HighWatermark highWatermark; // written by whoever appends or truncates
+    private volatile Optional<ReplicationThrottle> throttle = Optional.empty(); // written by the metadata thread
+    private volatile boolean isMoving; // written by the metadata thread
+    private volatile boolean lacksCommitted; // the leader's log; written by the thread for slow work
+
+    /**
+     * For a log to which nobody appends any more.
+     *
+     * @param refusal names the leader
+     */
+    FollowerRole(
+            Partition partition,
+            PartitionImage image,
+            Supplier<BrokerException> refusal,
+            FollowerState state,
+            LogManager logs,
+            ReplicaContext context) {
+        this.partition = partition;
+        this.leader = image.leader();
+        this.refusal = refusal;
+        this.state = state;
+        this.logs = logs;
+        this.context = context;
+        this.highWatermark = state.highWatermark();
+    }
+
+    /**
+     * Takes the partition's image: the first one, and each later one of the same leader epoch. On the metadata thread.
+     *
+     * @param named the throttle, if the topic names this replica
+     */
+    void apply(PartitionImage next, Optional<ReplicationThrottle> named) {
+        isMoving = next.isMovingTo(context.brokerId());
+        throttle = next.isr().contains(context.brokerId()) ? Optional.empty() : named;
+    }
+
+    /** Counts records that it has got. */
+    void received(int bytes) {
+        Optional<ReplicationThrottle> now = throttle;
+        if (now.isPresent()) {
+            now.get().record(bytes);
+        }
+    }
+
+    /** Whether it must not fetch now, because it is not in sync and the throttle is exceeded. */
+    boolean isHeldBack() {
+        return throttle.filter(ReplicationThrottle::isExceeded).isPresent();
+    }
+
+    /** Whether the partition moves to this broker, and the leader does not wait for it yet. */
+    boolean isMoving() {
+        return isMoving;
+    }
+
+    /** Lets {@code next} copy the partition, and nobody else. On the metadata thread. */
+    void copyWith(Optional<ReplicaFetcher> next) {
+        fetcher.ifPresent(before -> before.leave(this));
+        fetcher = next;
+        next.filter(now -> !partition.isOffline()).ifPresent(now -> now.follow(this));
+    }
+
+    boolean isCopied() {
+        return fetcher.isPresent();
+    }
+
+    /** Ends copying if the disk has failed: the leader must not count on this replica. On any thread. */
+    void check() {
+        if (isOutOfService()) {
+            fetcher.ifPresent(now -> now.leave(this));
+        }
+    }
+
+    boolean isOutOfService() {
+        return partition.isOutOfService();
+    }
+
+    @Override
+    public boolean isOffline() {
+        return lacksCommitted;
+    }
+
+    EpochEnd logEnd() {
+        FollowerFetch end = nextFetch();
+        return new EpochEnd(end.lastEpoch(), end.offset());
+    }
+
+    TopicPartition id() {
+        return partition.id();
+    }
+
+    String topicId() {
+        return partition.topicId();
+    }
+
+    /** The broker id of the leader; {@link PartitionImage#NO_LEADER} if there is none. */
+    int leader() {
+        return leader;
+    }
+
+    FollowerFetch nextFetch() {
+        return state.fetch(context.brokerId(), context.brokerEpoch());
+    }
+
+    /** Appends what the leader has sent. Returns false if that has to wait for the disk, and {@link #appendSlowly} must do it. */
+    boolean append(ByteBuffer batches, long leadersHighWatermark) {
+        long before = highWatermark.offset();
+        boolean appended = tryAppend(batches, leadersHighWatermark);
+        if (highWatermark.offset() > before) {
+            partition.wakeReaders(); // consumers nearby
+        }
+        return appended;
+    }
+
+    private boolean tryAppend(ByteBuffer batches, long leadersHighWatermark) {
+        lock.lock();
+        try {
+            if (!ended) {
+                PartitionLog log = partition.log();
+                if (batches.hasRemaining()
+                        && (log.isClosed()
+                                || startsInside(batches)
+                                || !log.replica().tryAppend(batches))) {
+                    return false;
+                }
+                state.appended(leadersHighWatermark);
+                highWatermark = state.highWatermark();
+            }
+            return true;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    void appendSlowly(ByteBuffer batches, long leadersHighWatermark) {
+        change(() -> {
+            if (partition.log().isClosed()) {
+                reopen(); // it may end before these batches, which have to be fetched again then
+                return;
+            }
+            long start = partition.logStartOffset();
+            boolean inside = startsInside(batches);
+            if (inside) {
+                use(logs.restartAt(
+                        id(), RecordBatch.at(batches, batches.position()).baseOffset()));
+            }
+            partition.log().replica().append(batches);
+            if (inside) {
+                partition.log().moveStart(start);
+            }
+            state.appended(leadersHighWatermark);
+        });
+    }
+
+    /** Whether the log is empty, and starts inside the first batch: the leader has deleted only some records of that. */
+    private boolean startsInside(ByteBuffer batches) {
+        long start = partition.logStartOffset();
+        return start == partition.log().logEndOffset()
+                && RecordBatch.at(batches, batches.position()).baseOffset() < start;
+    }
+
+    /** Deletes the records that the leader does not have any more. On the cleaner's thread. */
+    void deleteBefore(long offset) {
+        if (offset > partition.logStartOffset()) {
+            partition.log().deleteRecordsBefore(offset);
+        }
+    }
+
+    /** Removes what the leader does not have. Waits for the disk. */
+    void truncate(EpochEnd diverging) {
+        change(() -> {
+            reopen();
+            long offset = orOffline(() -> state.truncate(diverging));
+            use(logs.cutTo(id(), offset));
+        });
+    }
+
+    /** Begins the log again where the leader's log begins. Waits for the disk. */
+    void restart(long leadersStart) {
+        change(() -> {
+            reopen();
+            orOffline(() -> state.restart(leadersStart));
+            use(logs.restartAt(id(), leadersStart));
+        });
+    }
+
+    /** The state refuses to remove committed records. Then only another leader, or an administrator, can help. */
+    private long orOffline(LongSupplier truncation) {
+        try {
+            return truncation.getAsLong();
+        } catch (BrokerException e) {
+            lacksCommitted = true;
+            throw e;
+        }
+    }
+
+    /** Opens the log again if an earlier truncation has failed. */
+    private void reopen() {
+        use(logs.openLog(id(), new LogSpec(topicId(), partition.log().config(), true)));
+    }
+
+    private void use(PartitionLog log) {
+        if (log != partition.log()) {
+            partition.replaceLog(log);
+        }
+    }
+
+    private void change(Runnable change) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        lock.lock();
+        try {
+            if (ended) {
+                return;
+            }
+            truncation = done;
+        } finally {
+            lock.unlock();
+        }
+        try {
+            change.run();
+            highWatermark = state.highWatermark();
+        } finally {
+            done.complete(null);
+        }
+    }
+
+    /** The log is for another role. Completes with what is known to be committed, after a truncation that is under way. */
+    CompletableFuture<HighWatermark> end() {
+        lock.lock();
+        try {
+            ended = true;
+            return truncation.thenApply(done -> highWatermark);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    HighWatermark known() {
+        return highWatermark;
+    }
+
+    @Override
+    public long highWatermark() {
+        return highWatermark.offset();
+    }
+
+    @Override
+    public long latestOffset() {
+        throw refusal.get();
+    }
+
+    @Override
+    public void requireWritable(boolean acksAll) {
+        throw refusal.get();
+    }
+
+    @Override
+    public void appended(Executor waker) {}
+
+    @Override
+    public void synced() {
+        if (partition.syncsCommits()) {
+            fetcher.ifPresent(now -> now.synced(id()));
+        }
+    }
+
+    @Override
+    public CompletableFuture<Void> whenCommitted(long offset) {
+        return CompletableFuture.failedFuture(refusal.get());
+    }
+}

@@ -1,0 +1,70 @@
+package io.minikafka.broker.cluster.replica;
+
+import io.minikafka.broker.log.EpochEnd;
+import io.minikafka.broker.metadata.PartitionImage;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+
+/** A replica that follows one leader: where it fetches, where it truncates, and how far its records are committed. */
+public final class FollowerState {
+    private final ReplicaLog log;
+    private final int leaderEpoch;
+    private final int lossyEpoch;
+    private HighWatermark highWatermark;
+
+    public FollowerState(PartitionImage image, ReplicaLog log, HighWatermark highWatermark) {
+        this.log = log;
+        this.leaderEpoch = image.leaderEpoch();
+        this.lossyEpoch = image.lossyEpoch();
+        this.highWatermark = highWatermark.atMost(log.endOffset());
+    }
+
+    public FollowerFetch fetch(int self, long brokerEpoch) {
+        return new FollowerFetch(self, brokerEpoch, leaderEpoch, log.endOffset(), log.lastEpoch(), log.storedOffset());
+    }
+
+    /**
+     * Where to truncate the log before the next fetch, because it differs from the leader's.
+     *
+     * @throws BrokerException {@link ErrorCode#KAFKA_STORAGE_ERROR} if committed records would be lost without an election
+     *     that allows it
+     */
+    public long truncate(EpochEnd diverging) {
+        long offset =
+                Math.min(diverging.endOffset(), log.endOf(diverging.epoch()).endOffset());
+        requireUncommitted(offset);
+        highWatermark = highWatermark.atMost(offset);
+        return offset;
+    }
+
+    /**
+     * The log begins again at the start of the leader's log, because it has nothing in common with that any more. Returns that
+     * offset.
+     *
+     * @throws BrokerException as {@link #truncate}
+     */
+    public long restart(long leadersStart) {
+        requireUncommitted(leadersStart);
+        highWatermark = highWatermark.atMost(leadersStart).advance(leadersStart, leaderEpoch);
+        return leadersStart;
+    }
+
+    /** Nothing is lost before the log's start. A mirror may have moved that beyond the end of the next leader. */
+    private void requireUncommitted(long offset) {
+        if (Math.max(offset, log.startOffset()) < highWatermark.offset() && lossyEpoch <= highWatermark.leaderEpoch()) {
+            throw new BrokerException(
+                    ErrorCode.KAFKA_STORAGE_ERROR,
+                    "the leader of epoch " + leaderEpoch + " wants the log truncated to " + offset
+                            + ", but records below " + highWatermark.offset() + " are committed");
+        }
+    }
+
+    /** The records of an answer are appended. */
+    public void appended(long leadersHighWatermark) {
+        highWatermark = highWatermark.advance(Math.min(leadersHighWatermark, log.endOffset()), leaderEpoch);
+    }
+
+    public HighWatermark highWatermark() {
+        return highWatermark;
+    }
+}

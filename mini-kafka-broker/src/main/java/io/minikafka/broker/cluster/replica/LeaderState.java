@@ -1,0 +1,233 @@
+package io.minikafka.broker.cluster.replica;
+
+import io.minikafka.broker.log.EpochEnd;
+import io.minikafka.broker.metadata.PartitionImage;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The leader of a partition during one leader epoch: how far its followers are, which records are committed, and who
+ * belongs into the ISR.
+ *
+ * <p>The high watermark waits for the ISR of the image, and also for the members that this leader has proposed: the
+ * controller may have accepted them already.
+ */
+public final class LeaderState {
+    private static final long ANSWER_TIMEOUT_MS = 500;
+
+    private final ReplicaLog log;
+    private final long lagTimeMaxMs;
+    private final long epochStart;
+    private final Map<Integer, Follower> followers = new TreeMap<>();
+    private final Set<Integer> proposed = new HashSet<>();
+    private PartitionImage image;
+    private int minInsyncReplicas;
+    private HighWatermark highWatermark;
+    private boolean answerIsOpen;
+    private boolean answerWasLost;
+    private long nextProposalMs;
+
+    /** @param highWatermark what this replica knew as a follower */
+    public LeaderState(
+            PartitionImage image,
+            int minInsyncReplicas,
+            ReplicaLog log,
+            HighWatermark highWatermark,
+            long lagTimeMaxMs,
+            long nowMs) {
+        this.image = image;
+        this.minInsyncReplicas = minInsyncReplicas;
+        this.log = log;
+        this.highWatermark = highWatermark.atMost(log.endOffset());
+        this.lagTimeMaxMs = lagTimeMaxMs;
+        epochStart = log.endOffset();
+        followReplicas(nowMs);
+        advanceHighWatermark(nowMs);
+    }
+
+    /** The image has changed, but not the leader epoch. */
+    public void apply(PartitionImage next, int newMinInsyncReplicas, long nowMs) {
+        if (next.partitionEpoch() > image.partitionEpoch()) { // no earlier proposal can be accepted any more
+            proposed.clear();
+            answerIsOpen = false;
+            answerWasLost = false;
+            nextProposalMs = nowMs;
+        }
+        image = next;
+        minInsyncReplicas = newMinInsyncReplicas;
+        followReplicas(nowMs);
+        advanceHighWatermark(nowMs);
+    }
+
+    private void followReplicas(long nowMs) {
+        followers.keySet().retainAll(image.replicas());
+        for (int replica : image.replicas()) {
+            if (replica != image.leader()) {
+                followers.computeIfAbsent(replica, id -> new Follower(nowMs));
+            }
+        }
+    }
+
+    /**
+     * Takes the position of a follower.
+     *
+     * @return where the logs differ: the follower must truncate its log. Otherwise it gets records from its offset on
+     * @throws BrokerException if the follower has another leader epoch or is no replica. {@link
+     *     ErrorCode#OFFSET_OUT_OF_RANGE} if its log has nothing in common with this one: it must begin again
+     */
+    public Optional<EpochEnd> fetched(FollowerFetch fetch, long nowMs) {
+        requireEpoch(fetch.leaderEpoch());
+        Follower follower = followers.get(fetch.replica());
+        if (follower == null || fetch.brokerEpoch() < follower.brokerEpoch) {
+            throw new BrokerException(
+                    ErrorCode.STALE_BROKER_EPOCH,
+                    "broker " + fetch.replica() + " with epoch " + fetch.brokerEpoch() + " is no replica");
+        }
+        boolean isEmpty = fetch.lastEpoch() < 0;
+        EpochEnd own = log.endOf(fetch.lastEpoch());
+        // Where the logs differed below the start of this one, nobody can tell any more.
+        boolean hasCommonEpoch = isEmpty || own.endOffset() > log.startOffset();
+        if (!hasCommonEpoch || fetch.offset() < log.startOffset() || (isEmpty && fetch.offset() > log.endOffset())) {
+            throw new BrokerException(
+                    ErrorCode.OFFSET_OUT_OF_RANGE,
+                    "offset " + fetch.offset() + " after epoch " + fetch.lastEpoch() + "; this log has "
+                            + log.startOffset() + " to " + log.endOffset());
+        }
+        if (!isEmpty && (own.epoch() < fetch.lastEpoch() || own.endOffset() < fetch.offset())) {
+            return Optional.of(own);
+        }
+        follower.fetched(fetch, log.endOffset(), nowMs);
+        advanceHighWatermark(nowMs);
+        return Optional.empty();
+    }
+
+    private void requireEpoch(int leaderEpoch) {
+        if (leaderEpoch != image.leaderEpoch()) {
+            throw new BrokerException(
+                    leaderEpoch < image.leaderEpoch() ? ErrorCode.FENCED_LEADER_EPOCH : ErrorCode.UNKNOWN_LEADER_EPOCH,
+                    "leader epoch " + leaderEpoch + "; the broker leads in epoch " + image.leaderEpoch());
+        }
+    }
+
+    /** The connection on which a follower has fetched is closed. */
+    public void disconnected(int replica, long nowMs) {
+        Follower follower = followers.get(replica);
+        if (follower != null) {
+            follower.disconnected(nowMs);
+            advanceHighWatermark(nowMs);
+        }
+    }
+
+    /**
+     * Refuses a write with {@code acks=all} that could not be committed.
+     *
+     * @throws BrokerException {@link ErrorCode#NOT_ENOUGH_REPLICAS}
+     */
+    public void requireEnoughReplicas() {
+        if (image.isr().size() < minInsyncReplicas) {
+            throw new BrokerException(
+                    ErrorCode.NOT_ENOUGH_REPLICAS,
+                    "replicas in sync: " + image.isr() + "; needed: " + minInsyncReplicas);
+        }
+    }
+
+    /** This leader has appended records. */
+    public void appended(long nowMs) {
+        advanceHighWatermark(nowMs);
+    }
+
+    private void advanceHighWatermark(long nowMs) {
+        if (image.isr().size() < minInsyncReplicas) {
+            return; // the eligible leaders need not get what comes now
+        }
+        long committed = log.storedOffset();
+        for (Map.Entry<Integer, Follower> follower : followers.entrySet()) {
+            boolean counts = image.isr().contains(follower.getKey())
+                    || proposed.contains(follower.getKey())
+                    || follower.getValue().isAwaited(nowMs);
+            committed = counts ? Math.min(committed, follower.getValue().position) : committed;
+        }
+        highWatermark = highWatermark.advance(committed, image.leaderEpoch());
+    }
+
+    public HighWatermark highWatermark() {
+        return highWatermark;
+    }
+
+    /**
+     * The high watermark, for a client that asks where the partition ends.
+     *
+     * @throws BrokerException {@link ErrorCode#OFFSET_NOT_AVAILABLE} if the leader before may have told a higher one
+     */
+    public long latestOffset() {
+        if (highWatermark.offset() < epochStart) {
+            throw new BrokerException(
+                    ErrorCode.OFFSET_NOT_AVAILABLE,
+                    "the new leader does not know yet which records below " + epochStart + " are committed");
+        }
+        return highWatermark.offset();
+    }
+
+    /**
+     * A change of the ISR for the controller, if one is due. Called after each fetch, and regularly.
+     *
+     * @param handsOver whether this leader wants to leave the ISR, so that another one is elected
+     */
+    public Optional<IsrProposal> propose(boolean handsOver, long nowMs) {
+        if (nowMs < nextProposalMs) {
+            return Optional.empty();
+        }
+        answerWasLost |= answerIsOpen;
+        answerIsOpen = false;
+        // An attempt without an answer may still be accepted. The same ISR with a new partition epoch ends that.
+        List<Integer> isr = answerWasLost ? image.isr() : wantedIsr(handsOver, nowMs);
+        if (!answerWasLost && isr.equals(image.isr())) {
+            return Optional.empty();
+        }
+        answerIsOpen = true;
+        nextProposalMs = nowMs + ANSWER_TIMEOUT_MS;
+        proposed.addAll(isr);
+        Map<Integer, Long> members = new LinkedHashMap<>();
+        isr.forEach(id -> members.put(id, id == image.leader() ? 0 : followers.get(id).brokerEpoch));
+        return Optional.of(new IsrProposal(image.leaderEpoch(), image.partitionEpoch(), members));
+    }
+
+    private List<Integer> wantedIsr(boolean handsOver, long nowMs) {
+        List<Integer> inSync = image.replicas().stream()
+                .filter(id -> id == image.leader() || isInSync(id, nowMs))
+                .toList();
+        List<Integer> others = inSync.stream()
+                .filter(id -> id != image.leader() && image.isr().contains(id))
+                .toList();
+        boolean haveAll = highWatermark.offset() == log.endOffset();
+        return handsOver && haveAll && others.size() >= minInsyncReplicas ? others : inSync;
+    }
+
+    private boolean isInSync(int replica, long nowMs) {
+        Follower follower = followers.get(replica);
+        if (!follower.keepsUp(nowMs, lagTimeMaxMs)) {
+            return false;
+        }
+        return image.isr().contains(replica)
+                || (follower.position >= highWatermark.offset() && follower.position >= epochStart);
+    }
+
+    /** The controller has refused a proposal. If it accepts one, the next image says so. */
+    public void refused(IsrProposal proposal, long nowMs) {
+        if (answerIsOpen && proposal.partitionEpoch() == image.partitionEpoch()) {
+            answerIsOpen = false;
+            nextProposalMs = nowMs + Follower.PATIENCE_MS;
+            if (!answerWasLost) {
+                proposed.clear();
+                advanceHighWatermark(nowMs);
+            }
+        }
+    }
+}

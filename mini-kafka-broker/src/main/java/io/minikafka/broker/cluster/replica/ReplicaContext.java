@@ -1,0 +1,27 @@
+package io.minikafka.broker.cluster.replica;
+
+import io.minikafka.broker.overload.TokenBucket;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+/**
+ * What the replicas of a broker share.
+ *
+ * @param brokerEpoch of this start of the broker
+ * @param lagTimeMax a follower that has not caught up for so long leaves the ISR
+ * @param nowMs a clock that nobody sets back
+ * @param hasLease whether the controller has heard of this broker lately, so that no other broker can lead its partitions
+ * @param isr asks the controller for changes
+ * @param connections to the leaders
+ * @param moves limits what is copied for partitions that move to this broker; on the clock of {@code nowMs}
+ */
+public record ReplicaContext(
+        int brokerId,
+        long brokerEpoch,
+        Duration lagTimeMax,
+        LongSupplier nowMs,
+        BooleanSupplier hasLease,
+        IsrRequests isr,
+        BrokerConnections connections,
+        TokenBucket moves) {}

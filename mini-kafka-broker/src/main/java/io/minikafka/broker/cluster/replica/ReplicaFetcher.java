@@ -1,0 +1,360 @@
+package io.minikafka.broker.cluster.replica;
+
+import io.minikafka.broker.log.EpochEnd;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.Fetch;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.Connection;
+import io.minikafka.common.rpc.Reply;
+import io.minikafka.common.rpc.RpcError;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.EventLoop;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Copies all partitions that this broker follows from one leader broker, on one connection. A request names only partitions whose
+ * fetch has changed. While one request waits for records, another one may follow with news, and the leader answers both.
+ *
+ * <p>Threads: {@code loop} owns everything. {@code offload} truncates logs, {@code cleaner} deletes their start. {@link
+ * #follow}, {@link #leave}, {@link #synced} and {@link #close} are for any thread.
+ */
+final class ReplicaFetcher implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaFetcher.class);
+
+    /** If there are no records, a follower learns the high watermark after this time. */
+    private static final int MAX_WAIT_MS = 100;
+
+    private static final int MAX_BYTES = 10 << 20;
+    private static final int MAX_PARTITION_BYTES = 1 << 20;
+    private static final int MAX_REQUESTS = 2;
+    private static final int RETRY_MS = 50;
+    private static final int FIRST_RETRY_MS = 2; // the leader may not know yet that it is elected, and clients wait
+    private static final int LONG_RETRY_MS = 1000; // after what will hardly end soon
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    private final int leader;
+    private final InetSocketAddress address;
+    private final ReplicaContext context;
+    private final EventLoop loop;
+    private final Executor offload;
+    private final Executor cleaner;
+    private final Map<TopicPartition, Copy> copies = new HashMap<>();
+    private final Set<Copy> changed = new LinkedHashSet<>(); // to be named in the next request
+    private final Set<TopicPartition> forgotten = new LinkedHashSet<>();
+    private Optional<Connection> connection = Optional.empty();
+    private boolean connecting;
+    private boolean closed;
+    private int open; // requests
+    private long sent; // requests
+    private boolean unreachable; // already logged
+
+    /** One partition. */
+    private static final class Copy {
+        final FollowerRole role;
+        long namedIn = Long.MAX_VALUE; // the last request with it; earlier answers are outdated
+        long start; // of the leader's log
+        boolean paused; // it is being truncated, or has failed
+        boolean failing; // already logged
+        int refusals; // in a row
+
+        Copy(FollowerRole role) {
+            this.role = role;
+        }
+    }
+
+    ReplicaFetcher(
+            int leader, InetSocketAddress address, ReplicaContext context, EventLoop loop, ReplicaThreads threads) {
+        this.leader = leader;
+        this.address = address;
+        this.context = context;
+        this.loop = loop;
+        this.offload = threads.offload();
+        this.cleaner = threads.cleaner();
+    }
+
+    /** The broker id of the leader. */
+    int leader() {
+        return leader;
+    }
+
+    InetSocketAddress address() {
+        return address;
+    }
+
+    /** Begins to copy a partition. */
+    void follow(FollowerRole role) {
+        loop.execute(() -> {
+            Copy copy = new Copy(role);
+            copies.put(role.id(), copy);
+            name(copy);
+        });
+    }
+
+    /** Ends copying a partition. */
+    void leave(FollowerRole role) {
+        loop.execute(() -> {
+            Copy copy = copies.get(role.id());
+            if (copy != null && copy.role == role) {
+                copies.remove(role.id());
+                changed.remove(copy);
+                forgotten.add(role.id());
+            }
+        });
+    }
+
+    /** Records of the partition have got to the disk, and the leader waits for that. */
+    void synced(TopicPartition partition) {
+        loop.execute(() -> {
+            Copy copy = copies.get(partition);
+            if (copy != null && !copy.paused) {
+                name(copy);
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        loop.execute(() -> {
+            closed = true;
+            connection.ifPresent(Connection::close);
+        });
+    }
+
+    private void name(Copy copy) {
+        copy.paused = false;
+        changed.add(copy);
+        fetch();
+    }
+
+    private void fetch() {
+        assert loop.inEventLoop();
+        if (closed || connecting || copies.isEmpty() || open == MAX_REQUESTS || (open > 0 && changed.isEmpty())) {
+            return;
+        }
+        if (connection.filter(Connection::isOpen).isEmpty()) { // it may have ended while there was nothing to copy
+            connection = Optional.empty();
+            open = 0;
+            connect();
+            return;
+        }
+        long number = ++sent;
+        List<Fetch.Partition> asked = new ArrayList<>(changed.size());
+        for (Copy copy : changed) {
+            copy.namedIn = number;
+            asked.add(next(copy.role));
+            forgotten.remove(copy.role.id());
+        }
+        Fetch.Replica replica = new Fetch.Replica(context.brokerId(), context.brokerEpoch(), List.copyOf(forgotten));
+        changed.clear();
+        forgotten.clear();
+        open++;
+        Connection on = connection.get();
+        on.call(Fetch.Request.ofReplica(replica, MAX_WAIT_MS, MAX_BYTES, asked), Unpooled.EMPTY_BUFFER, TIMEOUT)
+                .whenComplete((reply, failure) -> answered(on, number, reply, failure));
+    }
+
+    private static Fetch.Partition next(FollowerRole role) {
+        FollowerFetch fetch = role.nextFetch();
+        return new Fetch.Partition(
+                role.id(),
+                Optional.of(role.topicId()),
+                fetch.offset(),
+                MAX_PARTITION_BYTES,
+                new Fetch.Epochs(fetch.leaderEpoch(), fetch.lastEpoch()),
+                fetch.storedOffset() < fetch.offset() ? fetch.storedOffset() : -1);
+    }
+
+    private void connect() {
+        connecting = true;
+        context.connections().open(loop, address, TIMEOUT, Integer.MAX_VALUE).whenComplete((opened, failure) -> {
+            connecting = false;
+            if (failure != null) {
+                failed(failure);
+            } else if (closed) {
+                opened.close();
+            } else {
+                connection = Optional.of(opened);
+                forgotten.clear();
+                copies.values().stream().filter(copy -> !copy.paused).forEach(changed::add);
+                fetch();
+            }
+        });
+    }
+
+    private void failed(Throwable failure) {
+        connection.ifPresent(Connection::close);
+        connection = Optional.empty();
+        open = 0;
+        if (!closed) {
+            if (!unreachable) {
+                unreachable = true;
+                LOG.warn("Nothing can be copied from broker {} now: {}", leader, failure.getMessage());
+            }
+            loop.schedule(this::fetch, RETRY_MS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void answered(Connection on, long number, Reply<Fetch.Result> reply, Throwable failure) {
+        if (failure != null) {
+            if (connection.filter(now -> now == on).isPresent()) {
+                failed(failure);
+            }
+            return;
+        }
+        try (reply) {
+            if (connection.filter(now -> now == on).isEmpty()) {
+                return;
+            }
+            open--;
+            unreachable = false;
+            int position = reply.attachment().readerIndex();
+            for (Fetch.Records element : reply.result().partitions) {
+                Copy copy = copies.get(element.partition);
+                if (copy != null && copy.namedIn <= number && !copy.paused) {
+                    try {
+                        take(copy, element, reply.attachment().slice(position, element.size));
+                    } catch (RuntimeException e) { // the other partitions go on
+                        refused(copy, e);
+                    }
+                }
+                position += element.size;
+            }
+        }
+        fetch();
+    }
+
+    private void take(Copy copy, Fetch.Records element, ByteBuf records) {
+        if (element.error.isPresent()) {
+            RpcError error = element.error.get(); // no exception: a new leader may refuse thousands
+            if (error.code == ErrorCode.OFFSET_OUT_OF_RANGE) {
+                slowly(copy, () -> copy.role.restart(element.offsets.logStartOffset), 0);
+            } else {
+                LOG.debug("{}: broker {} refuses the fetch: {}", copy.role.id(), leader, error.message);
+                retryLater(copy, error.code == ErrorCode.INTERNAL_ERROR ? LONG_RETRY_MS : retryMs(copy.refusals++));
+            }
+            return;
+        }
+        copy.refusals = 0;
+        if (element.diverging.isPresent()) {
+            Fetch.Diverging diverging = element.diverging.get();
+            slowly(copy, () -> copy.role.truncate(new EpochEnd(diverging.epoch, diverging.endOffset)), 0);
+        } else {
+            append(copy, element, records);
+        }
+    }
+
+    private static int retryMs(int refusals) {
+        return Math.min(RETRY_MS, FIRST_RETRY_MS << Math.min(refusals, 10));
+    }
+
+    private void append(Copy copy, Fetch.Records element, ByteBuf records) {
+        try {
+            copyRecords(copy, element.offsets.highWatermark, records);
+        } catch (BrokerException e) {
+            copy.role.append(ByteBuffer.allocate(0), element.offsets.highWatermark);
+            throw e;
+        } finally { // a full disk gets space only if the follower deletes what the leader has deleted
+            followStart(copy, element.offsets.logStartOffset);
+        }
+    }
+
+    private void copyRecords(Copy copy, long highWatermark, ByteBuf records) {
+        copy.role.received(records.readableBytes());
+        int pauseMs = copy.role.isMoving() ? pauseMs(records.readableBytes()) : 0;
+        if (!copy.role.append(records.nioBuffer(), highWatermark)) {
+            byte[] batches = ByteBufUtil.getBytes(records);
+            slowly(copy, () -> copy.role.appendSlowly(ByteBuffer.wrap(batches), highWatermark), pauseMs);
+        } else if (records.isReadable()) {
+            goesOn(copy);
+            if (pauseMs == 0 && !copy.role.isHeldBack()) {
+                changed.add(copy);
+            } else {
+                retryLater(copy, pauseMs);
+            }
+        }
+    }
+
+    private void followStart(Copy copy, long leadersStart) {
+        long start = Math.min(leadersStart, copy.role.highWatermark());
+        if (start > copy.start) {
+            copy.start = start;
+            cleaner.execute(() -> copy.role.deleteBefore(start));
+        }
+    }
+
+    /** How long the partition waits after so many bytes, so that moves leave room for everything else. */
+    private int pauseMs(int bytes) {
+        long nowNanos = TimeUnit.MILLISECONDS.toNanos(context.nowMs().getAsLong());
+        return (int) Math.min(
+                Integer.MAX_VALUE, TimeUnit.NANOSECONDS.toMillis(context.moves().take(bytes, nowNanos)));
+    }
+
+    private static void goesOn(Copy copy) {
+        if (copy.failing) {
+            copy.failing = false;
+            LOG.info("{} is copied again", copy.role.id());
+        }
+    }
+
+    private void refused(Copy copy, Throwable failure) {
+        if (copy.role.isOffline() || copy.role.isOutOfService()) {
+            LOG.error("{} is offline on this broker: {}", copy.role.id(), failure.getMessage());
+            leave(copy.role);
+            return;
+        }
+        if (!copy.failing) {
+            copy.failing = true;
+            LOG.warn(
+                    "{} cannot be copied now: {}",
+                    copy.role.id(),
+                    BrokerException.of(failure).getMessage());
+        }
+        forgotten.add(copy.role.id()); // its leader must not wait for this replica
+        retryLater(copy, LONG_RETRY_MS);
+    }
+
+    /** Does what waits for the disk. The other partitions go on, and this one after the pause. */
+    private void slowly(Copy copy, Runnable work, int pauseMs) {
+        copy.paused = true;
+        offload.execute(() -> {
+            try {
+                work.run();
+                loop.schedule(() -> goOn(copy), pauseMs, TimeUnit.MILLISECONDS);
+            } catch (RuntimeException | Error e) { // the other partitions go on
+                loop.execute(() -> refused(copy, e));
+            }
+        });
+    }
+
+    private void retryLater(Copy copy, int delayMs) {
+        copy.paused = true;
+        loop.schedule(() -> goOn(copy), delayMs, TimeUnit.MILLISECONDS);
+    }
+
+    private void goOn(Copy copy) {
+        if (copies.get(copy.role.id()) != copy || closed) {
+            return;
+        }
+        if (copy.role.isHeldBack()) {
+            retryLater(copy, MAX_WAIT_MS);
+        } else {
+            name(copy);
+        }
+    }
+}

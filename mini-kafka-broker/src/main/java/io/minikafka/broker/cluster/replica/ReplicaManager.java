@@ -1,0 +1,315 @@
+package io.minikafka.broker.cluster.replica;
+
+import io.minikafka.broker.log.EpochEnd;
+import io.minikafka.broker.log.LogManager;
+import io.minikafka.broker.log.PartitionLog;
+import io.minikafka.broker.metadata.BrokerImage;
+import io.minikafka.broker.metadata.MetadataImage;
+import io.minikafka.broker.metadata.PartitionImage;
+import io.minikafka.broker.metadata.TopicImage;
+import io.minikafka.broker.storage.DataFolder;
+import io.minikafka.broker.topic.DynamicKeys;
+import io.minikafka.broker.topic.Partition;
+import io.minikafka.broker.topic.PartitionRole;
+import io.minikafka.broker.topic.ReplicaRoles;
+import io.minikafka.broker.topic.ThrottledReplicas;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.CurrentLeader;
+import io.minikafka.common.error.ErrorCode;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The replicas of a broker in a cluster: gives them their roles, and copies from the leaders those that this broker follows.
+ *
+ * <p>Threads: the metadata thread, unless a method says otherwise.
+ */
+public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaManager.class);
+
+    private final ReplicaContext context;
+    private final LogManager logs;
+    private final ReplicaThreads threads;
+    private final HighWatermarks checkpoint;
+    private final Map<Integer, ReplicaFetcher> fetchers = new HashMap<>();
+    private final Map<TopicPartition, LeaderRole> leaders = new ConcurrentHashMap<>(); // the metadata thread writes
+    private final Map<TopicPartition, FollowerRole> followers = new ConcurrentHashMap<>(); // the same
+    private final IsrChangeCounts isrChanges = new IsrChangeCounts();
+    private final ReplicaChecks checks = new ReplicaChecks();
+    private final ReplicationThrottle leaderThrottle;
+    private final ReplicationThrottle followerThrottle;
+    private Map<TopicPartition, HighWatermark> stored; // by the last process; for the first image
+
+    /** The replicas whose last records recovery has removed, and what had been committed. */
+    private final Map<TopicPartition, HighWatermark> lostTails = new ConcurrentHashMap<>();
+
+    private final Set<TopicPartition> markedLosses = ConcurrentHashMap.newKeySet(); // in the folders of their logs
+    private Consumer<String> onDelayed = topic -> {};
+    private boolean copies = true;
+    private volatile MetadataImage image = MetadataImage.EMPTY;
+
+    /** Reads the high watermarks in the data folder. */
+    public ReplicaManager(ReplicaContext context, DataFolder folder, LogManager logs, ReplicaThreads threads) {
+        this.context = context;
+        this.logs = logs;
+        this.threads = threads;
+        this.checkpoint = new HighWatermarks(folder);
+        this.leaderThrottle = new ReplicationThrottle(
+                DynamicKeys.LEADER_RATE, ThrottledReplicas.LEADERS, context.brokerId(), context.nowMs());
+        this.followerThrottle = new ReplicationThrottle(
+                DynamicKeys.FOLLOWER_RATE, ThrottledReplicas.FOLLOWERS, context.brokerId(), context.nowMs());
+        this.stored = checkpoint.load();
+    }
+
+    @Override
+    public void apply(MetadataImage next) {
+        if (!image.equals(MetadataImage.EMPTY)) {
+            stored = Map.of(); // what comes from now on are new replicas
+        }
+        boolean moved = !next.brokers().equals(image.brokers());
+        image = next;
+        leaderThrottle.apply(next.brokerConfigs());
+        followerThrottle.apply(next.brokerConfigs());
+        BrokerImage self = next.brokers().get(context.brokerId());
+        if (self != null && self.state() == BrokerImage.State.STOPPING) {
+            endCopying(); // nobody counts on this broker now, and no leader should wait for it
+        } else if (moved) {
+            closeOutdated();
+            followers.values().stream().filter(follower -> !follower.isCopied()).forEach(this::copy);
+        }
+    }
+
+    /** Closes the connections to brokers that have another address now, or are gone. */
+    private void closeOutdated() {
+        fetchers.values().removeIf(fetcher -> {
+            BrokerImage leader = image.brokers().get(fetcher.leader());
+            boolean outdated = leader == null || !leader.address().equals(fetcher.address());
+            if (outdated) {
+                followers.values().stream()
+                        .filter(follower -> follower.leader() == fetcher.leader())
+                        .forEach(follower -> follower.copyWith(Optional.empty()));
+                fetcher.close();
+            }
+            return outdated;
+        });
+    }
+
+    @Override
+    public boolean isReplica(PartitionImage partition) {
+        return partition.replicas().contains(context.brokerId());
+    }
+
+    @Override
+    public boolean assign(Partition replica, TopicImage own) {
+        TopicImage topic = image.brokerConfigs().withSharedDefaults(own);
+        PartitionImage next = topic.replicas().get(replica.id().partition());
+        PartitionRole role = replica.role();
+        boolean leads = next.leader() == context.brokerId();
+        if (leads && role instanceof LeaderRole leader) {
+            isrChanges.count(leader.isr(), next.isr());
+            leader.throttleWith(leaderThrottle.covering(topic, replica.id()));
+            leader.apply(topic, next);
+        } else if (!leads && role instanceof FollowerRole follower && replica.leaderEpoch() == next.leaderEpoch()) {
+            follower.apply(next, followerThrottle.covering(topic, replica.id()));
+        } else {
+            CompletableFuture<HighWatermark> ended = endRole(replica, refusal(replica.id(), next));
+            if (!ended.isDone()) {
+                ended.thenRun(() -> onDelayed.accept(topic.name()));
+                return false;
+            }
+            if (leads) {
+                lead(replica, topic, ended.join());
+            } else {
+                follow(replica, topic, ended.join());
+            }
+        }
+        return leads;
+    }
+
+    @Override
+    public boolean leads(Partition replica) {
+        return replica.role() instanceof LeaderRole;
+    }
+
+    @Override
+    public void onDelayed(Consumer<String> listener) {
+        onDelayed = listener;
+    }
+
+    private void lead(Partition replica, TopicImage topic, HighWatermark known) {
+        LeaderRole leader = new LeaderRole(replica, known, context, checks);
+        leader.throttleWith(leaderThrottle.covering(topic, replica.id()));
+        leader.begin(topic, topic.replicas().get(replica.id().partition()));
+        leaders.put(replica.id(), leader);
+    }
+
+    private void follow(Partition replica, TopicImage topic, HighWatermark known) {
+        PartitionImage next = topic.replicas().get(replica.id().partition());
+        replica.endLeadership(); // first: the state begins with what the log has then
+        FollowerState state = new FollowerState(next, new CopiedLog(replica), known);
+        FollowerRole follower =
+                new FollowerRole(replica, next, () -> refusal(replica.id(), next), state, logs, context);
+        follower.apply(next, followerThrottle.covering(topic, replica.id()));
+        replica.follow(next.leaderEpoch(), follower);
+        followers.put(replica.id(), follower);
+        copy(follower);
+    }
+
+    private void copy(FollowerRole follower) {
+        follower.copyWith(Optional.ofNullable(image.brokers().get(follower.leader()))
+                .filter(leader -> copies)
+                .map(leader -> fetchers.computeIfAbsent(
+                        leader.id(),
+                        id -> new ReplicaFetcher(
+                                id, leader.address(), context, threads.loops().next(), threads))));
+    }
+
+    /**
+     * Ends what the replica was until now. Completes with which of its records are committed, once nothing truncates them.
+     *
+     * @param refusal for all who take this broker for the leader
+     */
+    private CompletableFuture<HighWatermark> endRole(Partition replica, BrokerException refusal) {
+        PartitionRole role = replica.role();
+        if (role instanceof LeaderRole leader) {
+            leaders.remove(replica.id());
+            return CompletableFuture.completedFuture(leader.depose(refusal));
+        }
+        if (role instanceof FollowerRole follower) {
+            followers.remove(replica.id());
+            follower.copyWith(Optional.empty());
+            return follower.end();
+        }
+        HighWatermark known = stored.getOrDefault(replica.id(), HighWatermark.NONE);
+        if (replica.log().hasLostRecords() || replica.log().logEndOffset() < known.offset()) {
+            LOG.warn("{} may lack committed records, so other replicas should lead it", replica.id());
+            lostTails.put(replica.id(), known);
+            markedLosses.add(replica.id()); // after that: a checkpoint removes marks of losses that were told
+        }
+        return CompletableFuture.completedFuture(known);
+    }
+
+    /**
+     * The replicas that lacked committed records when the broker started. Whoever tells the controller takes them out. On any
+     * thread.
+     */
+    public Set<TopicPartition> lostTails() {
+        return lostTails.keySet();
+    }
+
+    @Override
+    public void remove(Partition replica) {
+        endRole(
+                        replica,
+                        BrokerException.ofElement(
+                                ErrorCode.NOT_LEADER_OR_FOLLOWER, replica.id() + " is not on this broker any more"))
+                .join();
+        markedLosses.remove(replica.id());
+    }
+
+    @Override
+    public OptionalInt replicaIn(String rack, PartitionImage partition) {
+        BrokerImage self = image.brokers().get(context.brokerId());
+        return self == null || self.rack().equals(rack)
+                ? OptionalInt.empty()
+                : partition.isr().stream()
+                        .map(image.brokers()::get)
+                        .filter(broker -> broker != null
+                                && broker.rack().equals(rack)
+                                && broker.state() == BrokerImage.State.ACTIVE)
+                        .mapToInt(BrokerImage::id)
+                        .findFirst();
+    }
+
+    @Override
+    public BrokerException refusal(TopicPartition id, PartitionImage partition) {
+        BrokerImage leader = image.brokers().get(partition.leader());
+        if (leader == null) {
+            return BrokerException.ofElement(ErrorCode.NOT_LEADER_OR_FOLLOWER, id + " has no leader now");
+        }
+        return BrokerException.notLeader(
+                "broker " + leader.id() + " leads " + id,
+                new CurrentLeader(leader.id(), leader.host(), leader.port(), partition.leaderEpoch()));
+    }
+
+    /** On any thread. */
+    public IsrChangeCounts isrChanges() {
+        return isrChanges;
+    }
+
+    /** Proposes changes of ISRs that are due, and ends copying to failed disks. To be called every 50 ms or so, on one thread. */
+    public void check() {
+        long nowMs = context.nowMs().getAsLong();
+        ReplicaChecks.Due due = checks.due(nowMs);
+        if (due != ReplicaChecks.Due.NOTHING) {
+            leaders.values().forEach(leader -> leader.check(due, nowMs));
+        }
+        if (due == ReplicaChecks.Due.EVERYTHING) {
+            followers.values().forEach(FollowerRole::check);
+        }
+    }
+
+    /** Stores the high watermarks if they have changed. To be called from time to time, on one thread that may wait for the disk. */
+    public void checkpoint() {
+        Map<TopicPartition, HighWatermark> now = new HashMap<>();
+        leaders.forEach((id, leader) -> now.put(id, leader.known()));
+        followers.forEach((id, follower) -> now.put(id, follower.known()));
+        now.putAll(lostTails); // if the broker stops before the controller knows, the next start has to notice it again
+        checkpoint.store(now);
+        markedLosses.removeIf(id -> !lostTails.containsKey(id) && isForgotten(id));
+    }
+
+    private boolean isForgotten(TopicPartition id) {
+        try {
+            Optional<PartitionLog> log = logs.log(id);
+            return log.isPresent() && log.get().forgetLostRecords(); // a truncation closes it for a moment
+        } catch (IOException e) { // the next checkpoint tries it again
+            LOG.debug("{}: the mark of lost records could not be removed", id, e);
+            return false;
+        }
+    }
+
+    /**
+     * Where the logs end of the replicas that have no leader. With this the controller finds out who has most. On any thread.
+     */
+    public Map<TopicPartition, EpochEnd> endsWithoutLeader() {
+        Map<TopicPartition, EpochEnd> ends = new TreeMap<>();
+        followers.forEach((id, follower) -> {
+            if (follower.leader() == PartitionImage.NO_LEADER && !follower.isOutOfService()) {
+                ends.put(id, follower.logEnd());
+            }
+        });
+        return ends;
+    }
+
+    /**
+     * For good. Nothing is appended to the logs of followers after that. Nobody keeps a fetcher, because images can still arrive when
+     * its event loop has ended.
+     */
+    private void endCopying() {
+        copies = false;
+        fetchers.values().forEach(ReplicaFetcher::close);
+        fetchers.clear();
+        followers.values().forEach(follower -> follower.copyWith(Optional.empty()));
+        followers.values().forEach(FollowerRole::end);
+    }
+
+    /** Ends copying, and stores the high watermarks. */
+    @Override
+    public void close() {
+        endCopying();
+        CompletableFuture.runAsync(() -> {}, threads.offload()).join(); // the last truncation has ended
+        checkpoint();
+    }
+}

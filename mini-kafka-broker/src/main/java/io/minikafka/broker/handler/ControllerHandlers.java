@@ -1,0 +1,96 @@
+package io.minikafka.broker.handler;
+
+import io.minikafka.broker.cluster.ClusterRequests;
+import io.minikafka.broker.connection.ClientName;
+import io.minikafka.broker.request.BrokerAddresses;
+import io.minikafka.broker.request.Client;
+import io.minikafka.broker.request.Dispatcher;
+import io.minikafka.broker.request.Exchange;
+import io.minikafka.broker.request.Handler;
+import io.minikafka.broker.request.HandlerSet;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.api.AlterPartitions;
+import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.ApiVersions;
+import io.minikafka.common.api.BrokerHeartbeat;
+import io.minikafka.common.api.ChangeMetadata;
+import io.minikafka.common.api.DescribeCluster;
+import io.minikafka.common.api.ElectLeaders;
+import io.minikafka.common.api.FollowMetadata;
+import io.minikafka.common.api.PartitionOutcomes;
+import io.minikafka.common.api.ReassignPartitions;
+import io.minikafka.common.api.RegisterBroker;
+import io.minikafka.common.api.RemoveBroker;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import java.util.concurrent.CompletableFuture;
+
+/** The methods of a broker that is a member of a cluster. They work while it starts. */
+public final class ControllerHandlers implements HandlerSet {
+    private final ClusterRequests requests;
+
+    public ControllerHandlers(ClusterRequests requests) {
+        this.requests = requests;
+    }
+
+    @Override
+    public void addTo(Dispatcher dispatcher) {
+        Handler<DescribeCluster.Request, DescribeCluster.Result> describe = (request, exchange) -> exchange.replyWith(
+                requests.describe(request).thenApply(result -> forClient(result, exchange.client(), dispatcher)));
+        Handler<RegisterBroker.Request, RegisterBroker.Result> register =
+                (request, exchange) -> exchange.replyWith(requests.register(request));
+        Handler<BrokerHeartbeat.Request, BrokerHeartbeat.Result> heartbeat = (request, exchange) ->
+                exchange.replyWith(requests.heartbeat(request, exchange.client().channel()));
+        Handler<AlterPartitions.Request, AlterPartitions.Result> alter =
+                (request, exchange) -> exchange.replyWith(requests.alterPartitions(request));
+        Handler<ChangeMetadata.Request, ChangeMetadata.Result> change =
+                (request, exchange) -> exchange.replyWith(requests.change(request));
+        Handler<ElectLeaders.Request, PartitionOutcomes> elect =
+                (request, exchange) -> exchange.replyWith(requests.electLeaders(request));
+        Handler<ReassignPartitions.Request, PartitionOutcomes> reassign =
+                (request, exchange) -> exchange.replyWith(requests.reassign(request));
+        Handler<RemoveBroker.Request, RemoveBroker.Result> remove =
+                (request, exchange) -> exchange.replyWith(requests.removeBroker(request));
+        dispatcher
+                .with(ApiMethod.API_VERSIONS, ControllerHandlers::nameOnly) // until the broker has started
+                .with(ApiMethod.DESCRIBE_CLUSTER, describe)
+                .with(ApiMethod.REGISTER_BROKER, register)
+                .with(ApiMethod.BROKER_HEARTBEAT, heartbeat)
+                .with(ApiMethod.ALTER_PARTITIONS, alter)
+                .with(ApiMethod.CHANGE_METADATA, change)
+                .with(ApiMethod.FOLLOW_METADATA, this::follow)
+                .with(ApiMethod.ELECT_LEADERS, elect)
+                .with(ApiMethod.REASSIGN_PARTITIONS, reassign)
+                .with(ApiMethod.REMOVE_BROKER, remove);
+    }
+
+    /** Brokers get the addresses that they use among themselves. So does everybody while this one starts. */
+    private static DescribeCluster.Result forClient(
+            DescribeCluster.Result result, Client client, Dispatcher dispatcher) {
+        if (client.isBroker() || dispatcher.forwarding() == null) {
+            return result;
+        }
+        BrokerAddresses addresses = dispatcher.forwarding().addresses();
+        return result.withBrokers(result.brokers.stream()
+                .map(broker -> addresses
+                        .known(broker.id, client)
+                        .map(at -> new DescribeCluster.Broker(
+                                broker.id, at.host, at.port, broker.state, broker.leaving, broker.rack, broker.role))
+                        .orElse(broker))
+                .toList());
+    }
+
+    private static void nameOnly(ApiVersions.Request request, Exchange<ApiVersions.Result> exchange) {
+        exchange.client().named(ClientName.of(request.clientName, request.clientVersion));
+        throw new BrokerException(ErrorCode.LEADER_NOT_AVAILABLE, "the broker is starting");
+    }
+
+    private void follow(FollowMetadata.Request request, Exchange<FollowMetadata.Result> exchange) {
+        if (request.withSecrets) {
+            exchange.client().access().requireCluster(AclOperation.CLUSTER_ACTION);
+        }
+        CompletableFuture<Void> end = new CompletableFuture<>();
+        exchange.client().inFlight().waitFor(end);
+        exchange.replyWith(requests.follow(request, end));
+    }
+}

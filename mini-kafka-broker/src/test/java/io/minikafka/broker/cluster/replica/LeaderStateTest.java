@@ -1,0 +1,130 @@
+package io.minikafka.broker.cluster.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minikafka.broker.log.EpochEnd;
+import io.minikafka.broker.metadata.PartitionImage;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** What the simulation cannot show: how soon something happens. */
+final class LeaderStateTest {
+    private static final long LAG_TIME_MAX_MS = 5_000;
+
+    private long end = 10;
+    private long nowMs = 1_000;
+
+    private final ReplicaLog log = new ReplicaLog() {
+        @Override
+        public long startOffset() {
+            return 0;
+        }
+
+        @Override
+        public long endOffset() {
+            return end;
+        }
+
+        @Override
+        public int lastEpoch() {
+            return 0;
+        }
+
+        @Override
+        public EpochEnd endOf(int epoch) {
+            return new EpochEnd(0, end);
+        }
+    };
+
+    @Test
+    void aFollowerThatIsOneFetchBehindJoinsTheIsrThoughRecordsKeepComing() {
+        LeaderState leader = leader(List.of(1));
+
+        fetchAndAppend(leader, 0);
+        fetchAndAppend(leader, 10);
+
+        assertThat(leader.highWatermark().offset()).isEqualTo(11);
+        fetchAndAppend(leader, 11);
+        assertThat(leader.propose(false, nowMs).orElseThrow().isr()).isEqualTo(Map.of(1, 0L, 2, 7L));
+    }
+
+    /** Otherwise all writes would pause when a broker stops cleanly. */
+    @Test
+    void nobodyWaitsForAFollowerThatIsGoneBeforeItHasJoinedTheIsr() {
+        LeaderState leader = leader(List.of(1));
+        fetchAndAppend(leader, 0);
+        fetchAndAppend(leader, 10);
+        assertThat(leader.highWatermark().offset()).isEqualTo(11);
+
+        leader.disconnected(2, nowMs);
+
+        assertThat(leader.highWatermark().offset()).isEqualTo(12);
+    }
+
+    @Test
+    void aFollowerWithoutAConnectionLeavesTheIsrAfterAMoment() {
+        LeaderState leader = leader(List.of(1, 2));
+        leader.fetched(new FollowerFetch(2, 7, 0, 10, 0, 10), nowMs);
+
+        leader.disconnected(2, nowMs);
+
+        assertThat(leader.propose(false, nowMs + 100)).isEmpty();
+        assertThat(leader.propose(false, nowMs + 101).orElseThrow().isr()).containsOnlyKeys(1);
+    }
+
+    @Test
+    void aFollowerThatDoesNotCatchUpLeavesTheIsrAfterTheLagTime() {
+        LeaderState leader = leader(List.of(1, 2));
+
+        leader.fetched(new FollowerFetch(2, 7, 0, 5, 0, 5), nowMs + LAG_TIME_MAX_MS);
+
+        assertThat(leader.propose(false, nowMs + LAG_TIME_MAX_MS)).isEmpty();
+        assertThat(leader.propose(false, nowMs + LAG_TIME_MAX_MS + 1)
+                        .orElseThrow()
+                        .isr())
+                .containsOnlyKeys(1);
+    }
+
+    @Test
+    void aFollowerStaysInTheIsrWhileItsFetchWaitsAndForTheLagTimeAfterThat() {
+        LeaderState leader = leader(List.of(1, 2));
+        long waitsUntilMs = nowMs + 10 * LAG_TIME_MAX_MS;
+        leader.fetched(new FollowerFetch(2, 7, 0, 10, 0, 10, () -> Math.max(0, nowMs - waitsUntilMs)), nowMs);
+
+        nowMs = waitsUntilMs;
+        assertThat(leader.propose(false, nowMs)).isEmpty();
+        end++;
+        leader.fetched(new FollowerFetch(2, 7, 0, 10, 0, 10), nowMs);
+
+        assertThat(leader.propose(false, nowMs + LAG_TIME_MAX_MS)).isEmpty();
+        assertThat(leader.propose(false, nowMs + LAG_TIME_MAX_MS + 1)
+                        .orElseThrow()
+                        .isr())
+                .containsOnlyKeys(1);
+    }
+
+    @Test
+    void aLeaderHandsOverOnceAnotherMemberOfTheIsrHasAllRecords() {
+        LeaderState leader = leader(List.of(1, 2));
+        leader.fetched(new FollowerFetch(2, 7, 0, 9, 0, 9), nowMs);
+        assertThat(leader.propose(true, nowMs)).isEmpty();
+
+        leader.fetched(new FollowerFetch(2, 7, 0, 10, 0, 10), nowMs);
+
+        assertThat(leader.propose(true, nowMs).orElseThrow().isr()).isEqualTo(Map.of(2, 7L));
+    }
+
+    private LeaderState leader(List<Integer> isr) {
+        List<Integer> none = List.of();
+        PartitionImage image = new PartitionImage(List.of(1, 2), none, none, isr, none, none, 1, 0, 0, -1);
+        return new LeaderState(image, 1, log, HighWatermark.NONE, LAG_TIME_MAX_MS, nowMs);
+    }
+
+    private void fetchAndAppend(LeaderState leader, long offset) {
+        nowMs += 5;
+        leader.fetched(new FollowerFetch(2, 7, 0, offset, 0, offset), nowMs);
+        end++;
+        leader.appended(nowMs);
+    }
+}

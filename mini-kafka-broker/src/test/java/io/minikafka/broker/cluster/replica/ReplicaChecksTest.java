@@ -1,0 +1,28 @@
+package io.minikafka.broker.cluster.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minikafka.broker.cluster.replica.ReplicaChecks.Due;
+import org.junit.jupiter.api.Test;
+
+final class ReplicaChecksTest {
+    private final ReplicaChecks checks = new ReplicaChecks();
+
+    @Test
+    void anIdleBrokerLooksAtItsReplicasTwiceASecond() {
+        assertThat(checks.due(0)).isEqualTo(Due.EVERYTHING);
+        assertThat(checks.due(50)).isEqualTo(Due.NOTHING);
+        assertThat(checks.due(499)).isEqualTo(Due.NOTHING);
+        assertThat(checks.due(500)).isEqualTo(Due.EVERYTHING);
+    }
+
+    @Test
+    void theWaitForAFollowerEndsOnTime() {
+        assertThat(checks.due(0)).isEqualTo(Due.EVERYTHING);
+
+        checks.followersChange(10);
+
+        assertThat(checks.due(10 + Follower.PATIENCE_MS + 50)).isEqualTo(Due.WAITS);
+        assertThat(checks.due(10 + ReplicaChecks.ALERT_MS)).isEqualTo(Due.NOTHING);
+    }
+}
