@@ -74,10 +74,6 @@ final class Membership {
                 .findFirst();
     }
 
-    Optional<String> owner(TopicPartition partition) {
-        return Optional.ofNullable(owners.get(partition));
-    }
-
     Map<TopicPartition, String> owners() {
         return Collections.unmodifiableMap(owners);
     }

@@ -5,13 +5,10 @@ import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Settings;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 
 /**
  * The settings that apply to a group now: its configs in the metadata, and the broker's defaults for the rest.
@@ -55,21 +52,6 @@ public final class GroupSettings {
     /** The group's own {@code consumer.heartbeat.interval.ms}. */
     public OptionalInt consumerHeartbeatIntervalMs(String group) {
         return own(group, "consumer.heartbeat.interval.ms");
-    }
-
-    /** {@code listener} gets each group whose configs have changed, on the metadata thread. {@link #share} has the change by then. */
-    public void onChange(Consumer<String> listener) {
-        metadata.onChange((before, after) -> {
-            GroupConfigs old = before.groupConfigs();
-            GroupConfigs now = after.groupConfigs();
-            if (!old.equals(now)) {
-                Set<String> groups = new HashSet<>(old.byGroup().keySet());
-                groups.addAll(now.byGroup().keySet());
-                groups.stream()
-                        .filter(group -> !old.stored(group).equals(now.stored(group)))
-                        .forEach(listener);
-            }
-        });
     }
 
     /** @throws io.minikafka.common.config.ConfigException that names every wrong config */

@@ -9,8 +9,6 @@ import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.config.Key;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,19 +32,19 @@ final class GroupSettingsTest {
     }
 
     @Test
-    void listenersHearOfTheChangedGroupAndSeeItsNewSettings() {
-        List<String> heard = new ArrayList<>();
-        set("others", "share.ordering", "key");
+    void aChangedConfigAppliesAtOnceAndOnlyToItsGroup() {
         assertThat(settings.share("mailers").deliveryLimit()).isEqualTo(7);
-        settings.onChange(group -> heard.add(group + " " + settings.share(group).deliveryLimit()));
 
         set("mailers", "share.delivery.count.limit", "3");
-        metadata.submit(new MetadataCommand.ReserveProducerIds(1)).join();
+
+        assertThat(settings.share("mailers").deliveryLimit()).isEqualTo(3);
+        assertThat(settings.share("others").deliveryLimit()).isEqualTo(7);
+
         metadata.submit(new MetadataCommand.AlterGroupConfigs(
                         "mailers", Map.of(), Set.of("share.delivery.count.limit")))
                 .join();
 
-        assertThat(heard).containsExactly("mailers 3", "mailers 7");
+        assertThat(settings.share("mailers").deliveryLimit()).isEqualTo(7);
     }
 
     @Test

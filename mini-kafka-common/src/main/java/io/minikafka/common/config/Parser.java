@@ -1,6 +1,5 @@
 package io.minikafka.common.config;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -86,10 +85,6 @@ public final class Parser<T> {
     /** A text that is never shown again. */
     public static Parser<Secret> secret() {
         return new Parser<>(Key.SECRET, "text", Secret::new);
-    }
-
-    public static Parser<Path> path() {
-        return new Parser<>("path of a folder", Path::of);
     }
 
     public static Parser<String> oneOf(String... values) {
