@@ -1,17 +1,17 @@
 package io.minikafka.broker;
 
+import io.minikafka.broker.feature.mirror.AclCopy;
+import io.minikafka.broker.feature.mirror.Copier;
+import io.minikafka.broker.feature.mirror.GroupConfigCopy;
+import io.minikafka.broker.feature.mirror.MirrorMetrics;
+import io.minikafka.broker.feature.mirror.MirrorParts;
+import io.minikafka.broker.feature.mirror.Mirrors;
+import io.minikafka.broker.feature.mirror.SchemaCopy;
+import io.minikafka.broker.feature.mirror.TargetCluster;
+import io.minikafka.broker.feature.mirror.TopicCopy;
+import io.minikafka.broker.feature.mirror.Verifier;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataStore;
-import io.minikafka.broker.metrics.MirrorMetrics;
-import io.minikafka.broker.mirror.AclCopy;
-import io.minikafka.broker.mirror.Copier;
-import io.minikafka.broker.mirror.GroupConfigCopy;
-import io.minikafka.broker.mirror.MirrorParts;
-import io.minikafka.broker.mirror.Mirrors;
-import io.minikafka.broker.mirror.OwnCluster;
-import io.minikafka.broker.mirror.SchemaCopy;
-import io.minikafka.broker.mirror.TopicCopy;
-import io.minikafka.broker.mirror.Verifier;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.topic.GroupSettings;
@@ -144,12 +144,12 @@ final class MirrorStart {
     /** A class of its own, because the virtual machine loads the interfaces that a class converts to when it verifies it. */
     private final class Parts {
         final ClientThread thread = new ClientThread("mini-kafka-mirror");
-        final OwnCluster own;
+        final TargetCluster own;
         final Mirrors mirrors;
         Verifier verifier; // null until the first verification; written under the monitor
 
         Parts() {
-            own = new OwnCluster(
+            own = new TargetCluster(
                     context.config.brokerId(),
                     metadata,
                     state.registry(),

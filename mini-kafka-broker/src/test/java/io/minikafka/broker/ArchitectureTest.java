@@ -62,7 +62,7 @@ final class ArchitectureTest {
             List.of("log", "security"),
             List.of("connection", "tls"),
             List.of("network", "metadata"),
-            List.of("topic", "tool.dump", "source"),
+            List.of("topic", "tool.dump"),
             List.of("coordinator", "cluster.replica"),
             List.of("group", "cluster.controller", "schema"),
             List.of("request", "transaction", "filter"),
@@ -70,8 +70,10 @@ final class ArchitectureTest {
             List.of("queue"),
             List.of("cluster", "rpc", "restproxy"),
             List.of("handler", "http"),
-            List.of("config", "mirror"),
+            List.of("config"),
             List.of("kafka", "http.stream", "cluster.forward", "metrics", "tool"),
+            List.of("feature.mirror.source"),
+            List.of("feature.mirror"),
             List.of(""));
 
     private static final Set<Class<?>> DOORS = Set.of(

@@ -58,10 +58,8 @@ final class LazyLoadingTest {
             "io.minikafka.common.formats.");
 
     private static final List<String> MIRRORS = List.of(
-            "io.minikafka.broker.mirror.",
-            "io.minikafka.broker.source.",
+            "io.minikafka.broker.feature.mirror.",
             "io.minikafka.broker.metadata.Mirror",
-            "io.minikafka.broker.metrics.Mirror",
             "io.minikafka.common.mirror.");
     private static final List<String> FORMATS = List.of("io.minikafka.formats.", "org.apache.avro.", "com.networknt.");
 
@@ -224,7 +222,7 @@ final class LazyLoadingTest {
 
         client.call("createMirror", "{name:'move',source:''}");
 
-        assertThat(loaded()).contains("io.minikafka.broker.mirror.").doesNotContain(CLUSTER);
+        assertThat(loaded()).contains("io.minikafka.broker.feature.mirror.").doesNotContain(CLUSTER);
     }
 
     @Test

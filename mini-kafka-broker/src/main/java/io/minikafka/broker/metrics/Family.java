@@ -16,7 +16,7 @@ import java.util.Map;
  *
  * <p>Threads: one.
  */
-final class Family {
+public final class Family {
     /** The most meters of one metric. Beyond that, values are left out, so that many topics or groups cannot fill the heap. */
     static final int MAX_METERS = 2_000;
 
@@ -54,12 +54,12 @@ final class Family {
     }
 
     /** Sets a count. It is exact up to 2^53. */
-    void set(long value, String... labels) {
+    public void set(long value, String... labels) {
         set((double) value, labels);
     }
 
     /** Sets the value of one meter. The label values are in the order of the labels. */
-    void set(double value, String... labelValues) {
+    public void set(double value, String... labelValues) {
         List<String> key = List.of(labelValues);
         Row row = rows.get(key);
         if (row == null) {

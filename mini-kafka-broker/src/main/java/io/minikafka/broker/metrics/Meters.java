@@ -27,27 +27,27 @@ public final class Meters implements AutoCloseable {
             "",
             "Series omitted because a metric has " + Family.MAX_METERS + " already");
 
-    Meters() {
+    public Meters() {
         jvm.bindTo(registry);
     }
 
     /** Declares a metric that only rises. {@code unit} is appended to the name; empty for plain numbers. */
-    Family counter(String name, String unit, String help, String... labels) {
+    public Family counter(String name, String unit, String help, String... labels) {
         return family(Kind.COUNTER, name, unit, help, labels);
     }
 
     /** The same without labels. Each scrape reads {@code value}. */
-    void counter(String name, String unit, String help, DoubleSupplier value) {
+    public void counter(String name, String unit, String help, DoubleSupplier value) {
         update(counter(name, unit, help), value);
     }
 
     /** Declares a metric that rises and falls. {@code unit} is appended to the name; empty for plain numbers. */
-    Family gauge(String name, String unit, String help, String... labels) {
+    public Family gauge(String name, String unit, String help, String... labels) {
         return family(Kind.GAUGE, name, unit, help, labels);
     }
 
     /** The same without labels. Each scrape reads {@code value}. */
-    void gauge(String name, String unit, String help, DoubleSupplier value) {
+    public void gauge(String name, String unit, String help, DoubleSupplier value) {
         update(gauge(name, unit, help), value);
     }
 
@@ -72,12 +72,12 @@ public final class Meters implements AutoCloseable {
     }
 
     /** Runs {@code update} at each scrape. It sets the values of metrics, and reads only what is in memory. */
-    void onScrape(Runnable update) {
+    public void onScrape(Runnable update) {
         updates.add(update);
     }
 
     /** Updates all metrics, and returns them as text. */
-    String text() {
+    public String text() {
         updates.forEach(Runnable::run);
         leftOut.set(families.stream().mapToInt(Family::endScrape).sum());
         leftOut.endScrape();

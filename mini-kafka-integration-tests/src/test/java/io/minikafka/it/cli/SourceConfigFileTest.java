@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.minikafka.broker.source.SourceConfig;
+import io.minikafka.broker.feature.mirror.source.SourceConfig;
 import io.minikafka.broker.tls.KeyFiles;
 import io.minikafka.broker.tls.MadeCertificate;
 import io.minikafka.cli.connection.SourceConfigFile;

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.minikafka.admin.MiniKafkaAdmin;
 import io.minikafka.broker.Broker;
-import io.minikafka.broker.source.Source;
-import io.minikafka.broker.source.SourceConfig;
+import io.minikafka.broker.feature.mirror.source.Source;
+import io.minikafka.broker.feature.mirror.source.SourceConfig;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclOperation;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.Broker;
-import io.minikafka.broker.source.Source;
+import io.minikafka.broker.feature.mirror.source.Source;
 import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.ErrorCode;

@@ -1,7 +1,7 @@
 package io.minikafka.it.kafka;
 
-import io.minikafka.broker.source.Source;
-import io.minikafka.broker.source.SourceConfig;
+import io.minikafka.broker.feature.mirror.source.Source;
+import io.minikafka.broker.feature.mirror.source.SourceConfig;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.record.RecordBatch;

@@ -1,0 +1,136 @@
+package io.minikafka.broker.feature.mirror;
+
+import io.minikafka.broker.metadata.MetadataFormat;
+import io.minikafka.broker.metadata.MetadataStore;
+import io.minikafka.broker.metadata.MirrorCommand;
+import io.minikafka.broker.metadata.MirrorImage;
+import io.minikafka.broker.metadata.TopicMirror;
+import io.minikafka.common.mirror.MirrorState;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stores in the metadata what the leaders of mirrored partitions find: stops, progress, and the transactions that they are going to
+ * abort. Then it has the partitions of an ended mirror sealed.
+ *
+ * <p>Threads: {@code loop}.
+ */
+final class Bookkeeping {
+    private static final Logger LOG = LoggerFactory.getLogger(Bookkeeping.class);
+
+    private final MetadataStore metadata;
+    private final Executor loop;
+    private final Runnable again;
+    private boolean isStoring;
+
+    /** @param again has {@link #run} called again soon */
+    Bookkeeping(MetadataStore metadata, Executor loop, Runnable again) {
+        this.metadata = metadata;
+        this.loop = loop;
+        this.again = again;
+    }
+
+    /** Stores a part of the history of a mirror. A cluster with brokers of an earlier release has to go on without it. */
+    static CompletableFuture<?> storeIfPossible(MetadataStore metadata, MirrorCommand command) {
+        return isPossible(metadata, command) ? metadata.submit(command) : CompletableFuture.completedFuture(null);
+    }
+
+    private static boolean isPossible(MetadataStore metadata, MirrorCommand command) {
+        return MetadataFormat.tooOld(metadata.image().brokers(), command).isEmpty();
+    }
+
+    /** Logs and stores what a mirror that has ended leaves behind. */
+    static CompletableFuture<?> leave(MetadataStore metadata, MirrorImage mirror, List<String> sentences) {
+        sentences.forEach(sentence -> LOG.warn("Mirror {} ends: {}", mirror.name(), ShortLists.oneLine(sentence)));
+        return storeIfPossible(metadata, new MirrorCommand.Leave(mirror.name(), mirror.createdMs(), sentences));
+    }
+
+    void run(Collection<PartitionCopy> copies) {
+        Map<String, List<PartitionCopy>> abortingByMirror = new HashMap<>();
+        Map<String, List<PartitionCopy>> newsByTopic = new HashMap<>();
+        for (PartitionCopy copy : copies) {
+            if (copy.mirror.state() == MirrorState.SEALING) {
+                Optional<Boolean> aborts = copy.hasOpenTransaction();
+                if (aborts.isEmpty()) {
+                    again.run();
+                } else if (aborts.get() && !copy.isAbortStored) {
+                    abortingByMirror
+                            .computeIfAbsent(copy.mirror.name(), name -> new ArrayList<>())
+                            .add(copy);
+                } else {
+                    copy.seal(loop, again);
+                }
+            } else if (hasUnstoredStop(copy) || copy.unstoredProgress().isPresent()) {
+                newsByTopic
+                        .computeIfAbsent(copy.partition.topicId(), id -> new ArrayList<>())
+                        .add(copy);
+            }
+        }
+        if (isStoring) {
+            return;
+        }
+        List<CompletableFuture<?>> stores = new ArrayList<>();
+        abortingByMirror.values().forEach(aborting -> stores.add(storeAborts(aborting)));
+        for (List<PartitionCopy> ofTopic : newsByTopic.values()) {
+            if (stores.size() < TargetCluster.AT_ONCE) {
+                storeNews(ofTopic).ifPresent(stores::add);
+            }
+        }
+        if (!stores.isEmpty()) {
+            isStoring = true;
+            CompletableFuture.allOf(stores.toArray(CompletableFuture<?>[]::new))
+                    .whenCompleteAsync(
+                            (done, failure) -> {
+                                isStoring = false;
+                                again.run();
+                            },
+                            loop);
+        }
+    }
+
+    private static boolean hasUnstoredStop(PartitionCopy copy) {
+        return !copy.stopReason.isEmpty() && !copy.isStopStored();
+    }
+
+    /** Comes before the markers, so that the list is complete after a crash, too. */
+    private CompletableFuture<?> storeAborts(List<PartitionCopy> aborting) {
+        List<String> sentences = Leftovers.aborted(
+                aborting.stream().map(copy -> copy.partition.id()).toList());
+        return leave(metadata, aborting.get(0).mirror, sentences)
+                .thenRunAsync(() -> aborting.forEach(copy -> copy.isAbortStored = true), loop);
+    }
+
+    /** Stores the stops of one topic, or else its progress. */
+    private Optional<CompletableFuture<?>> storeNews(List<PartitionCopy> ofTopic) {
+        String mirror = ofTopic.get(0).mirror.name();
+        String topic = ofTopic.get(0).partition.id().topic();
+        String topicId = ofTopic.get(0).partition.topicId();
+        Map<Integer, String> reasons = ofTopic.stream()
+                .filter(Bookkeeping::hasUnstoredStop)
+                .collect(Collectors.toMap(copy -> copy.partition.id().partition(), copy -> copy.stopReason));
+        if (!reasons.isEmpty()) {
+            return Optional.of(metadata.submit(new MirrorCommand.Stop(mirror, topic, topicId, reasons))
+                    .thenRun(() -> LOG.error(
+                            "Mirror {} stops the partitions {} of topic {}: {}",
+                            mirror,
+                            reasons.keySet(),
+                            topic,
+                            reasons.values().iterator().next())));
+        }
+        Map<Integer, TopicMirror.Progress> progress = ofTopic.stream()
+                .collect(Collectors.toMap(
+                        copy -> copy.partition.id().partition(),
+                        copy -> copy.unstoredProgress().orElseThrow()));
+        MirrorCommand advance = new MirrorCommand.Advance(mirror, topic, topicId, progress);
+        return isPossible(metadata, advance) ? Optional.of(metadata.submit(advance)) : Optional.empty();
+    }
+}

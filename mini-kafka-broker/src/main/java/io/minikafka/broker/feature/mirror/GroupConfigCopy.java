@@ -1,0 +1,121 @@
+package io.minikafka.broker.feature.mirror;
+
+import io.minikafka.broker.feature.mirror.source.Source;
+import io.minikafka.broker.metadata.MirrorHistory;
+import io.minikafka.broker.metadata.MirrorImage;
+import io.minikafka.broker.security.Access;
+import io.minikafka.broker.topic.GroupChanges;
+import io.minikafka.broker.topic.GroupSettings;
+import io.minikafka.broker.topic.QueueTopics;
+import io.minikafka.broker.topic.ShareSettings;
+import io.minikafka.broker.topic.TopicChanges;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/** Gives groups of every type the configs that they have at the source. On the mirror thread. */
+public record GroupConfigCopy(TargetCluster cluster, GroupChanges changes, GroupSettings settings) {
+    CompletableFuture<?> copy(
+            MirrorImage mirror,
+            Source source,
+            Source.Configured configured,
+            Source.Groups groups,
+            SyncProblems findings) {
+        if (configured.listing() == Source.Listing.NO_GROUP_CONFIGS) {
+            return CompletableFuture.completedFuture(null);
+        }
+        ConfigFollower follower = new ConfigFollower(
+                "group",
+                cluster.metadata().image().groupConfigs().byGroup().keySet(),
+                id -> cluster.metadata().image().groupConfigs().of(id),
+                (id, set, unset) -> changes.alterConfigs(Access.BROKER, id, set, unset, TopicChanges.Mode.APPLY),
+                new Fingerprints(cluster, mirror, MirrorHistory.Kind.GROUP_CONFIGS),
+                findings);
+        Set<String> keepingRecords = cluster.metadata().image().topicsOf(mirror.name()).stream()
+                .flatMap(topic -> QueueTopics.consumedBy(topic).stream())
+                .collect(Collectors.toSet());
+        findings.beginAtFirstRecord.addAll(keepingRecords);
+        Set<String> ids = concerned(configured, groups);
+        ids.addAll(keepingRecords);
+        ids.addAll(follower.followed());
+        return source.groupConfigs(ids)
+                .thenCompose(all -> cluster.forEach(
+                        List.copyOf(ids),
+                        id -> findings.attempt(
+                                follower.notCopied(id),
+                                CompletableFuture.completedFuture(all.get(id)).thenCompose(theirs -> {
+                                    Map<String, String> wanted = wanted(
+                                            theirs,
+                                            groups.byId().containsKey(id)
+                                                    && groups.byId().get(id).isShare());
+                                    if ("earliest".equals(wanted.get("share.auto.offset.reset"))) {
+                                        findings.beginAtFirstRecord.add(id);
+                                    }
+                                    return follow(mirror, follower, id, wanted);
+                                }))))
+                .thenCompose(done -> follower.finish());
+    }
+
+    /** A group that is used here loses no config, because the source may have deleted it only after it has moved. */
+    private CompletableFuture<Void> follow(
+            MirrorImage mirror, ConfigFollower follower, String id, Map<String, String> wanted) {
+        Map<String, String> ours = cluster.metadata().image().groupConfigs().of(id);
+        if (!follower.followed().contains(id) || wanted.keySet().containsAll(ours.keySet())) {
+            return follower.follow(id, wanted);
+        }
+        return new LocalGroups(cluster).isUsedHere(mirror, id).thenCompose(isUsed -> {
+            Map<String, String> kept = new TreeMap<>(isUsed ? ours : Map.of());
+            kept.putAll(wanted);
+            return follower.follow(id, kept);
+        });
+    }
+
+    /** The groups that may have configs, except those that are known to read only other topics. One without offsets may read any. */
+    private static Set<String> concerned(Source.Configured configured, Source.Groups groups) {
+        Set<String> ids = new TreeSet<>(configured.groups());
+        groups.byId().forEach((id, group) -> {
+            if (group.readsOtherTopics()
+                    && group.offsets().isEmpty()
+                    && group.notBegun().isEmpty()) {
+                ids.remove(id);
+            } else if (group.isShare() || configured.listing() != Source.Listing.LISTED) {
+                ids.add(id);
+            }
+        });
+        return ids;
+    }
+
+    /** What is set for the group, and the source's defaults that decide the fate of a job, where ours differ. */
+    private Map<String, String> wanted(Source.Configs theirs, boolean isShare) {
+        theirs.error().filter(error -> !isWithoutConfigs(error)).ifPresent(error -> {
+            throw error;
+        });
+        ShareSettings defaults = settings.share("");
+        Map<String, Integer> decisive = Map.of(
+                "share.delivery.count.limit",
+                defaults.deliveryLimit(),
+                "share.record.lock.duration.ms",
+                defaults.lockMs());
+        Map<String, String> wanted = new TreeMap<>();
+        theirs.values().forEach((name, config) -> {
+            boolean differs = isShare
+                    && decisive.containsKey(name)
+                    && !config.value().equals(decisive.get(name).toString());
+            if (config.origin() == Source.Origin.OWN || differs) {
+                wanted.put(name, config.value());
+            }
+        });
+        return wanted;
+    }
+
+    /** A source refuses to describe a group that cannot have configs there, such as the one with the empty id. */
+    private static boolean isWithoutConfigs(BrokerException error) {
+        return error.code() == ErrorCode.KAFKA_INVALID_REQUEST || error.code() == ErrorCode.INVALID_GROUP_ID;
+    }
+}

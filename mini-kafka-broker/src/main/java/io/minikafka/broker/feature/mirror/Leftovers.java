@@ -1,0 +1,98 @@
+package io.minikafka.broker.feature.mirror;
+
+import io.minikafka.broker.metadata.MirrorImage;
+import io.minikafka.broker.metadata.TopicImage;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.rpc.JsonObject;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * What stays behind if a mirror ends now, without waiting for its source. The sentences are still true afterwards, and give no advice.
+ *
+ * @param sentences about everything but transactions
+ * @param withOpenTransactions the partitions in which one would be aborted
+ */
+record Leftovers(List<String> sentences, List<TopicPartition> withOpenTransactions) {
+    private static final int MAX_SENTENCES = 100;
+    private static final String TORN = "; if the source commits it, other partitions may show the rest of it here";
+
+    /**
+     * @param lags of the topics, in records; -1 if one is not known
+     * @param steering what {@link MirrorController#report} says; empty if the broker that steers has not answered
+     */
+    static Leftovers of(
+            MirrorImage mirror,
+            List<TopicImage> topics,
+            Map<String, Long> lags,
+            List<CopyStatus> logs,
+            JsonObject steering) {
+        List<String> all = new ArrayList<>();
+        all.add("records and offsets may be missing that the source has got since it was last reached");
+        long offsetsMs = steering.int64("offsetsCopiedMs", -1, Long.MAX_VALUE, -1);
+        all.add(
+                offsetsMs < 0
+                        ? "it is not known how old the offsets of groups are, and groups may be missing"
+                        : "the offsets of groups are those of " + Instant.ofEpochMilli(offsetsMs)
+                                + ", so what was done after that is done again");
+        if (!mirror.schemasFrom().isEmpty() || mirror.acls()) {
+            all.add("the latest changes of schemas or ACLs at the source may be missing");
+        }
+        if (!steering.bool("hasLooked", false)) {
+            all.add(
+                    "this list may be incomplete, because the mirror has not examined the source since a broker here started");
+        }
+        all.addAll(steering.stringsOrEmpty("facts"));
+        topics.forEach(topic -> topic.mirror()
+                .orElseThrow()
+                .stopped()
+                .keySet()
+                .forEach(number -> all.add(stopped(new TopicPartition(topic.name(), number)))));
+        lags.forEach((topic, lag) -> {
+            if (lag != 0) {
+                all.add("topic " + topic + " is behind by " + (lag < 0 ? "an unknown number of" : lag) + " records");
+            }
+        });
+        PromoteRules.writesByTopic(logs).forEach((topic, writes) -> {
+            if (writes.expectedForMs(System.currentTimeMillis(), 0) > 0) {
+                all.add("a producer may still write to topic " + topic + " at the source");
+            }
+        });
+        return new Leftovers(
+                ShortLists.limited(all.stream().distinct().toList(), MAX_SENTENCES),
+                logs.stream()
+                        .filter(CopyStatus::hasOpenTransaction)
+                        .map(CopyStatus::partition)
+                        .toList());
+    }
+
+    static String stopped(TopicPartition partition) {
+        return "partition " + partition + " is stopped";
+    }
+
+    /** For the partitions that a leader seals. */
+    static List<String> aborted(Collection<TopicPartition> partitions) {
+        return naming("an open transaction was aborted in ", partitions);
+    }
+
+    /** For somebody who decides whether the mirror ends. */
+    List<String> preview() {
+        List<String> aborts = ShortLists.limited(
+                naming("an open transaction will be aborted in ", withOpenTransactions), MAX_SENTENCES);
+        return Stream.concat(sentences.stream(), aborts.stream()).toList();
+    }
+
+    private static List<String> naming(String start, Collection<TopicPartition> partitions) {
+        return ShortLists.inParts(partitions.stream()
+                        .sorted()
+                        .map(TopicPartition::toString)
+                        .toList())
+                .stream()
+                .map(names -> start + names + TORN)
+                .toList();
+    }
+}

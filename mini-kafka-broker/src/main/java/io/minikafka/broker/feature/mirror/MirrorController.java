@@ -1,0 +1,270 @@
+package io.minikafka.broker.feature.mirror;
+
+import io.minikafka.broker.feature.mirror.source.Source;
+import io.minikafka.broker.health.PeriodicTasks;
+import io.minikafka.broker.metadata.MirrorCommand;
+import io.minikafka.broker.metadata.MirrorImage;
+import io.minikafka.broker.metadata.TopicImage;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.mirror.MirrorState;
+import io.minikafka.common.rpc.JsonObject;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Steers one mirror, in rounds: topics, offsets, schemas and ACLs, and the steps of a promotion. Each change that it makes is
+ * conditional or may be repeated, so another broker or an abandoned round may do the same at the same time.
+ *
+ * <p>Threads: the mirror thread.
+ */
+final class MirrorController {
+    private static final Logger LOG = LoggerFactory.getLogger(MirrorController.class);
+    private static final long ROUND_MS = 3000;
+    private static final long SEALING_ROUND_MS = 200;
+    private static final String SEALING = "the brokers here are ending open transactions and writing the copy to disk";
+
+    private final MirrorParts parts;
+    private final TargetCluster cluster;
+    private final Supplier<CompletableFuture<Reports>> reports;
+    private final GroupProgress groups = new GroupProgress();
+    private Run run; // null before the first image, and after close
+    private SyncProblems last = new SyncProblems();
+    private boolean hasLooked;
+    private SyncProblems ofSchemas = new SyncProblems();
+    private String waitingFor = "";
+    private String lastError = "";
+    private long lastContactMs = -1;
+
+    MirrorController(MirrorParts parts, Supplier<CompletableFuture<Reports>> reports) {
+        this.parts = parts;
+        this.cluster = parts.cluster();
+        this.reports = reports;
+    }
+
+    /** A changed mirror abandons the round under way, which may wait for a source that is gone. */
+    void follow(MirrorImage mirror) {
+        if (run == null || !run.mirror.hasSameOrders(mirror)) {
+            close();
+            run = new Run(mirror);
+            waitingFor = mirror.state().hasEnded() ? SEALING : PromoteRules.START.waitingFor();
+            lastError = "";
+            run.round();
+        }
+    }
+
+    void close() {
+        Run closed = run;
+        run = null;
+        if (closed != null && closed.source != null) {
+            closed.source.close();
+        }
+    }
+
+    JsonObject report() {
+        return JsonObject.EMPTY
+                .with("name", run.mirror.name())
+                .with("waitingFor", waitingFor)
+                .with("lastError", lastError)
+                .with("warnings", both(SyncProblems::all))
+                .with("obstacles", both(SyncProblems::obstacleTexts))
+                .with("facts", both(SyncProblems::facts))
+                .with("hasLooked", hasLooked)
+                .with("deleted", last.deleted)
+                .with("groupCount", hasLooked ? last.groups.count() : -1)
+                .with("groups", hasLooked ? last.groups.listed() : List.of())
+                .with("lastContactMs", lastContactMs)
+                .with("offsetsCopiedMs", groups.copiedMs());
+    }
+
+    private List<String> both(Function<SyncProblems, List<String>> part) {
+        return run.mirror.state().hasEnded()
+                ? List.of()
+                : Stream.of(last, ofSchemas).map(part).flatMap(List::stream).toList();
+    }
+
+    private static long nowMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    /** @param problems null after a failure */
+    private static SyncProblems schemaFindings(List<String> problems, Throwable failure) {
+        SyncProblems findings = new SyncProblems();
+        if (failure != null) {
+            findings.delays.add(
+                    "schemas are not copied: " + BrokerException.of(failure).getMessage());
+        } else {
+            problems.forEach(problem -> SchemaImport.note(problem, findings));
+        }
+        return findings;
+    }
+
+    /** The rounds for one version of the mirror. */
+    private final class Run {
+        final MirrorImage mirror;
+        final boolean isPromoting;
+        Source source; // null before the first round that needs it
+        PromoteRules promotion = PromoteRules.START;
+        boolean copiesSchemas;
+        long schemasComparedMs = Long.MIN_VALUE; // when a comparison of all schemas began that has found nothing
+
+        Run(MirrorImage mirror) {
+            this.mirror = mirror;
+            this.isPromoting = mirror.state() == MirrorState.PROMOTING;
+        }
+
+        void round() {
+            if (run != this || mirror.state() == MirrorState.PAUSED || mirror.state() == MirrorState.PROMOTED) {
+                return;
+            }
+            CompletableFuture.completedFuture(mirror.state())
+                    .thenCompose(state -> state.copies() ? look() : finish())
+                    .whenCompleteAsync((done, failure) -> ended(failure), cluster.loop());
+        }
+
+        private void ended(Throwable failure) {
+            if (run != this) {
+                return;
+            }
+            String error = failure == null ? "" : BrokerException.of(failure).getMessage();
+            if (failure != null && !error.equals(lastError)) {
+                LOG.warn(
+                        "Mirror {}: {}",
+                        mirror.name(),
+                        error,
+                        BrokerException.of(failure).code() == ErrorCode.INTERNAL_ERROR ? failure : null);
+            }
+            lastError = error;
+            if (failure != null) {
+                waitingFor = isPromoting ? error + " (if the source is gone for good, promote with --force)" : error;
+            }
+            long delayMs = isPromoting ? PromoteRules.QUIET_MS : mirror.state().copies() ? ROUND_MS : SEALING_ROUND_MS;
+            PeriodicTasks.once(
+                    "steering of a mirror", this::round, cluster.loop(), TimeUnit.MILLISECONDS.toNanos(delayMs));
+        }
+
+        private CompletableFuture<Void> look() {
+            if (source == null) {
+                source = SourceCheck.open(mirror.source(), mirror.sourceConfig(), cluster.loop());
+            }
+            Round round = new Round(parts, mirror, source, groups);
+            return round.run(reports, () -> lastContactMs = parts.clock().millis())
+                    .thenCompose(done -> round.findings.attempt("ACLs are not copied", copyAcls(round.findings)))
+                    .whenComplete((done, failure) -> {
+                        if (run == this && (failure == null || !hasLooked)) { // a part must not replace the whole
+                            last = round.findings;
+                            hasLooked = failure == null;
+                        }
+                    })
+                    .thenCompose(done -> run == this && isPromoting ? promote(round) : copyNewSchemas(round));
+        }
+
+        private CompletableFuture<?> copyAcls(SyncProblems findings) {
+            return mirror.acls()
+                    ? source.acls().thenCompose(theirs -> parts.acls().copy(mirror, theirs, findings))
+                    : CompletableFuture.completedFuture(null);
+        }
+
+        /** Does not wait for them: a large registry takes minutes. */
+        private CompletableFuture<Void> copyNewSchemas(Round round) {
+            if (run == this && !mirror.schemasFrom().isEmpty() && !copiesSchemas) {
+                copiesSchemas = true;
+                cluster.onLoop(parts.schemas().copy(mirror, round.sourceTopics, false))
+                        .whenComplete((problems, failure) -> {
+                            copiesSchemas = false;
+                            ofSchemas = schemaFindings(problems, failure);
+                        });
+            }
+            return CompletableFuture.completedFuture(null);
+        }
+
+        private CompletableFuture<Void> promote(Round round) {
+            SyncProblems findings = round.findings;
+            if (!cluster.outdated().isEmpty()) {
+                findings.obstacle(
+                        "the brokers " + cluster.outdated()
+                                + " are of an earlier release, which cannot tell all that would stay behind",
+                        "finish the upgrade first");
+            }
+            long askedMs = nowMs();
+            long epochMs = System.currentTimeMillis();
+            return round.ends().thenCompose(ends -> {
+                if (run != this) {
+                    return CompletableFuture.completedFuture(null);
+                }
+                promotion = promotion.next(new PromoteRules.Look(
+                        round.logs, findings.holdUps(), findings.groupWaits, ends, askedMs, nowMs(), epochMs));
+                if (!promotion.waitingFor().isEmpty()) {
+                    waitingFor = promotion.waitingFor();
+                    return copyNewSchemas(round);
+                }
+                return mirror.schemasFrom().isEmpty() || schemasComparedMs >= promotion.sinceMs()
+                        ? seal(findings)
+                        : compareSchemas(round);
+            });
+        }
+
+        /** Begins after the last record was written. It can take minutes, so another round has to follow before the seal. */
+        private CompletableFuture<Void> compareSchemas(Round round) {
+            long beginMs = nowMs();
+            waitingFor = "the last comparison of the schemas";
+            return cluster.onLoop(parts.schemas().copy(mirror, round.sourceTopics, true))
+                    .handle((problems, failure) -> {
+                        ofSchemas = schemaFindings(problems, failure);
+                        if (ofSchemas.holdUps().isEmpty()) {
+                            schemasComparedMs = beginMs;
+                        } else if (run == this) {
+                            waitingFor = ofSchemas.holdUps().get(0);
+                        }
+                        return null;
+                    });
+        }
+
+        private CompletableFuture<Void> seal(SyncProblems findings) {
+            return cluster.submit(new MirrorCommand.ChangeState(
+                            mirror,
+                            MirrorState.SEALING,
+                            false,
+                            false,
+                            parts.clock().millis()))
+                    .thenCompose(image -> findings.repeats.isEmpty()
+                            ? CompletableFuture.completedFuture(null)
+                            : Bookkeeping.leave(cluster.metadata(), mirror, findings.repeats)
+                                    .thenAccept(stored -> {}));
+        }
+
+        private CompletableFuture<Void> finish() {
+            List<TopicImage> topics = cluster.metadata().image().topicsOf(mirror.name()).stream()
+                    .filter(topic -> topic.mirror().orElseThrow().confirmed())
+                    .toList();
+            List<TopicPartition> partitions = topics.stream()
+                    .flatMap(topic -> topic.partitions().stream())
+                    .toList();
+            return reports.get().thenCompose(all -> {
+                List<String> unsealed = PromoteRules.unsealed(partitions, all.logs());
+                if (!unsealed.isEmpty()) {
+                    waitingFor = SEALING + ", for " + ShortLists.some(unsealed);
+                    return CompletableFuture.completedFuture(null);
+                }
+                CompletableFuture<?> listed = mirror.deleteWhenDone()
+                        ? CompletableFuture.completedFuture(null)
+                        : Bookkeeping.storeIfPossible(
+                                cluster.metadata(),
+                                new MirrorCommand.ListTopics(
+                                        mirror.name(),
+                                        mirror.createdMs(),
+                                        all.offsets(topics).toStore()));
+                return listed.thenCompose(stored -> cluster.submit(new MirrorCommand.Finish(
+                                mirror.name(), mirror.createdMs(), parts.clock().millis())))
+                        .thenRun(() -> LOG.info("Mirror {} has ended; its topics can be written", mirror.name()));
+            });
+        }
+    }
+}

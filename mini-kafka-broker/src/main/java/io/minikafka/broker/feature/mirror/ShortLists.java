@@ -1,0 +1,56 @@
+package io.minikafka.broker.feature.mirror;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Keeps what a mirror says short, however many topics and groups it has. */
+final class ShortLists {
+    private static final int MAX_NAMES = 5;
+    private static final int MAX_NAME_CHARS = 100;
+    private static final int MAX_WARNINGS = 50;
+    private static final int MAX_PART_CHARS = 800;
+
+    private ShortLists() {}
+
+    /** A name from the source, which may be of any length and have any characters. */
+    static String shown(String name) {
+        return oneLine(name.length() > MAX_NAME_CHARS ? name.substring(0, MAX_NAME_CHARS) + "..." : name);
+    }
+
+    static String oneLine(String text) {
+        return text.replaceAll("\\p{Cc}", "?");
+    }
+
+    static String some(Collection<String> names) {
+        String first = names.stream().limit(MAX_NAMES).collect(Collectors.joining(", "));
+        return names.size() > MAX_NAMES ? first + " and " + (names.size() - MAX_NAMES) + " more" : first;
+    }
+
+    static List<String> limited(List<String> warnings) {
+        return limited(warnings, MAX_WARNINGS);
+    }
+
+    static List<String> limited(List<String> warnings, int most) {
+        List<String> first = new ArrayList<>(warnings.subList(0, Math.min(most, warnings.size())));
+        if (warnings.size() > most) {
+            first.add("there are " + (warnings.size() - most) + " more warnings");
+        }
+        return first;
+    }
+
+    /** Lists of names, separated by commas, that leave out none and fit into a sentence each. */
+    static List<String> inParts(List<String> names) {
+        List<String> parts = new ArrayList<>();
+        for (String name : names) {
+            int last = parts.size() - 1;
+            if (last < 0 || parts.get(last).length() + name.length() > MAX_PART_CHARS) {
+                parts.add(name);
+            } else {
+                parts.set(last, parts.get(last) + ", " + name);
+            }
+        }
+        return parts;
+    }
+}

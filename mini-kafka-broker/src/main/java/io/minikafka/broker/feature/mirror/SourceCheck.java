@@ -1,0 +1,225 @@
+package io.minikafka.broker.feature.mirror;
+
+import io.minikafka.broker.feature.mirror.source.Source;
+import io.minikafka.broker.feature.mirror.source.SourceConfig;
+import io.minikafka.broker.metadata.MirrorImage;
+import io.minikafka.broker.metadata.TopicNames;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.config.ConfigException;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.mirror.NewMirror;
+import io.netty.channel.EventLoop;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * Tries all that a mirror needs from its source, so that a mistake is told at once. On the mirror thread.
+ *
+ * @param clusterId of the source
+ * @param topics those that the mirror is going to copy
+ * @param skipped those that match, and that it is not going to copy
+ */
+record SourceCheck(String clusterId, List<String> topics, List<String> skipped, List<String> warnings) {
+    /** @throws BrokerException INVALID_CONFIG */
+    static Source open(String servers, Map<String, String> config, EventLoop loop) {
+        try {
+            return Source.open(SourceConfig.of(servers, config), loop);
+        } catch (ConfigException e) {
+            throw new BrokerException(
+                    ErrorCode.INVALID_CONFIG, e.getMessage().replace(System.lineSeparator(), "; "), e);
+        }
+    }
+
+    static void requireSameCluster(MirrorImage mirror, Source.Cluster theirs) {
+        if (!theirs.id().equals(mirror.sourceClusterId())) {
+            throw new BrokerException(
+                    ErrorCode.INVALID_CONFIG,
+                    mirror.source() + " is now cluster " + theirs.id() + ", but mirror " + mirror.name()
+                            + " copies cluster " + mirror.sourceClusterId()
+                            + "; bring that back, or delete the mirror");
+        }
+    }
+
+    /** Notes the groups that the mirror's user may not see, and whether there may be more of them. */
+    static void noteHidden(Source.Groups groups, Source.Configured configured, SyncProblems findings) {
+        if (!groups.denied().isEmpty()) {
+            findings.obstacle(
+                    "the offsets of the groups "
+                            + ShortLists.some(groups.denied().stream()
+                                    .map(ShortLists::shown)
+                                    .toList()) + " are not copied",
+                    "allow DESCRIBE on them at the source");
+        }
+        if (!groups.listsAll()) {
+            findings.obstacle(
+                    "groups may be missing, because the source hides those that the mirror's user may not describe",
+                    "allow it DESCRIBE on the cluster there");
+        }
+        if (configured.listing() == Source.Listing.DENIED) {
+            findings.obstacle(
+                    "configs of groups may be missing, because the source does not tell the mirror's user which groups have some",
+                    "allow it DESCRIBE_CONFIGS on the cluster there");
+        }
+    }
+
+    /** For a mirror that copies no schemas. Ours would give the ids in the copied records to other schemas. */
+    static CompletableFuture<Void> noteUncopiedSchemas(
+            TargetCluster cluster, Source source, Source.Cluster theirs, SyncProblems findings) {
+        Source.Topic registry = theirs.topics().get(TopicNames.SCHEMAS);
+        boolean isCopied = cluster.metadata().image().mirrors().values().stream()
+                .anyMatch(other -> other.sourceClusterId().equals(theirs.id())
+                        && !other.schemasFrom().isEmpty());
+        if (registry == null || !registry.internal() || isCopied) {
+            return CompletableFuture.completedFuture(null);
+        }
+        TopicPartition partition = new TopicPartition(TopicNames.SCHEMAS, 0);
+        return source.offsets(List.of(partition), Source.LATEST).thenAccept(ends -> {
+            if (ends.get(partition).offset() != 0) {
+                findings.obstacle(
+                        "the schemas in the source's registry are not copied",
+                        "copy them with a further mirror of this source that has --schemas-from URL --topics none");
+            }
+        });
+    }
+
+    /** Whether the source takes a new config of an existing mirror. */
+    static CompletableFuture<?> of(MirrorParts parts, MirrorImage mirror, Map<String, String> config) {
+        return using(
+                parts,
+                mirror.source(),
+                config,
+                mirror.schemasFrom(),
+                source -> source.metadata().thenAccept(theirs -> requireSameCluster(mirror, theirs)));
+    }
+
+    static CompletableFuture<SourceCheck> of(MirrorParts parts, NewMirror mirror, String ownClusterId) {
+        return using(
+                parts,
+                mirror.source,
+                mirror.sourceConfig,
+                mirror.schemasFrom,
+                source -> source.metadata().thenCompose(theirs -> {
+                    if (theirs.id().equals(ownClusterId)) {
+                        throw new BrokerException(
+                                ErrorCode.INVALID_CONFIG,
+                                mirror.source + " is this cluster itself (" + ownClusterId
+                                        + "); allowed: another cluster");
+                    }
+                    SyncProblems findings = new SyncProblems();
+                    List<String> matching = TopicCopy.matching(mirror.topicPattern, theirs);
+                    if (matching.isEmpty()) {
+                        findings.warnings.add("the source has no topic "
+                                + (mirror.topicPattern.isEmpty()
+                                        ? ""
+                                        : "whose whole name matches " + mirror.topicPattern + " and ")
+                                + "that its user may describe; such topics are copied when they appear");
+                    }
+                    Set<String> copied = new TreeSet<>();
+                    return parts.cluster()
+                            .forEach(
+                                    matching,
+                                    name -> findings.attempt(
+                                            "topic " + name,
+                                            parts.topics()
+                                                    .isSkipped(
+                                                            theirs.id(),
+                                                            theirs.topics().get(name),
+                                                            findings)
+                                                    .thenApply(skipped -> skipped || copied.add(name))))
+                            .thenCompose(sorted -> CompletableFuture.allOf(
+                                    source.configs(copied).thenAccept(all -> checkConfigs(mirror, all, findings)),
+                                    tryReading(
+                                            source,
+                                            copied.stream()
+                                                    .map(theirs.topics()::get)
+                                                    .toList()),
+                                    checkHidden(source, mirror, copied, findings),
+                                    mirror.schemasFrom.isEmpty()
+                                            ? noteUncopiedSchemas(parts.cluster(), source, theirs, findings)
+                                            : CompletableFuture.completedFuture(null),
+                                    mirror.acls ? source.acls() : CompletableFuture.completedFuture(null)))
+                            .thenApply(tried -> new SourceCheck(
+                                    theirs.id(),
+                                    List.copyOf(copied),
+                                    List.copyOf(findings.skipped),
+                                    ShortLists.limited(findings.all())));
+                }));
+    }
+
+    private static CompletableFuture<Void> checkHidden(
+            Source source, NewMirror mirror, Set<String> copied, SyncProblems findings) {
+        return source.groups(copied, List.of(), false)
+                .thenCompose(groups -> source.configured().thenCompose(configured -> {
+                    noteHidden(groups, configured, findings);
+                    return HiddenTopics.check(source, mirror.topicPattern, configured, groups, findings);
+                }));
+    }
+
+    private static void checkConfigs(NewMirror mirror, Map<String, Source.Configs> byTopic, SyncProblems findings) {
+        byTopic.values().forEach(configs -> requireAllowed(configs.error()));
+        List<String> compacted = byTopic.keySet().stream()
+                .filter(name -> byTopic.get(name).isCompacted())
+                .sorted()
+                .toList();
+        if (mirror.sinceMs >= 0 && !compacted.isEmpty()) {
+            findings.warnings.add(
+                    "--since does not apply to compacted topics, whose old records are still their state: "
+                            + ShortLists.some(compacted));
+        }
+    }
+
+    private static <T> CompletableFuture<T> using(
+            MirrorParts parts,
+            String servers,
+            Map<String, String> config,
+            String schemasFrom,
+            Function<Source, CompletableFuture<T>> check) {
+        Source source = open(servers, config, parts.cluster().loop());
+        CompletableFuture<T> checked = CompletableFuture.completedFuture(source).thenCompose(check);
+        return parts.cluster()
+                .onLoop(checked)
+                .whenComplete((result, failure) -> source.close())
+                .thenCompose(result -> schemasFrom.isEmpty()
+                        ? checked
+                        : parts.schemas().check(schemasFrom, config).thenApply(reached -> result));
+    }
+
+    /** Fetches beyond the end of each topic's first partition: the source checks the permission, and sends no records. */
+    private static CompletableFuture<?> tryReading(Source source, List<Source.Topic> topics) {
+        Map<Integer, List<Source.Wanted>> byLeader = new HashMap<>();
+        for (Source.Topic topic : topics) {
+            topic.leaders().stream()
+                    .findFirst()
+                    .filter(leader -> leader.id() >= 0)
+                    .ifPresent(leader -> byLeader.computeIfAbsent(leader.id(), id -> new ArrayList<>())
+                            .add(new Source.Wanted(
+                                    new TopicPartition(topic.name(), 0),
+                                    topic.id(),
+                                    leader.epoch(),
+                                    Long.MAX_VALUE,
+                                    1)));
+        }
+        return CompletableFuture.allOf(byLeader.entrySet().stream()
+                .map(wanted -> source.fetch(wanted.getKey(), wanted.getValue(), 1, 0)
+                        .thenAccept(fetched -> {
+                            try (fetched) {
+                                fetched.parts().forEach(part -> requireAllowed(part.error()));
+                            }
+                        }))
+                .toArray(CompletableFuture<?>[]::new));
+    }
+
+    private static void requireAllowed(Optional<BrokerException> error) {
+        if (error.isPresent() && error.get().code() == ErrorCode.TOPIC_AUTHORIZATION_FAILED) {
+            throw error.get();
+        }
+    }
+}

@@ -1,0 +1,249 @@
+package io.minikafka.broker.feature.mirror;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.formats.OtherRegistries;
+import io.minikafka.common.rpc.Json;
+import io.minikafka.common.rpc.JsonObject;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManagerFactory;
+
+/**
+ * Reads a registry with Confluent's REST API. It follows no redirect, and no message repeats what the server has sent, since the
+ * address may be that of any server that the broker can reach.
+ *
+ * <p>Threads: one, which waits for the network.
+ */
+final class SourceRegistry {
+    static final int MAX_RESPONSE_BYTES = 4 << 20;
+
+    private static final int TIMEOUT_MS = 10_000;
+    private static final String PREFIX = "schema.registry.";
+    private static final String BASIC = "basic.auth.user.info";
+    private static final String BEARER = "bearer.auth.token";
+    private static final String TRUSTED = "ssl.truststore.certificates";
+
+    /** The others say again what these three and the address say. */
+    private static final List<String> KNOWN = List.of(
+            BASIC,
+            BEARER,
+            TRUSTED,
+            "url",
+            "basic.auth.credentials.source",
+            "bearer.auth.credentials.source",
+            "ssl.truststore.type");
+
+    private final String url;
+    private final Map<String, String> config = new TreeMap<>(); // without the prefix
+    private final Optional<SSLSocketFactory> tls;
+    private String policy; // of the last response, or null
+
+    /** @throws BrokerException if the address or a setting is wrong */
+    SourceRegistry(String url, Map<String, String> sourceConfig) {
+        if (!SchemaCopy.isAddress(url)) { // it is not shown, since it may have a password
+            throw wrong(
+                    "the schema registry's address is not http://HOST:PORT or https://HOST:PORT, with or without a path;"
+                            + " user and password belong in the source config, as " + BASIC);
+        }
+        this.url = url.replaceFirst("/+$", "");
+        new TreeMap<>(sourceConfig).forEach((name, value) -> { // a name with the prefix comes later, and wins
+            if (name.startsWith(PREFIX) || name.startsWith("basic.auth.")) {
+                config.put(name.startsWith(PREFIX) ? name.substring(PREFIX.length()) : name, value.strip());
+            }
+        });
+        if (!config.getOrDefault(BEARER, "").matches("\\p{Graph}*")) {
+            throw wrong(PREFIX + BEARER + " has a character that is not visible ASCII");
+        }
+        tls = Optional.ofNullable(config.get(TRUSTED)).map(SourceRegistry::trusting);
+    }
+
+    /** The names of the settings that have no effect. */
+    List<String> unknownSettings() {
+        return config.keySet().stream().filter(name -> !KNOWN.contains(name)).toList();
+    }
+
+    /** With the soft-deleted ones. */
+    List<String> subjects() {
+        return get("/subjects?deleted=true", answer -> answer.strings("body"))
+                .orElseThrow(() -> failure("/subjects", "it answers 404, so it is no schema registry"));
+    }
+
+    List<Integer> versions(String subject, boolean withDeleted) {
+        return get(
+                        "/subjects/" + encoded(subject) + "/versions?deleted=" + withDeleted,
+                        answer -> answer.int32s("body"))
+                .orElse(List.of());
+    }
+
+    /** It has {@code declaredIndexes}, whatever the registry is. */
+    Optional<JsonObject> version(String subject, int number) {
+        return get(
+                        "/subjects/" + encoded(subject) + "/versions/" + number + "?deleted=true",
+                        answer -> answer.object("body"))
+                .map(version -> version.with("declaredIndexes", OtherRegistries.hasDeclaredIndexes(version, policy)));
+    }
+
+    /** The subjects that have settings, also those without a version. Empty if the registry cannot list them. */
+    Optional<List<String>> configuredSubjects() {
+        return get(
+                        OtherRegistries.CONFIGURED_SUBJECTS,
+                        OtherRegistries::declines,
+                        answer -> Optional.of(answer.object("body"))
+                                .filter(body -> body.has("subjects"))
+                                .map(body -> body.strings("subjects")))
+                .flatMap(names -> names);
+    }
+
+    /** The settings of a subject, or the global ones for the empty name. */
+    Optional<JsonObject> settings(String subject) {
+        return get(configPath(subject), answer -> answer.object("body"));
+    }
+
+    /** The settings of a subject that the registry has not listed, so that the login may have no permission for it. */
+    Optional<JsonObject> guessedSettings(String subject) {
+        return get(configPath(subject), OtherRegistries::declines, answer -> answer.object("body"));
+    }
+
+    private static String configPath(String subject) {
+        return subject.isEmpty() ? "/config" : "/config/" + encoded(subject) + "?defaultToGlobal=false";
+    }
+
+    /** Empty for a 404. */
+    private <T> Optional<T> get(String path, Function<JsonObject, T> reader) {
+        return get(path, status -> status == HttpURLConnection.HTTP_NOT_FOUND, reader);
+    }
+
+    /** The response, which may be an array, is the field {@code body} of what is read. */
+    private <T> Optional<T> get(String path, IntPredicate isAbsent, Function<JsonObject, T> reader) {
+        byte[] json;
+        try {
+            HttpURLConnection http = open(path);
+            int status = http.getResponseCode();
+            policy = http.getHeaderField(OtherRegistries.POLICY_HEADER);
+            if (status != HttpURLConnection.HTTP_OK) {
+                http.disconnect();
+                if (isAbsent.test(status)) {
+                    return Optional.empty();
+                }
+                throw failure(path, "it answers " + status + remedy(status));
+            }
+            json = body(path, http);
+        } catch (SSLHandshakeException e) {
+            throw failure(
+                    path,
+                    e.getMessage() + "; to trust its certificate, set " + PREFIX
+                            + "ssl.truststore.location in the file of --source-config, or " + PREFIX + TRUSTED
+                            + " in the source config of a request");
+        } catch (IOException | IllegalArgumentException e) {
+            throw failure(path, e + "; check the address, and whether it begins with http or https");
+        }
+        try {
+            return Optional.of(reader.apply(Json.readObject(path, new ByteArrayInputStream(json))));
+        } catch (BrokerException e) {
+            throw failure(path, "the response is not that of a schema registry");
+        }
+    }
+
+    private static String remedy(int status) {
+        if (status == HttpURLConnection.HTTP_UNAUTHORIZED || status == HttpURLConnection.HTTP_FORBIDDEN) {
+            return "; the source config needs a login that may read it: " + BASIC + "=USER:PASSWORD, or " + PREFIX
+                    + BEARER;
+        }
+        return status / 100 == 3 ? "; redirects are not followed, so name the registry's own address" : "";
+    }
+
+    private HttpURLConnection open(String path) throws IOException {
+        HttpURLConnection http =
+                (HttpURLConnection) URI.create(url + path).toURL().openConnection();
+        http.setInstanceFollowRedirects(false);
+        http.setConnectTimeout(TIMEOUT_MS);
+        http.setReadTimeout(TIMEOUT_MS);
+        http.setRequestProperty("Accept", "application/vnd.schemaregistry.v1+json, application/json");
+        if (config.containsKey(BASIC)) {
+            byte[] login = config.get(BASIC).getBytes(UTF_8);
+            http.setRequestProperty(
+                    "Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
+        } else if (config.containsKey(BEARER)) {
+            http.setRequestProperty("Authorization", "Bearer " + config.get(BEARER));
+        }
+        if (http instanceof HttpsURLConnection https) {
+            tls.ifPresent(https::setSSLSocketFactory);
+        }
+        return http;
+    }
+
+    private byte[] body(String path, HttpURLConnection http) throws IOException {
+        long deadlineNanos = System.nanoTime() + TIMEOUT_MS * 1_000_000L;
+        ByteArrayOutputStream json = new ByteArrayOutputStream();
+        json.writeBytes("{\"body\":".getBytes(UTF_8));
+        byte[] part = new byte[8192];
+        try (InputStream in = http.getInputStream()) {
+            for (int count = in.read(part); count >= 0; count = in.read(part)) {
+                json.write(part, 0, count);
+                if (json.size() > MAX_RESPONSE_BYTES || System.nanoTime() - deadlineNanos > 0) {
+                    throw failure(
+                            path,
+                            "the response is too long; allowed: " + MAX_RESPONSE_BYTES + " bytes in " + TIMEOUT_MS
+                                    + " ms");
+                }
+            }
+        }
+        json.write('}');
+        return json.toByteArray();
+    }
+
+    private static SSLSocketFactory trusting(String pem) {
+        try {
+            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+            store.load(null, null);
+            for (Certificate one : CertificateFactory.getInstance("X.509")
+                    .generateCertificates(
+                            new ByteArrayInputStream(pem.replaceAll("\\s*(-----[A-Z ]+-----)\\s*", "\n$1\n")
+                                    .getBytes(UTF_8)))) {
+                store.setCertificateEntry("trusted" + store.size(), one);
+            }
+            TrustManagerFactory managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            managers.init(store);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, managers.getTrustManagers(), null);
+            return context.getSocketFactory();
+        } catch (IOException | GeneralSecurityException e) {
+            throw wrong(PREFIX + TRUSTED + " cannot be read; allowed: certificates in PEM");
+        }
+    }
+
+    private static String encoded(String subject) {
+        return URLEncoder.encode(subject, UTF_8).replace("+", "%20");
+    }
+
+    private BrokerException failure(String path, String reason) {
+        return wrong("cannot read " + path + " of the schema registry " + url + ": " + reason);
+    }
+
+    private static BrokerException wrong(String message) {
+        return BrokerException.ofElement(ErrorCode.INVALID_CONFIG, message);
+    }
+}

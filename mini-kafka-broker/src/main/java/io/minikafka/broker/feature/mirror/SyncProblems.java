@@ -1,0 +1,111 @@
+package io.minikafka.broker.feature.mirror;
+
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/** What one look at a source has found. On the mirror thread. */
+final class SyncProblems {
+    /** The errors that do not end by themselves. */
+    private static final Set<ErrorCode> LASTING = Set.of(
+            ErrorCode.TOPIC_AUTHORIZATION_FAILED,
+            ErrorCode.GROUP_AUTHORIZATION_FAILED,
+            ErrorCode.CLUSTER_AUTHORIZATION_FAILED,
+            ErrorCode.INVALID_TOPIC_EXCEPTION,
+            ErrorCode.INVALID_PARTITIONS,
+            ErrorCode.INVALID_CONFIG,
+            ErrorCode.POLICY_VIOLATION,
+            ErrorCode.UNSUPPORTED_VERSION,
+            ErrorCode.OFFSET_METADATA_TOO_LARGE);
+
+    /**
+     * Something that would stay behind until somebody acts.
+     *
+     * @param fact is still true after the mirror has ended
+     * @param remedy may be empty. It must not be shown after the mirror has ended, because it would then only destroy data
+     */
+    record Obstacle(String fact, String remedy) {
+        String text() {
+            return remedy.isEmpty() ? fact : fact + "; " + remedy;
+        }
+    }
+
+    /** What is left out on purpose, and does not hold up a promotion. */
+    final List<String> warnings = new ArrayList<>();
+    /** What is not copied yet, and will be without help. A promotion waits for it. */
+    final List<String> delays = new ArrayList<>();
+    /** A promotion waits for these, too. */
+    final List<Obstacle> obstacles = new ArrayList<>();
+    /** Why groups would not go on here where they stop at the source. That is normal until a promotion, which waits for it. */
+    final List<String> groupWaits = new ArrayList<>();
+    /** The finished jobs that queues are going to deliver again. No source says which they are, so a promotion only names them. */
+    final List<String> repeats = new ArrayList<>();
+    /** The mirrored topics that the source has no more. */
+    final List<String> deleted = new ArrayList<>();
+    /** The topics that match, and are not copied because of a topic here. */
+    final List<String> skipped = new ArrayList<>();
+    /** The topics that the source compacts. */
+    final Set<String> compacted = new HashSet<>();
+    /** The share groups that begin at the first record wherever they have no start offset. */
+    final Set<String> beginAtFirstRecord = new HashSet<>();
+
+    final GroupResults groups = new GroupResults();
+
+    void obstacle(String fact, String remedy) {
+        obstacles.add(new Obstacle(fact, remedy));
+    }
+
+    void skip(String topic, String fact, String remedy) {
+        skipped.add(topic);
+        obstacle(fact, remedy);
+    }
+
+    /** Notes a failure instead of passing it on, so that the other topics or groups go on. */
+    CompletableFuture<Void> attempt(String what, CompletableFuture<?> step) {
+        return step.handle((done, failure) -> {
+            if (failure != null) {
+                failed(what, BrokerException.of(failure));
+            }
+            return null;
+        });
+    }
+
+    void failed(String what, BrokerException failure) {
+        if (LASTING.contains(failure.code())) {
+            obstacle(what + ": " + failure.getMessage(), "");
+        } else {
+            delays.add(what + ": " + failure.getMessage());
+        }
+    }
+
+    List<String> obstacleTexts() {
+        return obstacles.stream().map(Obstacle::text).distinct().toList();
+    }
+
+    /** What holds up a promotion. The delays come first, because they can be the cause of an obstacle. */
+    List<String> holdUps() {
+        return Stream.concat(delays.stream(), obstacleTexts().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** What would stay behind if the mirror ended now, without remedies. */
+    List<String> facts() {
+        return Stream.of(obstacles.stream().map(Obstacle::fact).toList(), delays, groupWaits, repeats)
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
+    }
+
+    List<String> all() {
+        return Stream.of(obstacleTexts(), delays, warnings)
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
+    }
+}

@@ -1,0 +1,205 @@
+package io.minikafka.broker.feature.mirror.source;
+
+import io.minikafka.broker.feature.mirror.source.Source.Acls;
+import io.minikafka.broker.feature.mirror.source.Source.Config;
+import io.minikafka.broker.feature.mirror.source.Source.Configs;
+import io.minikafka.broker.feature.mirror.source.Source.Configured;
+import io.minikafka.broker.feature.mirror.source.Source.Listing;
+import io.minikafka.broker.feature.mirror.source.Source.Origin;
+import io.minikafka.common.acl.Acl;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.acl.AclPermission;
+import io.minikafka.common.acl.PatternType;
+import io.minikafka.common.acl.ResourceType;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.wire.client.DescribeAclsRequest;
+import io.minikafka.wire.client.DescribeConfigsRequest;
+import io.minikafka.wire.client.DescribeConfigsResponse.DescribeConfigsResult;
+import io.minikafka.wire.client.ListConfigResourcesRequest;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+
+/** Reads the configs of topics and groups, and the ACLs, from any broker of the source. */
+final class SourceSettings {
+    private static final int NAMES_IN_A_REQUEST = 500;
+    private static final byte ANY = 1;
+    private static final byte SET_FOR_TOPIC = 1;
+    private static final byte BUILT_IN = 5;
+    private static final byte SET_FOR_GROUP = 8;
+    /** Version 1 of this API came with Kafka 4.0, as the configs of groups did. */
+    private static final int CONSUMER_GROUP_HEARTBEAT = 68;
+
+    private static final String TIMESTAMP_DIFFERENCE = "message.timestamp.difference.max.ms";
+    private static final String NO_LIMIT = Long.toString(Long.MAX_VALUE);
+
+    /** What has configs, with its number in Kafka's protocol. */
+    enum Resource {
+        TOPIC(2, "topic"),
+        GROUP(32, "group");
+
+        private final byte code;
+        private final String word;
+
+        Resource(int code, String word) {
+            this.code = (byte) code;
+            this.word = word;
+        }
+    }
+
+    private SourceSettings() {}
+
+    static CompletableFuture<Map<String, Configs>> configs(SourceBrokers brokers, Resource type, List<String> names) {
+        Map<String, Configs> all = new HashMap<>();
+        CompletableFuture<?> previous = CompletableFuture.completedFuture(null);
+        for (int from = 0; from < names.size(); from += NAMES_IN_A_REQUEST) {
+            DescribeConfigsRequest request = new DescribeConfigsRequest();
+            request.resources = names.stream()
+                    .skip(from)
+                    .limit(NAMES_IN_A_REQUEST)
+                    .map(name -> {
+                        var resource = new DescribeConfigsRequest.DescribeConfigsResource();
+                        resource.resourceType = type.code;
+                        resource.resourceName = name;
+                        resource.configurationKeys = null;
+                        return resource;
+                    })
+                    .toList();
+            previous = previous.thenCompose(done -> brokers.any(link -> link.ask(DescribeConfigsRequest.API, request)))
+                    .thenAccept(response ->
+                            response.results.forEach(each -> all.put(each.resourceName, configs(type, each))));
+        }
+        return previous.thenApply(done -> all);
+    }
+
+    private static Configs configs(Resource type, DescribeConfigsResult result) {
+        Map<String, Config> values = new HashMap<>();
+        for (var each : result.configs) {
+            if (each.value != null) {
+                Origin origin = switch (each.configSource) {
+                    case SET_FOR_TOPIC, SET_FOR_GROUP -> Origin.OWN;
+                    case BUILT_IN -> Origin.DEFAULT;
+                    default -> Origin.BROKER;
+                };
+                values.put(each.name, new Config(each.value, origin));
+            }
+        }
+        translateTimestampLimit(values);
+        return new Configs(
+                values,
+                SourceErrors.of(
+                        result.errorCode,
+                        "show the configs of",
+                        result.resourceName,
+                        "DESCRIBE_CONFIGS on the " + type.word));
+    }
+
+    /**
+     * Before Kafka 3.6, one config limits timestamps in both directions. Until 3.9 it still applies wherever its successor has no
+     * limit. Its default is no limit.
+     */
+    private static void translateTimestampLimit(Map<String, Config> values) {
+        Config difference = values.remove(TIMESTAMP_DIFFERENCE);
+        if (difference != null) {
+            for (String name : List.of("message.timestamp.before.max.ms", "message.timestamp.after.max.ms")) {
+                values.merge(name, difference, (own, older) -> own.value().equals(NO_LIMIT) ? older : own);
+            }
+        }
+    }
+
+    static CompletableFuture<Configured> configured(SourceBrokers brokers) {
+        return brokers.any(link -> link.offers(ListConfigResourcesRequest.API.key(), 1)
+                .thenCompose(lists -> lists
+                        ? listConfigured(link)
+                        : link.offers(CONSUMER_GROUP_HEARTBEAT, 1)
+                                .thenApply(isKafka4 -> new Configured(
+                                        isKafka4 ? Listing.NOT_OFFERED : Listing.NO_GROUP_CONFIGS,
+                                        Set.of(),
+                                        Set.of()))));
+    }
+
+    private static CompletableFuture<Configured> listConfigured(SourceLink link) {
+        ListConfigResourcesRequest request = new ListConfigResourcesRequest();
+        request.resourceTypes = new byte[] {Resource.TOPIC.code, Resource.GROUP.code};
+        return link.ask(ListConfigResourcesRequest.API, request).thenApply(response -> {
+            if (response.errorCode == ErrorCode.CLUSTER_AUTHORIZATION_FAILED.number()) {
+                return new Configured(Listing.DENIED, Set.of(), Set.of());
+            }
+            SourceErrors.check(response.errorCode, "list", "what has configs", "DESCRIBE_CONFIGS on the cluster");
+            Configured found = new Configured(Listing.LISTED, new HashSet<>(), new HashSet<>());
+            response.configResources.forEach(
+                    each -> (each.resourceType == Resource.GROUP.code ? found.groups() : found.topics())
+                            .add(each.resourceName));
+            return found;
+        });
+    }
+
+    /** Asks for the ACLs of nobody, which needs DESCRIBE on the cluster in each version of Kafka. */
+    static CompletableFuture<Boolean> mayDescribeCluster(SourceBrokers brokers) {
+        DescribeAclsRequest request = allAcls();
+        request.principalFilter = "User:";
+        return brokers.any(link -> link.offers(DescribeAclsRequest.API.key(), DescribeAclsRequest.API.lowestVersion())
+                .thenCompose(hasAcls -> hasAcls
+                        ? link.ask(DescribeAclsRequest.API, request)
+                                .thenApply(response ->
+                                        response.errorCode != ErrorCode.CLUSTER_AUTHORIZATION_FAILED.number())
+                        : CompletableFuture.completedFuture(true)));
+    }
+
+    private static DescribeAclsRequest allAcls() {
+        DescribeAclsRequest request = new DescribeAclsRequest();
+        request.resourceTypeFilter = ANY;
+        request.patternTypeFilter = ANY;
+        request.operation = ANY;
+        request.permissionType = ANY;
+        request.resourceNameFilter = null;
+        request.principalFilter = null;
+        request.hostFilter = null;
+        return request;
+    }
+
+    static CompletableFuture<Acls> acls(SourceBrokers brokers) {
+        return brokers.any(link -> link.ask(DescribeAclsRequest.API, allAcls())).thenApply(response -> {
+            if (response.errorCode != ErrorCode.SECURITY_DISABLED.number()) {
+                SourceErrors.check(response.errorCode, "show", "its ACLs", "DESCRIBE on the cluster");
+            }
+            Acls found = new Acls(new ArrayList<>(), new ArrayList<>());
+            response.resources.forEach(resource -> resource.acls.forEach(acl -> {
+                ResourceType type = of(resource.resourceType, ResourceType.values(), each -> each.code);
+                PatternType pattern = of(resource.patternType, PatternType.values(), each -> each.code);
+                AclOperation operation = of(acl.operation, AclOperation.values(), each -> each.code);
+                AclPermission permission = of(acl.permissionType, AclPermission.values(), each -> each.code);
+                if (type == null || pattern == null || operation == null || permission == null) {
+                    found.unknown()
+                            .add(acl.principal + ", operation " + acl.operation + ", on \"" + resource.resourceName
+                                    + "\" of type " + resource.resourceType);
+                } else {
+                    found.acls()
+                            .add(new Acl(
+                                    type,
+                                    pattern,
+                                    resource.resourceName,
+                                    acl.principal,
+                                    acl.host,
+                                    operation,
+                                    permission));
+                }
+            }));
+            return found;
+        });
+    }
+
+    /** Null if none has this code. */
+    private static <E> E of(byte code, E[] values, ToIntFunction<E> codes) {
+        return Stream.of(values)
+                .filter(each -> codes.applyAsInt(each) == code)
+                .findAny()
+                .orElse(null);
+    }
+}
