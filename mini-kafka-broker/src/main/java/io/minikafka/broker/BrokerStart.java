@@ -89,6 +89,7 @@ final class BrokerStart {
     private InetSocketAddress address; // of a single broker; null before its port opens
     private BatchWriter writer; // null before the state is started
     private SchemaStart schemas; // the same
+    private GroupStart groupStart; // the same
     private TransactionRouting routing = TransactionRouting.SINGLE_BROKER;
     private LeaderLag otherLeaders = LeaderLag.NONE;
     private LeaderOffsets otherOffsets = LeaderOffsets.NONE;
@@ -153,15 +154,27 @@ final class BrokerStart {
                     new CoordinatorElections(metadata, state.groups(), state.transactions(), schemas);
             metadataThread.execute(() -> registry.onLeadership(elections));
             context.dispatcher.with(cluster.forwarding(context.dispatcher));
+        }
+        TopicChanges changes = new TopicChanges(metadata, registry, defaults, internal);
+        new Features(schemas)
+                .start(new CoreParts(
+                        context,
+                        state,
+                        new CoreParts.MetadataParts(
+                                metadata, metadataThread, security.policy().authorizer(), defaults, changes),
+                        new CoreParts.RecordParts(folder, logs.cleanerThread(), writer, recordLimits()),
+                        groupStart,
+                        cluster));
+        serveConfigs(metadata, changes, state.groupChanges());
+        groupStart.awaitIfEmpty();
+        if (cluster != null) {
             cluster.awaitVoters();
         }
         if (!config.initialTopics().isEmpty()) {
             createInitialTopics(state.topics(), metadata);
         }
         MessageSizeCheck.warning(config, metadata.image(), defaults).ifPresent(LOG::warn);
-        TopicChanges changes = new TopicChanges(metadata, registry, defaults, internal);
-        MirrorStart.Local local = new MirrorStart.Local(identity.clusterId(), defaults, changes, schemas);
-        new MirrorStart(context, metadata, state, cluster, local).serve(metadataThread);
+
         Broker broker = serve(identity, folder, metadata, state, security);
         if (cluster != null) {
             context.teardown.onClose("clean stop in the cluster", cluster::leave);
@@ -225,7 +238,7 @@ final class BrokerStart {
             LogsStart logs,
             Authorizer authorizer) {
         Topics topics = serveTopics(identity, metadata, registry);
-        GroupStart groupStart = new GroupStart(context, metadata, leaders(metadata), registry);
+        groupStart = new GroupStart(context, metadata, leaders(metadata), registry);
         GroupCoordinator groups = groupStart.coordinator(groupConfig(), folder);
         groupStart.awaitAfterLoss(groups);
         logs.forgetLostRecords();
@@ -246,8 +259,7 @@ final class BrokerStart {
         writer.withSchemas(schemas);
         QueueStart queues = new QueueStart(context, metadata, registry, groups, writer, authorizer, cluster);
         GroupChanges groupChanges = new GroupChanges(metadata, config.settings(), queues::topicsOf);
-        serveConfigs(metadata, registry, groupChanges);
-        groupStart.awaitIfEmpty();
+
         return new BrokerState(
                 topics,
                 registry,
@@ -309,9 +321,9 @@ final class BrokerStart {
         }
     }
 
-    private void serveConfigs(MetadataStore metadata, TopicRegistry registry, GroupChanges groupChanges) {
+    private void serveConfigs(MetadataStore metadata, TopicChanges changes, GroupChanges groupChanges) {
         context.dispatcher.with(new ConfigHandlers(
-                new TopicChanges(metadata, registry, defaults, internal),
+                changes,
                 new BrokerChanges(metadata, config.settings(), defaults, internal),
                 groupChanges,
                 new LogLevels(config.brokerId()),
@@ -331,10 +343,13 @@ final class BrokerStart {
         }
     }
 
+    private RecordHandlers.RecordLimits recordLimits() {
+        return new RecordHandlers.RecordLimits(
+                config.autoCreateTopics(), config.network().maxRequestBytes(), port.memory()::responseCapacity);
+    }
+
     private void serveRecords(BrokerState state) {
-        int maxBytes = config.network().maxRequestBytes();
-        RecordHandlers.RecordLimits limits =
-                new RecordHandlers.RecordLimits(config.autoCreateTopics(), maxBytes, port.memory()::responseCapacity);
+        RecordHandlers.RecordLimits limits = recordLimits();
         RecordHandlers records = new RecordHandlers(
                 state.topics(), state.registry(), writer, routing.entry(state.transactions()), limits, context.clock);
         if (cluster != null) {
@@ -410,6 +425,7 @@ final class BrokerStart {
             context.teardown.onClose("network", server); // before the logs, although it was opened before them
         }
         context.teardown.onClose("requests under way", server::drain);
+        context.teardown.onClose("features", context.beforeDrain);
         context.teardown.onClose("queues", state.queues()::stop);
         context.teardown.onClose("watchdog", watchdog);
         context.onWatch(() -> watchdog.start(BrokerThreads.WATCHDOG_INTERVAL, server::ensureOpen));

@@ -14,6 +14,7 @@ import io.minikafka.broker.cluster.replica.ReplicaManager;
 import io.minikafka.broker.cluster.replica.ReplicaThreads;
 import io.minikafka.broker.config.BoundListeners;
 import io.minikafka.broker.connection.ProtocolService;
+import io.minikafka.broker.feature.FeatureContext;
 import io.minikafka.broker.group.LeaderLag;
 import io.minikafka.broker.group.LeaderOffsets;
 import io.minikafka.broker.handler.ControllerHandlers;
@@ -200,18 +201,13 @@ final class ClusterStart {
         return new ClusterTransactions(leaders(), mode.newPeers());
     }
 
-    /** Connections of their own, so that writes of queues wait for no other request. On any thread. */
-    Peers queuePeers() {
+    /** See {@link FeatureContext#newPeers}. On any thread. */
+    Peers newPeers() {
         return mode.newPeers();
     }
 
-    /** Connections for schemas, which may be large. On any thread, once clients are served. */
-    Peers schemaPeers() {
-        return mode.newPeers(forwarder.loop());
-    }
-
-    /** Connections of their own, since a broker may wait for its disk before it says how far its copies are. */
-    Peers mirrorPeers() {
+    /** See {@link FeatureContext#newBulkPeers}. On any thread, after {@link #forwarding}. */
+    Peers newBulkPeers() {
         return mode.newPeers(forwarder.loop());
     }
 

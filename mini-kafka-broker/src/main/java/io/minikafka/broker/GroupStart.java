@@ -49,6 +49,8 @@ final class GroupStart {
     private final TopicRegistry registry;
     private CompletableFuture<Void> loaded; // null before the coordinator is built
     private Map<TopicPartition, Long> endsAfterLoss = Map.of();
+    private GroupLag lag; // null before serve
+    private Sampler sampler; // the same
 
     private record Ends(TopicRegistry registry, Map<TopicPartition, Long> afterLoss) implements LogEnds {
         @Override
@@ -132,18 +134,26 @@ final class GroupStart {
 
     /** Serves requests for groups, for their lag and for its history. */
     void serve(GroupCoordinator groups, LeaderLag otherLeaders, LeaderOffsets otherOffsets) {
-        GroupLag lag = new GroupLag(
+        lag = new GroupLag(
                 groups,
                 new OffsetTimestamps(registry)::timestampAt,
                 context.clock::millis,
                 context.threads.start("mini-kafka-lag"),
                 otherLeaders);
-        Sampler sampler = new Sampler(
+        sampler = new Sampler(
                 lag::observe, lag::observeQueues, registry::partitions, context.clock.clients(), context.view);
         context.onWatch(sampler::runAlways);
         context.dispatcher
                 .with(new GroupHandlers(groups, lag, new OffsetLookup(registry), otherOffsets))
                 .with(new HistoryHandler(sampler::history));
         context.metrics.with(new GroupMetrics(sampler));
+    }
+
+    GroupLag lag() {
+        return lag;
+    }
+
+    Sampler sampler() {
+        return sampler;
     }
 }

@@ -75,6 +75,11 @@ final class LogsStart {
         return storage;
     }
 
+    /** Available after {@link #startCleaner}. */
+    EventExecutor cleanerThread() {
+        return cleaner.join();
+    }
+
     /** Runs {@code task} on the cleaner's thread, as soon as there is one. */
     void onCleaner(Runnable task) {
         cleaner.thenAccept(thread -> thread.execute(task));

@@ -121,11 +121,10 @@ public final class QueueStart implements Supplier<Queues> {
                     store(),
                     cluster == null
                             ? own
-                            : new ClusterAppender(
-                                    leaders, metadata, cluster.queuePeers(), own, writer.maxRequestBytes()),
+                            : new ClusterAppender(leaders, metadata, cluster.newPeers(), own, writer.maxRequestBytes()),
                     cluster == null
                             ? OtherLeaders.NONE
-                            : new ClusterLeaders(leaders.brokerId(), metadata, cluster.queuePeers()),
+                            : new ClusterLeaders(leaders.brokerId(), metadata, cluster.newPeers()),
                     context.clock,
                     context.threads.watch("thread of the queues", owner),
                     context.worker,
@@ -144,7 +143,7 @@ public final class QueueStart implements Supplier<Queues> {
 
         QueueStore store() {
             QueueStore own = new ShareGroups(groups);
-            return cluster == null ? own : new ClusterQueueStore(leaders, cluster.queuePeers(), own);
+            return cluster == null ? own : new ClusterQueueStore(leaders, cluster.newPeers(), own);
         }
     }
 }

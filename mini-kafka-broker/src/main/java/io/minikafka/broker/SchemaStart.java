@@ -98,8 +98,13 @@ final class SchemaStart implements Supplier<SchemaLookup> {
         return parts().lookup;
     }
 
-    SchemaLeader leader() {
-        return parts().leader();
+    Supplier<SchemaLeader> leader() {
+        return new Supplier<>() { // a lambda would load the class of its result
+            @Override
+            public SchemaLeader get() {
+                return parts().leader();
+            }
+        };
     }
 
     /** Without an earlier use, the first request loads the topic. */
@@ -132,7 +137,7 @@ final class SchemaStart implements Supplier<SchemaLookup> {
 
         final FormatsThread formats = new FormatsThread(formatsThread, checksThread);
         final PartitionLeaders leaders = new PartitionLeaders(context.config.brokerId(), metadata);
-        final Peers peers = cluster == null ? null : cluster.schemaPeers();
+        final Peers peers = cluster == null ? null : cluster.newBulkPeers();
         final SchemaTopic topic;
         final Schemas schemas;
         final SchemaLookup lookup;

@@ -37,6 +37,10 @@ final class StartContext {
     final LoginPolicy logins;
 
     final Teardown teardown;
+
+    /** The steps of the stop that come before the requests in flight are drained. */
+    final Teardown beforeDrain = new Teardown();
+
     final BrokerThreads threads;
     final EventExecutor view;
     final EventExecutor worker;

@@ -44,6 +44,8 @@ final class ArchitectureTest {
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages("io.minikafka");
 
+    private static final String FEATURES = "io.minikafka.broker.feature.(*)..";
+
     private static final String[] PROTOCOLS = {
         "..broker.rpc..",
         "..broker.http..",
@@ -72,6 +74,7 @@ final class ArchitectureTest {
             List.of("handler", "http"),
             List.of("config"),
             List.of("kafka", "http.stream", "cluster.forward", "metrics", "tool"),
+            List.of("feature"),
             List.of("feature.mirror.source"),
             List.of("feature.mirror"),
             List.of(""));
@@ -138,6 +141,17 @@ final class ArchitectureTest {
                         .filter(use -> layerOf(use.getTargetClass()) >= layerOf(use.getOriginClass()))
                         .map(Dependency::getDescription))
                 .isEmpty();
+    }
+
+    @Test
+    void onlyTheRootNamesAFeature() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages("io.minikafka.broker", FEATURES)
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage(FEATURES)
+                .check(CLASSES);
     }
 
     private static Stream<JavaClass> brokerClasses() {

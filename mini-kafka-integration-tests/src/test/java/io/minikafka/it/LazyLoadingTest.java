@@ -63,6 +63,9 @@ final class LazyLoadingTest {
             "io.minikafka.common.mirror.");
     private static final List<String> FORMATS = List.of("io.minikafka.formats.", "org.apache.avro.", "com.networknt.");
 
+    /** The classes through which features enter. Every broker loads them, with their nested classes. */
+    private static final List<String> ENTRIES = List.of("io.minikafka.broker.feature.mirror.MirrorFeature");
+
     @TempDir
     private Path folder;
 
@@ -89,6 +92,12 @@ final class LazyLoadingTest {
         broker.close();
     }
 
+    private Stream<String> loadedOf(List<String> feature) throws IOException {
+        return loaded().lines()
+                .filter(line -> feature.stream().anyMatch(line::contains))
+                .filter(line -> ENTRIES.stream().noneMatch(line::contains));
+    }
+
     private String loaded() throws IOException {
         return Files.readString(folder.resolve("classes.log"));
     }
@@ -113,7 +122,7 @@ final class LazyLoadingTest {
             addClasses(Path.of(entry), classes);
         }
 
-        assertThat(Stream.of(HTTP, CODECS, CLUSTER, SECURITY, QUEUES, SCHEMAS, MIRRORS, FORMATS)
+        assertThat(Stream.of(HTTP, CODECS, CLUSTER, SECURITY, QUEUES, SCHEMAS, MIRRORS, FORMATS, ENTRIES)
                         .flatMap(List::stream))
                 .allSatisfy(name -> assertThat(classes.stream().anyMatch(found -> found.startsWith(name)))
                         .as(name)
@@ -180,8 +189,7 @@ final class LazyLoadingTest {
         produce(Compression.NONE);
         BrokerTestBase.fetchJson(client, "orders", 0, 0);
         BrokerTestBase.awaitGroups(client);
-        assertThat(loaded().lines().filter(line -> QUEUES.stream().anyMatch(line::contains)))
-                .isEmpty();
+        assertThat(loadedOf(QUEUES)).isEmpty();
 
         client.call("receive", "{group:'mailers',topics:['orders'],maxWaitMs:0}")
                 .result();
@@ -196,8 +204,7 @@ final class LazyLoadingTest {
         try (RawHttp http = new RawHttp(broker.address())) {
             assertThat(http.get("/metrics").status()).isEqualTo(200);
         }
-        assertThat(loaded().lines().filter(line -> SCHEMAS.stream().anyMatch(line::contains)))
-                .isEmpty();
+        assertThat(loadedOf(SCHEMAS)).isEmpty();
 
         client.call("listSchemas", "{}").result();
         assertThat(loaded())
@@ -217,12 +224,13 @@ final class LazyLoadingTest {
         try (RawHttp http = new RawHttp(broker.address())) {
             assertThat(http.get("/metrics").status()).isEqualTo(200);
         }
-        assertThat(loaded().lines().filter(line -> MIRRORS.stream().anyMatch(line::contains)))
-                .isEmpty();
+        assertThat(loadedOf(MIRRORS)).isEmpty();
 
         client.call("createMirror", "{name:'move',source:''}");
 
-        assertThat(loaded()).contains("io.minikafka.broker.feature.mirror.").doesNotContain(CLUSTER);
+        assertThat(loaded())
+                .contains("io.minikafka.broker.feature.mirror.Mirrors")
+                .doesNotContain(CLUSTER);
     }
 
     @Test
