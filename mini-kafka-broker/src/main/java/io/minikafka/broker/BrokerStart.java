@@ -82,13 +82,14 @@ final class BrokerStart {
     private final FileSystem files;
     private final StartContext context;
     private final BrokerConfig config;
+    private final Features features;
     private final TopicDefaults defaults;
     private final InternalConfigs internal;
     private PortStart port; // null before run
     private ClusterStart cluster; // null for a single broker, which loads no class of a cluster
     private InetSocketAddress address; // of a single broker; null before its port opens
     private BatchWriter writer; // null before the state is started
-    private SchemaStart schemas; // the same
+
     private GroupStart groupStart; // the same
     private TransactionRouting routing = TransactionRouting.SINGLE_BROKER;
     private LeaderLag otherLeaders = LeaderLag.NONE;
@@ -105,6 +106,7 @@ final class BrokerStart {
         this.files = files;
         this.context = new StartContext(config, clock, hook, logins, teardown);
         this.config = config;
+        this.features = context.features;
         this.defaults = new TopicDefaults(config.brokerId(), config.topicDefaults());
         this.internal = InternalConfigs.compacted(Map.of(
                 TopicNames.CONSUMER_OFFSETS,
@@ -150,21 +152,19 @@ final class BrokerStart {
         BrokerState state = startState(
                 identity, folder, metadata, registry, logs, security.policy().authorizer());
         if (cluster != null) {
-            CoordinatorElections elections =
-                    new CoordinatorElections(metadata, state.groups(), state.transactions(), schemas);
+            CoordinatorElections elections = new CoordinatorElections(metadata, state.groups(), state.transactions());
             metadataThread.execute(() -> registry.onLeadership(elections));
             context.dispatcher.with(cluster.forwarding(context.dispatcher));
         }
         TopicChanges changes = new TopicChanges(metadata, registry, defaults, internal);
-        new Features(schemas)
-                .start(new CoreParts(
-                        context,
-                        state,
-                        new CoreParts.MetadataParts(
-                                metadata, metadataThread, security.policy().authorizer(), defaults, changes),
-                        new CoreParts.RecordParts(folder, logs.cleanerThread(), writer, recordLimits()),
-                        groupStart,
-                        cluster));
+        features.start(new CoreParts(
+                context,
+                state,
+                new CoreParts.MetadataParts(
+                        metadata, metadataThread, security.policy().authorizer(), defaults, changes),
+                new CoreParts.RecordParts(folder, logs.cleanerThread(), writer, recordLimits()),
+                groupStart,
+                cluster));
         serveConfigs(metadata, changes, state.groupChanges());
         groupStart.awaitIfEmpty();
         if (cluster != null) {
@@ -249,14 +249,14 @@ final class BrokerStart {
                 new TransactionStart.Leaders(
                         registry, leaders(metadata), groups, new ProducerIds(metadata), routing, folder));
         TransactionCoordinator coordinator = transactions.run();
-        schemas = new SchemaStart(context, folder, metadata, topics, registry, cluster);
+
         writer = new BatchWriter(
                 config.network().maxRequestBytes(),
                 context.clock,
                 context.threads.start("mini-kafka-writer"),
                 context.threads.start("mini-kafka-compressor"),
                 port.memory().forOffloadedRequests());
-        writer.withSchemas(schemas);
+        writer.withSchemas(features.schemas);
         QueueStart queues = new QueueStart(context, metadata, registry, groups, writer, authorizer, cluster);
         GroupChanges groupChanges = new GroupChanges(metadata, config.settings(), queues::topicsOf);
 
@@ -266,7 +266,7 @@ final class BrokerStart {
                 groups,
                 coordinator,
                 queues,
-                schemas,
+                features.schemas,
                 configs(metadata),
                 groupChanges,
                 logs.deleteConsumed(metadata, registry, queues.stores()));
@@ -356,7 +356,7 @@ final class BrokerStart {
             cluster.serveFollowers(records, state.registry());
         }
         context.dispatcher
-                .with(records.withSchemas(schemas))
+                .with(records.withSchemas(features.schemas))
                 .withOnDemand(
                         () -> QueueHandlers.of(state.registry(), state.queues().get(), limits),
                         ApiMethod.RECEIVE,
@@ -374,7 +374,7 @@ final class BrokerStart {
             throws IOException {
         TopicRegistry registry = state.registry();
         serveRecords(state);
-        schemas.serve();
+
         CoordinatorFinder coordinators = new CoordinatorFinder(
                 leaders(metadata),
                 addresses(metadata),
@@ -411,15 +411,7 @@ final class BrokerStart {
                                 writer,
                                 security.logins())
                         .withQueues(state.queues(), config.queues().maxShareSessions()));
-        port.http()
-                .createWith(() -> new HttpServer(
-                        config.http(),
-                        new JsonRpc(context.dispatcher),
-                        new StreamRoute(context.dispatcher, registry, config.http(), System::nanoTime)
-                                .withSchemas(schemas),
-                        new HttpServer.Monitoring(readiness, context.metrics),
-                        security.logins(),
-                        context.clock));
+        port.http().createWith(() -> httpServer(registry, readiness, security));
         NetworkServer server = port.server();
         if (cluster == null) {
             context.teardown.onClose("network", server); // before the logs, although it was opened before them
@@ -431,5 +423,18 @@ final class BrokerStart {
         context.onWatch(() -> watchdog.start(BrokerThreads.WATCHDOG_INTERVAL, server::ensureOpen));
         context.gate.open();
         return new Broker(identity.clusterId(), state, cluster == null ? address : cluster.address(), context);
+    }
+
+    private HttpServer httpServer(TopicRegistry registry, BrokerReadiness readiness, SecurityStart security) {
+        JsonRpc rpc = new JsonRpc(context.dispatcher);
+        StreamRoute streams = new StreamRoute(context.dispatcher, registry, config.http(), System::nanoTime)
+                .withSchemas(features.schemas);
+        return new HttpServer(
+                config.http(),
+                rpc,
+                new HttpServer.Additions(streams, features.httpRoutes(rpc), features.httpApis()),
+                new HttpServer.Monitoring(readiness, context.metrics),
+                security.logins(),
+                context.clock);
     }
 }

@@ -1,7 +1,6 @@
 package io.minikafka.broker;
 
 import io.minikafka.broker.group.GroupCoordinator;
-import io.minikafka.broker.schema.SchemaLookup;
 import io.minikafka.broker.topic.ConfigViews;
 import io.minikafka.broker.topic.GroupChanges;
 import io.minikafka.broker.topic.TopicRegistry;
@@ -22,7 +21,7 @@ public record BrokerState(
         GroupCoordinator groups,
         TransactionCoordinator transactions,
         QueueStart queues,
-        Supplier<SchemaLookup> schemas,
+        SchemaFeature schemas,
         ConfigViews configs,
         GroupChanges groupChanges,
         Supplier<CompletableFuture<Void>> deleteConsumed) {}

@@ -223,12 +223,14 @@ final class ClusterStart {
     Forwarding forwarding(Dispatcher dispatcher) {
         forwarder = new ClientThread("mini-kafka-forwarder");
         start.teardown.onClose("mini-kafka-forwarder", forwarder);
-        return new Forwarder(
+        Forwarder routing = new Forwarder(
                 leaders(),
                 mode.metadata(),
                 dispatcher,
-                mode.newPeers(forwarder.loop()),
+                newBulkPeers(),
                 start.config.security().hasLogins() && start.clusterKey().isPresent());
+        start.features.addRouting(routing);
+        return routing;
     }
 
     private PartitionLeaders leaders() {

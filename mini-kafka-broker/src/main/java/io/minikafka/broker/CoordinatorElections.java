@@ -13,8 +13,7 @@ import io.minikafka.common.TopicPartition;
  *
  * <p>Threads: the metadata thread. The coordinators do the work on theirs.
  */
-record CoordinatorElections(
-        MetadataStore metadata, GroupCoordinator groups, TransactionCoordinator transactions, SchemaStart schemas)
+record CoordinatorElections(MetadataStore metadata, GroupCoordinator groups, TransactionCoordinator transactions)
         implements LeadershipListener {
     @Override
     public void elected(Partition partition, int leaderEpoch) {
@@ -23,9 +22,6 @@ record CoordinatorElections(
             groups.elected(id.partition(), leaderEpoch, new SubscribedTopics(metadata.image()));
         } else if (id.topic().equals(TopicNames.TRANSACTION_STATE)) {
             transactions.elected(id.partition(), leaderEpoch);
-        } else if (partition.topicId().equals(TopicNames.SCHEMAS_ID)
-                && id.topic().equals(TopicNames.SCHEMAS)) {
-            schemas.elected(leaderEpoch);
         }
     }
 
@@ -35,8 +31,6 @@ record CoordinatorElections(
             groups.deposed(partition.partition());
         } else if (partition.topic().equals(TopicNames.TRANSACTION_STATE)) {
             transactions.deposed(partition.partition());
-        } else if (partition.topic().equals(TopicNames.SCHEMAS)) {
-            schemas.deposed();
         }
     }
 }

@@ -1,8 +1,12 @@
 package io.minikafka.broker;
 
+import io.minikafka.broker.cluster.forward.Forwarder;
 import io.minikafka.broker.feature.Feature;
 import io.minikafka.broker.feature.FeatureContext;
 import io.minikafka.broker.feature.mirror.MirrorFeature;
+import io.minikafka.broker.http.HttpApi;
+import io.minikafka.broker.http.Route;
+import io.minikafka.broker.rpc.JsonRpc;
 import java.util.List;
 
 /**
@@ -12,15 +16,26 @@ import java.util.List;
  */
 public final class Features {
 
-    private final List<Feature> all;
+    final SchemaFeature schemas = new SchemaFeature();
 
-    Features(SchemaStart schemas) {
-        all = List.of(new MirrorFeature(schemas.leader()));
-    }
+    /** They start in this order, and stop in the opposite order. */
+    private final List<Feature> all = List.of(schemas, new MirrorFeature(schemas.leader()), new RestProxyFeature());
 
     void start(FeatureContext broker) {
         for (Feature feature : all) {
             feature.start(broker);
         }
+    }
+
+    void addRouting(Forwarder forwarder) {
+        all.forEach(feature -> feature.addRouting(forwarder));
+    }
+
+    public List<Route> httpRoutes(JsonRpc rpc) {
+        return all.stream().flatMap(feature -> feature.httpRoutes(rpc).stream()).toList();
+    }
+
+    List<HttpApi> httpApis() {
+        return all.stream().flatMap(feature -> feature.httpApi().stream()).toList();
     }
 }

@@ -47,6 +47,7 @@ final class StartContext {
     final Dispatcher dispatcher;
     final BrokerMetrics metrics;
     final StartGate gate;
+    final Features features = new Features();
     /** Why the broker cannot go on. */
     final CompletableFuture<String> failure = new CompletableFuture<>();
 
@@ -67,7 +68,7 @@ final class StartContext {
         this.ageClock = new SteadyClock(clock);
         this.logins = logins;
         this.teardown = teardown;
-        this.gate = new StartGate(config, clock);
+        this.gate = new StartGate(config, features, clock);
         this.threads =
                 new BrokerThreads(clock, new PeriodicTasks(config.watchdogTimeout(), BrokerClock.system()), teardown);
         this.view = threads.start("mini-kafka-view");

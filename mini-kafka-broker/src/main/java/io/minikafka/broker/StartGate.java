@@ -23,12 +23,14 @@ import java.util.function.Supplier;
  */
 final class StartGate {
     private final BrokerConfig config;
+    private final Features features;
     private final InstantSource clock;
     private final Set<EarlyConnection> waiting = ConcurrentHashMap.newKeySet();
     private volatile boolean isOpen; // written by the thread that starts the broker
     private volatile Supplier<String> reason; // the same; null for a single broker
 
-    StartGate(BrokerConfig config, InstantSource clock) {
+    StartGate(BrokerConfig config, Features features, InstantSource clock) {
+        this.features = features;
         this.config = config;
         this.clock = clock;
     }
@@ -56,7 +58,8 @@ final class StartGate {
     }
 
     private ProtocolService health() {
-        return HttpServer.whileStarting(config.http(), reason == null ? () -> "it recovers its logs" : reason, clock);
+        return HttpServer.whileStarting(
+                config.http(), features.httpApis(), reason == null ? () -> "it recovers its logs" : reason, clock);
     }
 
     private final class Guarded implements ProtocolService {

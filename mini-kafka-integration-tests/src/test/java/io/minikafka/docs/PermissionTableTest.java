@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.Broker;
 import io.minikafka.broker.BrokerState;
+import io.minikafka.broker.Features;
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.http.HttpConfig;
@@ -403,10 +404,11 @@ final class PermissionTableTest {
 
     private static List<String> routes() {
         HttpConfig config = new HttpConfig(1, 1, Duration.ZERO, 1, Duration.ZERO, List.of());
+        JsonRpc rpc = new JsonRpc(new Dispatcher(null, null, null));
         return new HttpServer(
                         config,
-                        new JsonRpc(new Dispatcher(null, null, null)),
-                        null,
+                        rpc,
+                        new HttpServer.Additions(null, new Features().httpRoutes(rpc), List.of()),
                         new HttpServer.Monitoring(null, null),
                         Optional.empty(),
                         null)

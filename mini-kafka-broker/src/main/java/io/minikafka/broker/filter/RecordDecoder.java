@@ -1,7 +1,5 @@
 package io.minikafka.broker.filter;
 
-import io.minikafka.broker.schema.KnownSchema;
-import io.minikafka.broker.schema.SchemaLookup;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.api.DecodeRecords;
 import io.minikafka.common.error.BrokerException;
@@ -27,10 +25,10 @@ import java.util.function.Supplier;
 public final class RecordDecoder {
     private static final int MAX_REMEMBERED = 8;
 
-    private final Function<SchemaId, CompletableFuture<Optional<KnownSchema>>> schemas;
+    private final Function<SchemaId, CompletableFuture<Optional<PayloadDecoder>>> schemas;
 
     /** So what a caller has waited for is there when it comes back, however late. */
-    private final Map<SchemaId, CompletableFuture<Optional<KnownSchema>>> remembered = new HashMap<>();
+    private final Map<SchemaId, CompletableFuture<Optional<PayloadDecoder>>> remembered = new HashMap<>();
 
     /** A schema is being looked up. The caller tries the record again after that. There is no stack trace. */
     public static final class SchemaPending extends RuntimeException {
@@ -50,7 +48,7 @@ public final class RecordDecoder {
     }
 
     /** @param schemas empty for a schema that is unknown, or that the client may not read */
-    RecordDecoder(Function<SchemaId, CompletableFuture<Optional<KnownSchema>>> schemas) {
+    RecordDecoder(Function<SchemaId, CompletableFuture<Optional<PayloadDecoder>>> schemas) {
         this.schemas = schemas;
     }
 
@@ -59,10 +57,10 @@ public final class RecordDecoder {
      *
      * @param registry called only for a record that names a schema; null if there is none
      */
-    public static RecordDecoder of(Supplier<SchemaLookup> registry, Supplier<Access> client) {
+    public static RecordDecoder of(Supplier<? extends RecordSchemas> registry, Supplier<Access> client) {
         return new RecordDecoder(id -> registry == null
                 ? CompletableFuture.completedFuture(Optional.empty())
-                : registry.get().known(client.get(), id));
+                : registry.get().decoder(client.get(), id));
     }
 
     /** Has the next records ask again, since schemas and permissions change. */
@@ -108,11 +106,11 @@ public final class RecordDecoder {
         }
     }
 
-    private Optional<KnownSchema> schema(SchemaId id) {
+    private Optional<PayloadDecoder> schema(SchemaId id) {
         if (remembered.size() >= MAX_REMEMBERED && !remembered.containsKey(id)) {
             forget();
         }
-        CompletableFuture<Optional<KnownSchema>> lookup = remembered.computeIfAbsent(id, schemas);
+        CompletableFuture<Optional<PayloadDecoder>> lookup = remembered.computeIfAbsent(id, schemas);
         if (!lookup.isDone()) {
             throw new SchemaPending(lookup);
         }

@@ -16,12 +16,6 @@ import java.util.Map;
 public record HttpAnswer(HttpResponseStatus status, Map<CharSequence, String> headers, ByteBuf body) {
     public static final String JSON = "application/json";
 
-    /** The type of all responses of the schema registry. */
-    static final String REGISTRY = "application/vnd.schemaregistry.v1+json";
-
-    /** The type of all responses of the REST Proxy API. */
-    static final String REST_PROXY = "application/vnd.kafka.v2+json";
-
     /** Takes ownership of {@code body}. */
     public static HttpAnswer of(HttpResponseStatus status, String contentType, ByteBuf body) {
         Map<CharSequence, String> headers = new LinkedHashMap<>();

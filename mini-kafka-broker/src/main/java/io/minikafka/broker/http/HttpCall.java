@@ -18,9 +18,7 @@ import io.netty.handler.codec.http.QueryStringDecoder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,14 +32,6 @@ public final class HttpCall {
 
     /** Thousands of connections may have a small request. */
     private static final int MAX_UNCOUNTED_BYTES = 4 << 10;
-
-    /** The first segments of the schema registry's paths. It has no associations, but its clients read the 404 that says so. */
-    private static final Set<String> REGISTRY_PATHS =
-            Set.of("subjects", "schemas", "compatibility", "config", "mode", "contexts", "associations", "v1");
-
-    /** The paths of Confluent's REST Proxy. They do not include {@code /topics/{topic}/stream}. */
-    private static final Pattern REST_PROXY_PATHS =
-            Pattern.compile("/topics(/[^/]+(/partitions(/.*)?)?)?/?|/(brokers|consumers|v3)(/.*)?");
 
     private final HttpConnection connection;
     private final HttpRequest head;
@@ -97,23 +87,9 @@ public final class HttpCall {
         return target.rawPath();
     }
 
-    /** Whether the schema registry serves it. The console has {@code /} too. */
-    boolean isForRegistry() {
-        String path = rawPath();
-        if (path.equals("/")) {
-            return head.headers().get(HttpHeaderNames.ACCEPT, "").contains("application/vnd.schemaregistry");
-        }
-        int slash = path.indexOf('/', 1);
-        return REGISTRY_PATHS.contains(path.substring(1, slash < 0 ? path.length() : slash));
-    }
-
-    boolean isForRestProxy() {
-        return REST_PROXY_PATHS.matcher(rawPath()).matches();
-    }
-
-    /** Whether it is for one of Confluent's APIs, which have routing tables and a form of errors of their own. */
-    boolean isForConfluentApi() {
-        return isForRegistry() || isForRestProxy();
+    /** The feature's REST API that serves the call; empty if the routing table of the core applies. */
+    Optional<HttpApi> api() {
+        return connection.apiOf(this);
     }
 
     /** The decoded query parameters. */

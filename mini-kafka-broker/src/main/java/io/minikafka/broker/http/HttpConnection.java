@@ -186,6 +186,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Serve
         }
     }
 
+    Optional<HttpApi> apiOf(HttpCall call) {
+        return router.apiOf(call);
+    }
+
     private void begin(HttpRequest head) {
         deadline.begun();
         current = new HttpCall(this, head);

@@ -129,7 +129,7 @@ public final class HttpLogins {
     /** Whether a browser wants to show the answer. The Java client of the schema registry accepts HTML too. */
     private static boolean isForPage(HttpCall call) {
         return call.head().method().equals(HttpMethod.GET)
-                && !call.isForConfluentApi()
+                && call.api().isEmpty()
                 && call.head().headers().get(HttpHeaderNames.ACCEPT, "").contains("text/html");
     }
 

@@ -23,26 +23,22 @@ public final class HttpRefusal extends RuntimeException {
     }
 
     /** @param errorCode what the response has as {@code error_code} in one of Confluent's APIs */
-    HttpRefusal(HttpResponseStatus status, String message, Map<CharSequence, String> headers, int errorCode) {
+    public HttpRefusal(HttpResponseStatus status, String message, Map<CharSequence, String> headers, int errorCode) {
         super(message, null, false, false); // without a stack trace: it is a response, not a bug
         this.status = status;
         this.headers = headers;
         this.errorCode = errorCode;
     }
 
-    /** With an error code of the schema registry, whose first three digits are the status. */
-    static HttpRefusal ofRegistry(int code, String message) {
-        return new HttpRefusal(HttpResponseStatus.valueOf(code < 1000 ? code : code / 100), message, Map.of(), code);
-    }
-
     /** The response in the form that the clients of the call's path read. */
     HttpAnswer answer(HttpCall call) {
-        if (!call.isForConfluentApi()) {
-            return answer();
-        }
+        return call.api().map(api -> api.refusal(this)).orElseGet(this::answer);
+    }
+
+    /** The response in the format of Confluent's REST APIs. */
+    public HttpAnswer answerWithErrorCode(String contentType) {
         JsonObject body = JsonObject.EMPTY.with("error_code", (long) errorCode).with("message", getMessage());
-        String type = call.isForRegistry() ? HttpAnswer.REGISTRY : HttpAnswer.REST_PROXY;
-        HttpAnswer answer = HttpAnswer.text(status, type, Json.text(body));
+        HttpAnswer answer = HttpAnswer.text(status, contentType, Json.text(body));
         headers.forEach(answer::with);
         return answer;
     }

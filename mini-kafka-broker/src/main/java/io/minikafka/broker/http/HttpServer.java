@@ -39,13 +39,19 @@ public final class HttpServer implements ProtocolService {
     public record Monitoring(Readiness readiness, MetricsSource metrics) {}
 
     /**
+     * What other packages serve over HTTP.
+     *
      * @param streams serves the streams of records
-     * @param logins empty if the broker has none
+     * @param routes the rows that features add to the routing table
+     * @param apis the REST APIs of features, which have routing tables of their own
      */
+    public record Additions(RouteHandler streams, List<Route> routes, List<HttpApi> apis) {}
+
+    /** @param logins empty if the broker has none */
     public HttpServer(
             HttpConfig config,
             JsonRpc rpc,
-            RouteHandler streams,
+            Additions additions,
             Monitoring monitoring,
             Optional<Logins> logins,
             InstantSource clock) {
@@ -53,8 +59,12 @@ public final class HttpServer implements ProtocolService {
         this.config = config;
         SameOrigin senderCheck = new SameOrigin(config.allowedHosts());
         this.router = new Router(
-                routes(rpc, streams, monitoring, senderCheck, httpLogins),
-                call -> call.isForRegistry() ? RegistryRoutes.route(rpc, call) : RestProxyOverHttp.route(rpc, call),
+                Stream.concat(
+                                additions.routes.stream(),
+                                routes(rpc, additions.streams, monitoring, senderCheck, httpLogins).stream())
+                        .toList(),
+                additions.apis,
+                (api, call) -> api.route(rpc, call),
                 senderCheck,
                 httpLogins);
         this.clock = clock;
@@ -72,7 +82,8 @@ public final class HttpServer implements ProtocolService {
      *
      * @param reason why the broker has not started yet
      */
-    public static HttpServer whileStarting(HttpConfig config, Supplier<String> reason, InstantSource clock) {
+    public static HttpServer whileStarting(
+            HttpConfig config, List<HttpApi> apis, Supplier<String> reason, InstantSource clock) {
         SameOrigin senderCheck = new SameOrigin(config.allowedHosts());
         HealthRoutes health = new HealthRoutes(
                 () -> List.of(STARTING + ": " + reason.get()),
@@ -81,8 +92,7 @@ public final class HttpServer implements ProtocolService {
                 List.of(STARTING + ": its log says what it waits for"));
         RouteHandler refuse = call -> call.answer(HttpRefusal.busy(STARTING + "; /health/ready says what it waits for")
                 .answer(call));
-        Route ofRegistry =
-                Route.get("/*", Route.Senders.SAME_ORIGIN, last(refuse)).withoutLogin();
+        Route ofApi = Route.get("/*", Route.Senders.SAME_ORIGIN, last(refuse)).withoutLogin();
         Route.Senders anyone = Route.Senders.ANYONE;
         List<Route> routes = Stream.of(
                         Route.get("/health/live", anyone, last(health::live)),
@@ -92,7 +102,8 @@ public final class HttpServer implements ProtocolService {
                         Route.post("/*", anyone, last(refuse)))
                 .map(Route::withoutLogin)
                 .toList();
-        return new HttpServer(config, new Router(routes, call -> ofRegistry, senderCheck, Optional.empty()), clock);
+        return new HttpServer(
+                config, new Router(routes, apis, (api, call) -> ofApi, senderCheck, Optional.empty()), clock);
     }
 
     private static RouteHandler last(RouteHandler handler) {
@@ -102,7 +113,7 @@ public final class HttpServer implements ProtocolService {
         };
     }
 
-    /** What it serves besides Confluent's APIs, for example {@code GET /topics/{…}/stream}. */
+    /** What it serves besides the REST APIs of features, for example {@code GET /topics/{…}/stream}. */
     public List<String> routes() {
         return router.routes().stream().map(Route::shown).toList();
     }

@@ -58,7 +58,7 @@ final class QueueOverHttp extends RpcOverHttp {
     }
 
     @Override
-    HttpResponseStatus status() {
+    protected HttpResponseStatus status() {
         return status;
     }
 

@@ -112,6 +112,6 @@ final class RegistryFields {
     }
 
     private static HttpRefusal refusal(String problem, String allowed) {
-        return HttpRefusal.ofRegistry(42210, problem + "; allowed: " + allowed);
+        return RegistryApi.error(42210, problem + "; allowed: " + allowed);
     }
 }

@@ -38,24 +38,24 @@ final class RegistryOverHttp extends TranslatedOverHttp {
     }
 
     @Override
-    ApiRequest<?> translateRequest() {
+    protected ApiRequest<?> translateRequest() {
         translation = translating.get();
         return translation.request();
     }
 
     @Override
-    ByteBuf translateResult(JsonObject result, int maxBytes) {
+    protected ByteBuf translateResult(JsonObject result, int maxBytes) {
         return HttpAnswer.bytes(translation.response(result), Integer.MAX_VALUE);
     }
 
     @Override
-    HttpRefusal translateError(RpcError error) {
+    protected HttpRefusal translateError(RpcError error) {
         return refusalOf(error);
     }
 
     @Override
-    String contentType() {
-        return HttpAnswer.REGISTRY;
+    protected String contentType() {
+        return RegistryApi.CONTENT_TYPE;
     }
 
     static HttpRefusal refusalOf(RpcError error) {
@@ -75,7 +75,6 @@ final class RegistryOverHttp extends TranslatedOverHttp {
                     NETWORK_EXCEPTION -> 50003;
             default -> error.code.number() >= 40000 ? error.code.number() : 50001;
         };
-        return HttpRefusal.ofRegistry(
-                code, (code == 50003 ? "the schema registry has no leader: " : "") + error.message);
+        return RegistryApi.error(code, (code == 50003 ? "the schema registry has no leader: " : "") + error.message);
     }
 }

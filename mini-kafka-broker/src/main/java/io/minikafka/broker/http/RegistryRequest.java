@@ -33,7 +33,10 @@ import java.util.stream.Stream;
 final class RegistryRequest {
     /** A page of another site can send none of these without asking first. */
     static final List<String> TYPES = List.of(
-            HttpAnswer.REGISTRY, "application/vnd.schemaregistry+json", HttpAnswer.JSON, "application/octet-stream");
+            RegistryApi.CONTENT_TYPE,
+            "application/vnd.schemaregistry+json",
+            HttpAnswer.JSON,
+            "application/octet-stream");
 
     private static final String DEFAULT_CONTEXT = ":.:";
 
@@ -243,7 +246,7 @@ final class RegistryRequest {
         try {
             return reading.get();
         } catch (BrokerException e) {
-            throw HttpRefusal.ofRegistry(code, e.getMessage());
+            throw RegistryApi.error(code, e.getMessage());
         }
     }
 
@@ -256,6 +259,6 @@ final class RegistryRequest {
     }
 
     private static HttpRefusal wrong(int code, String what, String value, String allowed) {
-        return HttpRefusal.ofRegistry(code, what + " is \"" + HttpRefusal.shortened(value) + "\"; allowed: " + allowed);
+        return RegistryApi.error(code, what + " is \"" + HttpRefusal.shortened(value) + "\"; allowed: " + allowed);
     }
 }

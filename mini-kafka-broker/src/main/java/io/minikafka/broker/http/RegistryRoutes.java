@@ -122,7 +122,7 @@ final class RegistryRoutes {
         Route route(List<String> path) {
             RouteHandler handler = call -> call.answer(HttpAnswer.text(
                     HttpResponseStatus.OK,
-                    HttpAnswer.REGISTRY,
+                    RegistryApi.CONTENT_TYPE,
                     Json.text(response.apply(new RegistryRequest(call, path, path, parameters)))));
             return Route.get("/*", Route.Senders.SAME_ORIGIN, handler);
         }
@@ -355,7 +355,7 @@ final class RegistryRoutes {
     }
 
     private static HttpRefusal notSet(int code, String what, RegistryRequest in) {
-        return HttpRefusal.ofRegistry(
+        return RegistryApi.error(
                 code,
                 "the subject \"" + HttpRefusal.shortened(in.subject()) + "\" has no " + what
                         + " of its own; the global one counts");

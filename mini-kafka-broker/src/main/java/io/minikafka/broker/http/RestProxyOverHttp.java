@@ -71,7 +71,7 @@ final class RestProxyOverHttp extends TranslatedOverHttp {
     }
 
     @Override
-    ApiRequest<?> translateRequest() {
+    protected ApiRequest<?> translateRequest() {
         try {
             made = step instanceof Step.ReadBody read
                     ? read.reading().apply(call.body().duplicate())
@@ -85,7 +85,7 @@ final class RestProxyOverHttp extends TranslatedOverHttp {
 
     /** Empty if another call follows. */
     @Override
-    ByteBuf translateResult(JsonObject result, int maxBytes) {
+    protected ByteBuf translateResult(JsonObject result, int maxBytes) {
         Step after;
         try {
             after = made.after(result);
@@ -101,14 +101,14 @@ final class RestProxyOverHttp extends TranslatedOverHttp {
     }
 
     @Override
-    HttpRefusal translateError(RpcError error) {
+    protected HttpRefusal translateError(RpcError error) {
         return error.code == ErrorCode.THROTTLING_QUOTA_EXCEEDED
                 ? HttpRefusal.busy(error.message)
                 : refusalOf(ProxyException.of(error));
     }
 
     @Override
-    void send(Supplier<ByteBuf> body) {
+    protected void send(Supplier<ByteBuf> body) {
         if (next == null) {
             super.send(body);
         } else {
@@ -117,12 +117,12 @@ final class RestProxyOverHttp extends TranslatedOverHttp {
     }
 
     @Override
-    HttpResponseStatus status() {
+    protected HttpResponseStatus status() {
         return status;
     }
 
     @Override
-    String contentType() {
-        return HttpAnswer.REST_PROXY;
+    protected String contentType() {
+        return RestProxyApi.CONTENT_TYPE;
     }
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
  *     the rest of the path
  * @param needsLogin whether the sender has to log in, if the broker has logins
  */
-record Route(
+public record Route(
         HttpMethod method, String prefix, String suffix, Senders senders, RouteHandler handler, boolean needsLogin) {
     private static final String REST = "*";
 

@@ -6,32 +6,31 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the route of a request. The first row whose path matches decides, with the other methods of that path. Immutable. */
 final class Router {
     private final List<Route> routes;
-    private final Function<HttpCall, Route> confluentApis;
+    private final List<HttpApi> apis;
+    private final BiFunction<HttpApi, HttpCall, Route> apiRoutes;
     private final SameOrigin sameOrigin;
     private final Optional<HttpLogins> logins;
 
-    /** A router without Confluent's APIs. */
-    Router(List<Route> routes, SameOrigin sameOrigin, Optional<HttpLogins> logins) {
-        this(routes, call -> byMethod(call, List.of()), sameOrigin, logins);
-    }
-
     /**
-     * @param confluentApis finds the route of a call to the schema registry or the REST Proxy API, which have tables of their own
+     * @param apis the REST APIs of features, which take precedence over {@code routes}
+     * @param apiRoutes finds the route of a call that one of those serves
      * @param logins empty if the broker has none
      */
     Router(
             List<Route> routes,
-            Function<HttpCall, Route> confluentApis,
+            List<HttpApi> apis,
+            BiFunction<HttpApi, HttpCall, Route> apiRoutes,
             SameOrigin sameOrigin,
             Optional<HttpLogins> logins) {
-        this.confluentApis = confluentApis;
+        this.apis = List.copyOf(apis);
+        this.apiRoutes = apiRoutes;
         this.routes = List.copyOf(routes);
         this.sameOrigin = sameOrigin;
         this.logins = logins;
@@ -40,6 +39,10 @@ final class Router {
     /** Empty if the broker has none. */
     Optional<HttpLogins> logins() {
         return logins;
+    }
+
+    Optional<HttpApi> apiOf(HttpCall call) {
+        return apis.stream().filter(api -> api.serves(call)).findFirst();
     }
 
     List<Route> routes() {
@@ -52,9 +55,10 @@ final class Router {
      * @throws HttpRefusal 404, 405, or a refusal of {@link SameOrigin}
      */
     RouteMatch route(HttpCall call) {
-        if (call.isForConfluentApi()) {
+        Optional<HttpApi> api = apiOf(call);
+        if (api.isPresent()) {
             sameOrigin.check(call, Route.Senders.SAME_ORIGIN);
-            return new RouteMatch(confluentApis.apply(call), "");
+            return new RouteMatch(apiRoutes.apply(api.get(), call), "");
         }
         String path = call.path();
         List<Route> ofPath = ofPath(path);

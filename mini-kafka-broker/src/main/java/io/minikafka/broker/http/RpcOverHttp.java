@@ -21,21 +21,24 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
 
-/** One JSON-RPC request that came over HTTP. {@link QueueOverHttp} and {@link TranslatedOverHttp} extend it. On the connection's event loop. */
-sealed class RpcOverHttp implements JsonRpc.Incoming, JsonRpc.Outgoing, Ongoing
-        permits QueueOverHttp, TranslatedOverHttp {
-    final HttpCall call;
-    final Client client;
+/**
+ * One JSON-RPC request that came over HTTP. Features extend this class to serve methods with other bodies and statuses.
+ *
+ * <p>Threads: the connection's event loop.
+ */
+public class RpcOverHttp implements JsonRpc.Incoming, JsonRpc.Outgoing, Ongoing {
+    protected final HttpCall call;
+    protected final Client client;
     private final LargeResponses answers;
     private boolean isFetch;
 
-    RpcOverHttp(HttpCall call, LargeResponses answers) {
+    protected RpcOverHttp(HttpCall call, LargeResponses answers) {
         this.call = call;
         this.answers = answers;
         this.client = call.newClient();
     }
 
-    final void serve(JsonRpc rpc) {
+    protected final void serve(JsonRpc rpc) {
         call.attach(this);
         int bytes = call.body().readableBytes();
         client.requested(bytes);
@@ -43,7 +46,7 @@ sealed class RpcOverHttp implements JsonRpc.Incoming, JsonRpc.Outgoing, Ongoing
     }
 
     /** @param bytes how much {@link #envelope} reads */
-    final void serve(JsonRpc rpc, int bytes) {
+    protected final void serve(JsonRpc rpc, int bytes) {
         if (JsonRpc.isLarge(bytes)) {
             rpc.serveLarge(client, bytes, this, this, () -> {});
         } else {
@@ -120,7 +123,7 @@ sealed class RpcOverHttp implements JsonRpc.Incoming, JsonRpc.Outgoing, Ongoing
     }
 
     /** @param body returns or throws what {@link #body} did */
-    void send(Supplier<ByteBuf> body) {
+    protected void send(Supplier<ByteBuf> body) {
         call.answerWith(() -> {
             HttpAnswer answer = HttpAnswer.of(status(), contentType(), body.get());
             client.written(answer.body().readableBytes());
@@ -133,12 +136,12 @@ sealed class RpcOverHttp implements JsonRpc.Incoming, JsonRpc.Outgoing, Ongoing
         return HttpAnswer.bytes(envelope, maxBytes);
     }
 
-    String contentType() {
+    protected String contentType() {
         return HttpAnswer.JSON;
     }
 
     /** The errors of JSON-RPC are in the body alone. */
-    HttpResponseStatus status() {
+    protected HttpResponseStatus status() {
         return HttpResponseStatus.OK;
     }
 

@@ -22,20 +22,20 @@ import java.util.OptionalInt;
  * <p>Threads: the connection's event loop, which hands a large request or response to a worker and does nothing with the request
  * meanwhile.
  */
-abstract sealed class TranslatedOverHttp extends RpcOverHttp permits RegistryOverHttp, RestProxyOverHttp {
+public abstract class TranslatedOverHttp extends RpcOverHttp {
     private HttpRefusal refusal; // null unless the request has failed
 
-    TranslatedOverHttp(JsonRpc rpc, HttpCall call) {
+    protected TranslatedOverHttp(JsonRpc rpc, HttpCall call) {
         super(call, rpc.dispatcher().offload().largeResponses());
     }
 
     /** Reads the request, on any thread. It may throw an {@link HttpRefusal}. */
-    abstract ApiRequest<?> translateRequest();
+    protected abstract ApiRequest<?> translateRequest();
 
     /** As {@link #body}, for the result of the method. */
-    abstract ByteBuf translateResult(JsonObject result, int maxBytes);
+    protected abstract ByteBuf translateResult(JsonObject result, int maxBytes);
 
-    abstract HttpRefusal translateError(RpcError error);
+    protected abstract HttpRefusal translateError(RpcError error);
 
     @Override
     public final RpcRequest envelope() {

@@ -1,10 +1,11 @@
 package io.minikafka.broker.records;
 
 import io.minikafka.broker.clock.BrokerClock;
+import io.minikafka.broker.filter.RecordCheck;
+import io.minikafka.broker.filter.RecordSchemas;
 import io.minikafka.broker.log.AppendResult;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.SlowWriteException;
-import io.minikafka.broker.schema.SchemaLookup;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.storage.DiskUse;
 import io.minikafka.broker.topic.Partition;
@@ -32,7 +33,7 @@ public final class BatchWriter {
     private final int maxRequestBytes;
     private final BrokerClock clock;
     private final WriteOrder order;
-    private Supplier<SchemaLookup> registry; // set before the first write to a topic that validates schemas
+    private Supplier<? extends RecordSchemas> registry; // set before the first write to a topic that validates schemas
 
     /** What was written: the number of records, and where they are in the log. */
     public record Written(int count, AppendResult appended) {}
@@ -51,7 +52,7 @@ public final class BatchWriter {
     }
 
     /** Lets topics validate schemas. {@code lookup} is first called when one does. */
-    public BatchWriter withSchemas(Supplier<SchemaLookup> lookup) {
+    public BatchWriter withSchemas(Supplier<? extends RecordSchemas> lookup) {
         registry = lookup;
         return this;
     }
@@ -87,7 +88,7 @@ public final class BatchWriter {
             ByteBuffer batches,
             WorkBudget work,
             TransactionalWrites transaction,
-            SchemaCheck schemas)
+            RecordCheck schemas)
             throws SlowWriteException {
         if (!work.isOnLoop()) {
             return store(
@@ -145,7 +146,7 @@ public final class BatchWriter {
 
     /** Appends batches with all the checks of a client's records. It may wait for the schema registry, so no thread of the broker calls it. */
     public Written writeBlocking(Access access, Partition partition, ByteBuffer batches) {
-        SchemaCheck schemas = schemaCheck(access, partition);
+        RecordCheck schemas = schemaCheck(access, partition);
         while (true) {
             try {
                 int count = validate(partition, batches, newBudget(), TransactionalWrites.NONE, schemas);
@@ -157,9 +158,9 @@ public final class BatchWriter {
     }
 
     /** For one write. Null unless the topic validates schemas. */
-    SchemaCheck schemaCheck(Access access, Partition partition) {
+    RecordCheck schemaCheck(Access access, Partition partition) {
         Optional<TopicConfig.Validation> wanted = partition.validation();
-        return wanted.isEmpty() ? null : new SchemaCheck(registry.get(), access, partition, wanted.get());
+        return wanted.isEmpty() ? null : registry.get().check(access, partition, wanted.get());
     }
 
     private Written store(
@@ -177,7 +178,7 @@ public final class BatchWriter {
             ByteBuffer batches,
             InflateBudget budget,
             TransactionalWrites transaction,
-            SchemaCheck schemas)
+            RecordCheck schemas)
             throws SlowWriteException {
         RecordRules rules = partition.rulesAt(clock);
         if (schemas == null) {

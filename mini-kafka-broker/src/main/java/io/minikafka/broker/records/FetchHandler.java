@@ -2,13 +2,13 @@ package io.minikafka.broker.records;
 
 import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.filter.RecordDecoder;
+import io.minikafka.broker.filter.RecordSchemas;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.Offload;
 import io.minikafka.broker.request.WaitingFetch;
-import io.minikafka.broker.schema.SchemaLookup;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
@@ -39,7 +39,7 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
     private final Offload offload;
     private final LongSupplier nanos;
     private final Handler<Fetch.Request, Fetch.Result> followers;
-    private final Supplier<SchemaLookup> schemas;
+    private final Supplier<? extends RecordSchemas> schemas;
 
     /** @param followers serves the other brokers of a cluster */
     FetchHandler(
@@ -48,7 +48,7 @@ final class FetchHandler implements Handler<Fetch.Request, Fetch.Result> {
             Offload offload,
             LongSupplier nanos,
             Handler<Fetch.Request, Fetch.Result> followers,
-            Supplier<SchemaLookup> schemas) {
+            Supplier<? extends RecordSchemas> schemas) {
         this.schemas = schemas;
         this.followers = followers;
         this.topics = topics;

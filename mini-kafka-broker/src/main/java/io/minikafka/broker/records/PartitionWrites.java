@@ -1,5 +1,6 @@
 package io.minikafka.broker.records;
 
+import io.minikafka.broker.filter.RecordCheck;
 import io.minikafka.broker.log.AppendResult;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.SlowWriteException;
@@ -28,7 +29,7 @@ public final class PartitionWrites {
     private final FormatCheck format;
     private List<Write> pending = List.of(); // most requests of a single broker have none, and make no list
     private boolean replicated;
-    private SchemaCheck interrupted; // of the write that is to be repeated; null if there is none
+    private RecordCheck interrupted; // of the write that is to be repeated; null if there is none
 
     private record Write(int index, CompletableFuture<Void> safe) {}
 
@@ -69,7 +70,7 @@ public final class PartitionWrites {
         PartitionRole role = partition.role();
         role.requireWritable(acksAll);
         format.check(partition, batches);
-        SchemaCheck schemas = interrupted != null && interrupted.isOf(partition)
+        RecordCheck schemas = interrupted != null && interrupted.isOf(partition)
                 ? interrupted
                 : writer.schemaCheck(client.access(), partition);
         interrupted = null;

@@ -1,9 +1,9 @@
 package io.minikafka.broker.records;
 
+import io.minikafka.broker.filter.RecordSchemas;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.HandlerSet;
-import io.minikafka.broker.schema.SchemaLookup;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.topic.Topics;
 import io.minikafka.broker.transaction.TransactionEntry;
@@ -23,7 +23,7 @@ public final class RecordHandlers implements HandlerSet {
     private final TransactionEntry coordinator;
     private final RecordLimits limits;
     private final InstantSource clock;
-    private Supplier<SchemaLookup> schemas; // null without a registry
+    private Supplier<? extends RecordSchemas> schemas; // null without a registry
     private Handler<Fetch.Request, Fetch.Result> followers = (request, exchange) -> exchange.fail(
             new BrokerException(ErrorCode.INVALID_PARAMS, "params.replica is there; this broker is in no cluster"));
 
@@ -58,7 +58,7 @@ public final class RecordHandlers implements HandlerSet {
     }
 
     /** Searches decode records with these. */
-    public RecordHandlers withSchemas(Supplier<SchemaLookup> lookup) {
+    public RecordHandlers withSchemas(Supplier<? extends RecordSchemas> lookup) {
         schemas = lookup;
         return this;
     }

@@ -1,5 +1,6 @@
 package io.minikafka.broker.records;
 
+import io.minikafka.broker.filter.RecordCheck;
 import io.minikafka.broker.schema.KnownSchema;
 import io.minikafka.broker.schema.SchemaLookup;
 import io.minikafka.broker.security.Access;
@@ -13,7 +14,6 @@ import io.minikafka.common.formats.SchemaId;
 import io.minikafka.common.formats.WireFormat;
 import io.minikafka.common.record.Header;
 import io.minikafka.common.record.RecordCursor;
-import io.minikafka.common.record.RecordRules;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ import java.util.concurrent.CompletionException;
  *
  * <p>Threads: one after the other, as the write.
  */
-final class SchemaCheck implements RecordRules.Check {
+public final class SchemaCheck implements RecordCheck {
     /** The ids that one pass asks for. Bytes that only look like a prefix may have another one in each record. */
     private static final int MAX_QUESTIONS = 100;
 
@@ -52,7 +52,7 @@ final class SchemaCheck implements RecordRules.Check {
     /** {@code schema} is there if the id belongs to the subject, the content is checked, and the client may read it. */
     private record Answer(boolean belongs, Optional<KnownSchema> schema) {}
 
-    SchemaCheck(SchemaLookup registry, Access access, Partition partition, TopicConfig.Validation wanted) {
+    public SchemaCheck(SchemaLookup registry, Access access, Partition partition, TopicConfig.Validation wanted) {
         this.registry = registry;
         this.access = access;
         this.partition = partition;
@@ -61,12 +61,13 @@ final class SchemaCheck implements RecordRules.Check {
         this.values = wanted.values() ? new Field(WireFormat.VALUE, "value") : null;
     }
 
-    boolean isOf(Partition other) {
+    @Override
+    public boolean isOf(Partition other) {
         return partition == other;
     }
 
-    /** Whether records are decoded, which may take long. */
-    boolean readsContent() {
+    @Override
+    public boolean readsContent() {
         return content;
     }
 
@@ -77,8 +78,8 @@ final class SchemaCheck implements RecordRules.Check {
         return problem != null || values == null || !record.hasValue() ? problem : values.problem(record);
     }
 
-    /** Empty if the pass has decided each record. Otherwise the future completes when the next pass may begin. */
-    Optional<CompletableFuture<?>> endPass() {
+    @Override
+    public Optional<CompletableFuture<?>> endPass() {
         if (!undecided) {
             return Optional.empty();
         }

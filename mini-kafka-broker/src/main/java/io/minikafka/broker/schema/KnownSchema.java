@@ -1,9 +1,9 @@
 package io.minikafka.broker.schema;
 
+import io.minikafka.broker.filter.PayloadDecoder;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.api.DecodeRecords;
 import io.minikafka.common.api.GetSchema;
-import io.minikafka.common.formats.FormatException;
 import io.minikafka.common.formats.ParsedSchema;
 import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
@@ -14,7 +14,7 @@ import java.nio.ByteBuffer;
  *
  * <p>Threads: any, but no event loop may ask for the parsed form.
  */
-public final class KnownSchema {
+public final class KnownSchema implements PayloadDecoder {
     private final SchemaParser parser;
     private final GetSchema.Result got;
     private volatile WeakReference<ParsedSchema> parsed = new WeakReference<>(null); // a race only asks the cache twice
@@ -45,7 +45,7 @@ public final class KnownSchema {
         return schema;
     }
 
-    /** Throws a {@link FormatException} unless the payload decodes to its last byte */
+    @Override
     public DecodeRecords.Part decode(ByteBuffer payload) {
         ParsedSchema schema = parsed();
         String json = schema.decode(payload);

@@ -1,6 +1,12 @@
 package io.minikafka.broker.schema;
 
+import io.minikafka.broker.filter.PayloadDecoder;
+import io.minikafka.broker.filter.RecordCheck;
+import io.minikafka.broker.filter.RecordSchemas;
+import io.minikafka.broker.records.SchemaCheck;
 import io.minikafka.broker.security.Access;
+import io.minikafka.broker.topic.Partition;
+import io.minikafka.broker.topic.TopicConfig;
 import io.minikafka.common.api.GetSchema;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -25,7 +31,7 @@ import java.util.function.ToLongFunction;
  * <p>Threads: any. A future is done at once if the answer is remembered. It fails with COORDINATOR_NOT_AVAILABLE if the registry
  * cannot be asked.
  */
-public final class SchemaLookup {
+public final class SchemaLookup implements RecordSchemas {
     private static final long YES_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final long NO_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int MEMBERSHIP_BYTES = 4 << 20;
@@ -58,6 +64,16 @@ public final class SchemaLookup {
         this.source = source;
         this.formats = formats;
         this.nanoTime = nanoTime;
+    }
+
+    @Override
+    public RecordCheck check(Access access, Partition partition, TopicConfig.Validation wanted) {
+        return new SchemaCheck(this, access, partition, wanted);
+    }
+
+    @Override
+    public CompletableFuture<Optional<PayloadDecoder>> decoder(Access access, SchemaId id) {
+        return known(access, id).thenApply(schema -> schema.map(PayloadDecoder.class::cast));
     }
 
     /** Whether a live version of the subject has the schema. Loads no library of a format. */

@@ -42,8 +42,8 @@ final class HttpLoginsTest {
                 "/it",
                 Route.Senders.ANYONE,
                 call -> call.answer(HttpRefusal.notFound("").answer()));
-        Router router =
-                new Router(List.of(route), new SameOrigin(CONFIG.allowedHosts()), Optional.of(new HttpLogins(null)));
+        Router router = TestRoute.router(
+                List.of(route), new SameOrigin(CONFIG.allowedHosts()), Optional.of(new HttpLogins(null)));
         ConnectionMemory memory = new ConnectionMemory(channel, peer, new MemoryBudget(-1));
         HttpConnection connection = new HttpConnection(channel, peer, memory, router, CONFIG, InstantSource.system());
         channel.pipeline().addLast(connection.deadline(), new HttpServerCodec(), connection);

@@ -50,7 +50,7 @@ final class HttpMemoryTest {
 
     private void openConnection() {
         Peer peer = TestPeer.of(channel);
-        Router router = new Router(
+        Router router = TestRoute.router(
                 List.of(Route.post("/it", Route.Senders.ANYONE, call -> {})),
                 new SameOrigin(CONFIG.allowedHosts()),
                 Optional.empty());

@@ -41,7 +41,7 @@ final class PipelinedRequestsTest {
 
     private void openConnection() {
         Peer peer = TestPeer.of(channel);
-        Router router = new Router(
+        Router router = TestRoute.router(
                 List.of(Route.get(
                         "/it", Route.Senders.ANYONE, call -> call.answer(HttpAnswer.empty(HttpResponseStatus.OK)))),
                 new SameOrigin(CONFIG.allowedHosts()),

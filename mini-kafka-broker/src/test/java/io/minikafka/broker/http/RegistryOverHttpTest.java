@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.RpcError;
-import io.netty.handler.codec.http.DefaultHttpRequest;
-import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.HttpVersion;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,10 +21,7 @@ final class RegistryOverHttpTest {
         "MESSAGE_TOO_LARGE, 422, 42209"
     })
     void aFailureOfTheBrokerGetsACodeOfTheRegistry(ErrorCode error, int status, int code) {
-        HttpCall call = new HttpCall(null, new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/subjects"));
-
-        HttpAnswer answer =
-                RegistryOverHttp.refusalOf(new RpcError(error, "why")).answer(call);
+        HttpAnswer answer = new RegistryApi().refusal(RegistryOverHttp.refusalOf(new RpcError(error, "why")));
 
         String body = answer.body().toString(StandardCharsets.UTF_8);
         answer.body().release();

@@ -25,7 +25,7 @@ public final class TestRoute {
     /** Sends a GET of {@code target} to a connection that has {@code handler} at {@code pattern}. */
     public static void get(EmbeddedChannel channel, String pattern, RouteHandler handler, String target) {
         Peer peer = TestPeer.of(channel);
-        Router router = new Router(
+        Router router = router(
                 List.of(Route.get(pattern, Route.Senders.ANYONE, handler)),
                 new SameOrigin(CONFIG.allowedHosts()),
                 Optional.empty());
@@ -51,5 +51,10 @@ public final class TestRoute {
     /** Gives the call a sender whose login is no longer valid. */
     public static void expireLogin(HttpCall call) {
         call.endLogin(new Sender(LoginPolicy.OPEN.anonymous(""), false, () -> false));
+    }
+
+    /** A router without the REST APIs of features. */
+    static Router router(List<Route> routes, SameOrigin sameOrigin, Optional<HttpLogins> logins) {
+        return new Router(routes, List.of(), null, sameOrigin, logins);
     }
 }

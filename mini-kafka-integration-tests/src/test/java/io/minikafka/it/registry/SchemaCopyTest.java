@@ -11,14 +11,8 @@ import io.minikafka.broker.Broker;
 import io.minikafka.broker.feature.mirror.SchemaCopy;
 import io.minikafka.broker.metadata.MirrorHistory;
 import io.minikafka.broker.metadata.MirrorImage;
-import io.minikafka.broker.schema.SchemaLeader;
-import io.minikafka.broker.schema.Schemas;
-import io.minikafka.common.api.ApiMessage;
-import io.minikafka.common.api.SchemaRequest;
 import io.minikafka.common.mirror.MirrorState;
-import io.minikafka.common.rpc.Json;
 import io.minikafka.it.TestBroker;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -26,9 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,14 +30,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a mirror copies from a registry: from another broker's, or from a server that the test plays. */
 @Timeout(120)
-final class SchemaCopyTest implements SchemaLeader {
+final class SchemaCopyTest {
     private static final String COLOR = "schema:'{\"type\":\"enum\",\"name\":\"Color\",\"symbols\":[\"RED\"]}'";
     private static final String REFERS = "schema:'[\"Color\"]',references:[{name:'Color',subject:'z/color',version:1}]";
 
     @TempDir
     Path folder;
 
-    private final SchemaCopy copy = new SchemaCopy(() -> this);
+    private SchemaCopy copy;
     private final List<String> asked = new CopyOnWriteArrayList<>();
     private Broker target;
     private MiniKafkaAdmin admin;
@@ -58,6 +50,7 @@ final class SchemaCopyTest implements SchemaLeader {
         target = TestBroker.start(folder.resolve("target"));
         admin = new MiniKafkaAdmin(Map.of("bootstrap.servers", TestBroker.addressOf(target)));
         here = new RegistryScript(target.address());
+        copy = new SchemaCopy(target.state().schemas().leader());
     }
 
     @AfterEach
@@ -68,14 +61,6 @@ final class SchemaCopyTest implements SchemaLeader {
         if (server != null) {
             server.stop(0);
         }
-    }
-
-    @Override
-    public <R extends ApiMessage> CompletableFuture<R> ask(
-            SchemaRequest<R> request, Function<Schemas, CompletableFuture<R>> local) {
-        return admin.rpc(request.method().wireName(), Json.text(request))
-                .thenApply(text ->
-                        request.readResult(Json.readObject("result", new ByteArrayInputStream(text.getBytes(UTF_8)))));
     }
 
     private List<String> copyAll(String url, Map<String, String> config) {

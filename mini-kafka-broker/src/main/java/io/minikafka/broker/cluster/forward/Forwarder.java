@@ -15,18 +15,18 @@ import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.tls.ClientTls;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
 /**
- * Lets simple clients ask any broker of the cluster. JSON records and schemas are forwarded for all of them. Whoever calls over HTTP, or
+ * Lets simple clients ask any broker of the cluster. JSON records, and methods with a {@link MethodRouter}, are forwarded for
+ * all of them. Whoever calls over HTTP, or
  * says {@code "forward":true}, can ask for anything: the answer is that of the whole cluster, or that of the broker that the
  * request names. A request that was forwarded is not forwarded again, so that brokers which disagree about a leader do not
  * send it in circles.
@@ -47,20 +47,10 @@ public final class Forwarder implements Forwarding {
     private static final Split.Form<String> TRANSACTIONS =
             new Split.Form<>("transactionalIds", "transactions", id -> JsonObject.EMPTY.with("transactionalId", id));
 
-    private static final Set<ApiMethod> FOR_REGISTRY = EnumSet.of(
-            ApiMethod.REGISTER_SCHEMA,
-            ApiMethod.FIND_SCHEMA,
-            ApiMethod.CHECK_SCHEMA,
-            ApiMethod.CHECK_SCHEMA_IMPORT,
-            ApiMethod.GET_SCHEMA,
-            ApiMethod.LIST_SCHEMAS,
-            ApiMethod.DELETE_SCHEMAS,
-            ApiMethod.DESCRIBE_SUBJECTS,
-            ApiMethod.ALTER_SUBJECTS);
-
     private final PartitionLeaders leaders;
     private final Brokers brokers;
     private final JsonProduce produce;
+    private final Map<ApiMethod, MethodRouter> routers = new EnumMap<>(ApiMethod.class);
 
     /**
      * @param peers connections for this purpose alone, since answers are large
@@ -74,6 +64,22 @@ public final class Forwarder implements Forwarding {
         metadata.onChange(brokers::metadataChanged);
     }
 
+    /** Lets a feature route its methods. Must be called before the first request. */
+    public Forwarder withRouter(MethodRouter router, ApiMethod... methods) {
+        for (ApiMethod method : methods) {
+            routers.put(method, router);
+        }
+        return this;
+    }
+
+    public PartitionLeaders leaders() {
+        return leaders;
+    }
+
+    public Brokers brokers() {
+        return brokers;
+    }
+
     @Override
     public Optional<Forwarded> route(ApiMethod method, JsonObject params, Origin origin) {
         if (JsonRequest.isForwarded(params) || method == ApiMethod.AUTHENTICATE) { // a login is for this connection
@@ -81,6 +87,9 @@ public final class Forwarder implements Forwarding {
         }
         OptionalInt named = origin.broker().isPresent() ? origin.broker() : JsonRequest.broker(params);
         boolean isForQueue = method == ApiMethod.RECEIVE || method == ApiMethod.ACKNOWLEDGE;
+        if (routers.containsKey(method)) {
+            return routeByMethod(method, params, named);
+        }
         if (named.isPresent()) {
             if (isForQueue) {
                 new QueueRouting(leaders, brokers).checkNamed(method, params, named.getAsInt());
@@ -88,13 +97,13 @@ public final class Forwarder implements Forwarding {
             return to(named, method, params);
         }
         boolean hasRecords = method == ApiMethod.PRODUCE || method == ApiMethod.FETCH || isForQueue;
-        return hasRecords || FOR_REGISTRY.contains(method) || origin.isHttp() || JsonRequest.mayBeForwarded(params)
-                ? routeByMethod(method, params)
+        return hasRecords || origin.isHttp() || JsonRequest.mayBeForwarded(params)
+                ? routeByMethod(method, params, named)
                 : Optional.empty();
     }
 
     /** Has no default, so a new method does not compile until it is decided which broker serves it. */
-    private Optional<Forwarded> routeByMethod(ApiMethod method, JsonObject params) {
+    private Optional<Forwarded> routeByMethod(ApiMethod method, JsonObject params, OptionalInt named) {
         return switch (method) {
             case PRODUCE -> produce(params);
             case FETCH -> fetch(params);
@@ -128,7 +137,7 @@ public final class Forwarder implements Forwarding {
                     LIST_SCHEMAS,
                     DELETE_SCHEMAS,
                     DESCRIBE_SUBJECTS,
-                    ALTER_SUBJECTS -> Optional.of(new SchemaRouting(leaders, brokers, method, params).route());
+                    ALTER_SUBJECTS -> routers.get(method).route(method, params, named);
             // The broker that was asked serves these.
             case API_VERSIONS,
                     METADATA,
@@ -178,8 +187,8 @@ public final class Forwarder implements Forwarding {
         };
     }
 
-    /** @param broker empty if there is none now; then this one says why */
-    private Optional<Forwarded> to(OptionalInt broker, ApiMethod method, JsonObject params) {
+    /** Forwards a request to {@code broker}. If that is empty, this broker serves the request and reports why there is none. */
+    public Optional<Forwarded> to(OptionalInt broker, ApiMethod method, JsonObject params) {
         return broker.isEmpty() || broker.getAsInt() == brokers.self()
                 ? Optional.empty()
                 : Optional.of((client, waits) ->

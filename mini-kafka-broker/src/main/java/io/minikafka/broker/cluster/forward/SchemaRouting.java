@@ -21,11 +21,11 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>Threads: the client's event loop.
  */
-record SchemaRouting(PartitionLeaders leaders, Brokers brokers, ApiMethod method, JsonObject params) {
+public record SchemaRouting(PartitionLeaders leaders, Brokers brokers, ApiMethod method, JsonObject params) {
     private static final Duration MAX_WAIT = Duration.ofSeconds(5);
     private static final Duration BACKOFF = Duration.ofMillis(100);
 
-    Forwarded route() {
+    public Forwarded route() {
         return (client, waits) -> {
             if (isNewerThanSomeBrokers()) {
                 return CompletableFuture.failedFuture(

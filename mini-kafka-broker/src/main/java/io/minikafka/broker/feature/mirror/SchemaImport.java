@@ -1,18 +1,13 @@
 package io.minikafka.broker.feature.mirror;
 
-import static io.minikafka.broker.security.Access.BROKER;
-
 import io.minikafka.broker.schema.SchemaLeader;
-import io.minikafka.broker.schema.Schemas;
 import io.minikafka.common.api.AlterSubjects;
-import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.DeleteSchemas;
 import io.minikafka.common.api.DescribeSubjects;
 import io.minikafka.common.api.ListSchemas;
 import io.minikafka.common.api.RegisterSchema;
 import io.minikafka.common.api.RegistryConfig;
 import io.minikafka.common.api.RegistryReferences;
-import io.minikafka.common.api.SchemaRequest;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.formats.Formats;
@@ -38,6 +33,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -119,7 +115,7 @@ final class SchemaImport {
             DeleteSchemas.Request request = toDelete.pop();
             attempt(
                     request.subject + ":" + request.version + " is not soft-deleted as at the source",
-                    () -> ask(request, schemas -> schemas.delete(BROKER, request)));
+                    () -> ask(() -> here.delete(request)));
         }
     }
 
@@ -228,9 +224,7 @@ final class SchemaImport {
                 : new SchemaOption[] {SchemaOption.IMPORT, SchemaOption.OLD_INDEXES};
         RegisterSchema.Request request =
                 new RegisterSchema.Request(subject, schema, OptionalInt.of(id), OptionalInt.of(number), options);
-        String guid = ask(request, schemas -> schemas.register(BROKER, request).thenApply(RegisterSchema::result))
-                .version
-                .guid;
+        String guid = ask(() -> here.register(request)).version.guid;
         if (!version.string("guid", guid).equals(guid)) {
             warn("schema " + subject + ":" + number
                     + " has another guid here, so records that name the old one cannot be decoded");
@@ -244,7 +238,7 @@ final class SchemaImport {
         ListSchemas.Request request = new ListSchemas.Request(subject, SchemaOption.DELETED, SchemaOption.WITH_SCHEMAS);
         Map<Integer, SchemaVersion> ours = new HashMap<>();
         try {
-            ask(request, schemas -> schemas.list(BROKER, request)).versions.forEach(one -> ours.put(one.version, one));
+            ask(() -> here.list(request)).versions.forEach(one -> ours.put(one.version, one));
         } catch (BrokerException e) {
             if (!isRefusal(e)) { // of a subject that is not here, or cannot be
                 throw e;
@@ -281,7 +275,7 @@ final class SchemaImport {
             String what, String subject, SubjectSettings theirs, Function<SubjectSettings, Optional<?>> setting) {
         attempt(what + " is not copied", () -> {
             DescribeSubjects.Request describe = new DescribeSubjects.Request(subject);
-            DescribeSubjects.Result now = ask(describe, schemas -> schemas.describe(BROKER, describe));
+            DescribeSubjects.Result now = ask(() -> here.describe(describe));
             Optional<?> ours = setting.apply(
                     subject.isEmpty() ? now.global : now.subjects.getOrDefault(subject, SubjectSettings.NONE));
             if (ours.equals(setting.apply(theirs))) {
@@ -295,7 +289,7 @@ final class SchemaImport {
                 throw refusal("the subject has versions here and none there");
             }
             AlterSubjects.Request alter = new AlterSubjects.Request(subject, theirs);
-            ask(alter, schemas -> schemas.alter(BROKER, alter).thenApply(AlterSubjects::result));
+            ask(() -> here.alter(alter));
         });
     }
 
@@ -326,10 +320,10 @@ final class SchemaImport {
     }
 
     /** Tries again for some seconds, while the registry here gets its leader. */
-    private <R extends ApiMessage> R ask(SchemaRequest<R> request, Function<Schemas, CompletableFuture<R>> local) {
+    private <R> R ask(Supplier<CompletableFuture<R>> request) {
         for (int tries = 1; ; tries++) {
             try {
-                return here.ask(request, local).orTimeout(30, TimeUnit.SECONDS).join();
+                return request.get().orTimeout(30, TimeUnit.SECONDS).join();
             } catch (CompletionException e) {
                 BrokerException failure = BrokerException.of(e);
                 if (!failure.retriable()

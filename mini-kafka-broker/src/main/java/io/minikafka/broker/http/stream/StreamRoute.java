@@ -2,6 +2,7 @@ package io.minikafka.broker.http.stream;
 
 import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.filter.RecordDecoder;
+import io.minikafka.broker.filter.RecordSchemas;
 import io.minikafka.broker.http.HttpAnswer;
 import io.minikafka.broker.http.HttpCall;
 import io.minikafka.broker.http.HttpConfig;
@@ -14,7 +15,6 @@ import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Exchange;
 import io.minikafka.broker.request.Responder;
-import io.minikafka.broker.schema.SchemaLookup;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
@@ -50,7 +50,7 @@ public final class StreamRoute implements RouteHandler {
     private final LongSupplier nanoTime;
     private final StreamLimiter limiter;
     private final StreamHeap heap = new StreamHeap(HeapBudgets.STREAMS.bytes());
-    private Supplier<SchemaLookup> schemas; // null without a registry
+    private Supplier<? extends RecordSchemas> schemas; // null without a registry
 
     /** Every request for a stream passes {@code dispatcher}, as all other requests for records do. */
     public StreamRoute(Dispatcher dispatcher, TopicRegistry topics, HttpConfig config, LongSupplier nanoTime) {
@@ -62,7 +62,7 @@ public final class StreamRoute implements RouteHandler {
     }
 
     /** Searches decode records with these. */
-    public StreamRoute withSchemas(Supplier<SchemaLookup> registry) {
+    public StreamRoute withSchemas(Supplier<? extends RecordSchemas> registry) {
         schemas = registry;
         return this;
     }
