@@ -14,6 +14,9 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.minikafka.broker.config.CommandLineOptions;
 import io.minikafka.broker.connection.Peer;
+import io.minikafka.broker.feature.Feature;
+import io.minikafka.broker.feature.schema.SchemaLeader;
+import io.minikafka.broker.feature.schema.Schemas;
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.group.GroupLag;
 import io.minikafka.broker.group.MemberConnection;
@@ -21,7 +24,6 @@ import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.overload.HeapBudgets;
 import io.minikafka.broker.queue.Queues;
 import io.minikafka.broker.queue.Worker;
-import io.minikafka.broker.schema.Schemas;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.ConfigViews;
 import io.minikafka.broker.topic.GroupChanges;
@@ -46,7 +48,13 @@ final class ArchitectureTest {
 
     private static final String FEATURES = "io.minikafka.broker.feature.(*)..";
 
+    /** The class that builds a feature may use all packages of that feature, as the root may use those of the core. */
+    private static final DescribedPredicate<JavaClass> ENTRY =
+            JavaClass.Predicates.belongTo(JavaClass.Predicates.implement(Feature.class));
+
     private static final String[] PROTOCOLS = {
+        "..broker.feature.*.api..",
+        "..broker.feature.restproxy..",
         "..broker.rpc..",
         "..broker.http..",
         "..broker.kafka..",
@@ -66,17 +74,17 @@ final class ArchitectureTest {
             List.of("network", "metadata"),
             List.of("topic", "tool.dump"),
             List.of("coordinator", "cluster.replica"),
-            List.of("group", "cluster.controller", "schema"),
+            List.of("group", "cluster.controller"),
             List.of("request", "transaction", "filter"),
             List.of("records"),
             List.of("queue"),
-            List.of("cluster", "rpc", "restproxy"),
+            List.of("cluster", "rpc"),
             List.of("handler", "http"),
             List.of("config"),
             List.of("kafka", "http.stream", "cluster.forward", "metrics", "tool"),
             List.of("feature"),
-            List.of("feature.mirror.source"),
-            List.of("feature.mirror"),
+            List.of("feature.schema", "feature.restproxy", "feature.mirror.source"),
+            List.of("feature.schema.api", "feature.mirror"),
             List.of(""));
 
     private static final Set<Class<?>> DOORS = Set.of(
@@ -120,6 +128,7 @@ final class ArchitectureTest {
         slices().matching("io.minikafka.(**)")
                 .should()
                 .beFreeOfCycles()
+                .ignoreDependency(ENTRY, DescribedPredicate.alwaysTrue())
                 // The exception extends its former self, which has to stay in its package.
                 .ignoreDependency(BrokerException.class.getName(), "io.minikafka.common.rpc.BrokerException")
                 .check(CLASSES);
@@ -135,6 +144,7 @@ final class ArchitectureTest {
     @Test
     void aPackageUsesOnlyLowerLayers() {
         assertThat(brokerClasses()
+                        .filter(ENTRY.negate())
                         .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
                         .filter(use -> isOfBroker(use.getTargetClass()))
                         .filter(use -> !packageOf(use.getOriginClass()).equals(packageOf(use.getTargetClass())))
@@ -151,6 +161,34 @@ final class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage(FEATURES)
+                .check(CLASSES);
+    }
+
+    @Test
+    void featuresDoNotKnowEachOtherExceptThatMirrorsCopySchemas() {
+        slices().matching(FEATURES)
+                .should()
+                .notDependOnEachOther()
+                .ignoreDependency(
+                        JavaClass.Predicates.resideInAPackage("..feature.mirror"),
+                        JavaClass.Predicates.equivalentTo(SchemaLeader.class))
+                .check(CLASSES);
+    }
+
+    @Test
+    void onlyTheRootUsesTheRootAndTheEntriesOfFeatures() {
+        noClasses()
+                .that(DescribedPredicate.not(ENTRY))
+                .and()
+                .resideInAPackage(FEATURES)
+                .should()
+                .dependOnClassesThat(ENTRY)
+                .check(CLASSES);
+        noClasses()
+                .that(ENTRY)
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("io.minikafka.broker")
                 .check(CLASSES);
     }
 

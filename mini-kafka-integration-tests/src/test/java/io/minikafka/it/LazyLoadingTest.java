@@ -51,11 +51,7 @@ final class LazyLoadingTest {
             "io.minikafka.broker.topic.Share");
 
     private static final List<String> SCHEMAS = List.of(
-            "io.minikafka.broker.schema.",
-            "io.minikafka.broker.handler.Schema",
-            "io.minikafka.broker.metrics.Schema",
-            "io.minikafka.common.schema.",
-            "io.minikafka.common.formats.");
+            "io.minikafka.broker.feature.schema.", "io.minikafka.common.schema.", "io.minikafka.common.formats.");
 
     private static final List<String> MIRRORS = List.of(
             "io.minikafka.broker.feature.mirror.",
@@ -64,7 +60,12 @@ final class LazyLoadingTest {
     private static final List<String> FORMATS = List.of("io.minikafka.formats.", "org.apache.avro.", "com.networknt.");
 
     /** The classes through which features enter. Every broker loads them, with their nested classes. */
-    private static final List<String> ENTRIES = List.of("io.minikafka.broker.feature.mirror.MirrorFeature");
+    private static final List<String> ENTRIES = List.of(
+            "io.minikafka.broker.feature.mirror.MirrorFeature",
+            "io.minikafka.broker.feature.restproxy.RestProxyFeature",
+            "io.minikafka.broker.feature.restproxy.RestProxyApi",
+            "io.minikafka.broker.feature.schema.SchemaFeature",
+            "io.minikafka.broker.feature.schema.api.RegistryApi");
 
     @TempDir
     private Path folder;
@@ -181,7 +182,7 @@ final class LazyLoadingTest {
 
         assertThat(loaded())
                 .contains("io.minikafka.broker.filter.")
-                .doesNotContain("io.minikafka.broker.schema.Schemas");
+                .doesNotContain("io.minikafka.broker.feature.schema.Schemas");
     }
 
     @Test
@@ -208,7 +209,7 @@ final class LazyLoadingTest {
 
         client.call("listSchemas", "{}").result();
         assertThat(loaded())
-                .contains("io.minikafka.broker.schema.")
+                .contains("io.minikafka.broker.feature.schema.Schemas")
                 .doesNotContain(FORMATS)
                 .doesNotContain(CLUSTER);
 
@@ -237,12 +238,13 @@ final class LazyLoadingTest {
     void theRestProxyIsLoadedWithItsFirstRequest() throws IOException {
         try (RawHttp http = new RawHttp(broker.address())) {
             assertThat(http.exchange("HEAD", "/topics/orders/stream").status()).isEqualTo(200);
-            assertThat(loaded()).doesNotContain("io.minikafka.broker.restproxy.", "RestProxyOverHttp");
+            assertThat(loadedOf(List.of("io.minikafka.broker.feature.restproxy.")))
+                    .isEmpty();
 
             assertThat(http.get("/topics").status()).isEqualTo(200);
         }
 
-        assertThat(loaded()).contains("io.minikafka.broker.restproxy.");
+        assertThat(loaded()).contains("io.minikafka.broker.feature.restproxy.ProxyRequest");
     }
 
     @Test

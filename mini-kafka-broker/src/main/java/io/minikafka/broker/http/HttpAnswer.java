@@ -42,7 +42,7 @@ public record HttpAnswer(HttpResponseStatus status, Map<CharSequence, String> he
     }
 
     /** @throws LongJsonException if there are more than {@code maxBytes} */
-    static ByteBuf bytes(Json.Writer value, int maxBytes) {
+    public static ByteBuf bytes(Json.Writer value, int maxBytes) {
         ByteBuf out = Unpooled.buffer(256);
         try {
             Json.write(out, value, maxBytes);

@@ -74,7 +74,7 @@ public final class HttpCall {
     }
 
     /** The decoded path. */
-    String path() {
+    public String path() {
         try {
             return target.path();
         } catch (IllegalArgumentException e) {
@@ -115,7 +115,7 @@ public final class HttpCall {
     }
 
     /** Lends the body, or what has arrived of it, until the call is answered. Empty if the request has none. */
-    ByteBuf body() {
+    public ByteBuf body() {
         return arriving == null ? body : arriving.bytes();
     }
 

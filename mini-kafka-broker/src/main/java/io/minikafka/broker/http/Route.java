@@ -17,7 +17,7 @@ public record Route(
     private static final String REST = "*";
 
     /** Who may send the request. {@link SameOrigin} has the rules. */
-    enum Senders {
+    public enum Senders {
         /** Pages of this broker, and programs that call it by one of its names. */
         SAME_ORIGIN,
         /** The same, and programs that call it by any address or by any name without a dot. */
@@ -27,7 +27,7 @@ public record Route(
     }
 
     /** The pattern is a path with at most one variable part: {@code {name}}, or {@code *} at the end. */
-    static Route get(String pattern, Senders senders, RouteHandler handler) {
+    public static Route get(String pattern, Senders senders, RouteHandler handler) {
         return of(HttpMethod.GET, pattern, senders, handler);
     }
 
@@ -35,7 +35,7 @@ public record Route(
         return of(HttpMethod.POST, pattern, senders, handler);
     }
 
-    static Route of(HttpMethod method, String pattern, Senders senders, RouteHandler handler) {
+    public static Route of(HttpMethod method, String pattern, Senders senders, RouteHandler handler) {
         if (pattern.endsWith(REST)) {
             return new Route(method, pattern.substring(0, pattern.length() - 1), REST, senders, handler, true);
         }

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the route of a request. The first row whose path matches decides, with the other methods of that path. Immutable. */
-final class Router {
+public final class Router {
     private final List<Route> routes;
     private final List<HttpApi> apis;
     private final BiFunction<HttpApi, HttpCall, Route> apiRoutes;
@@ -72,7 +72,7 @@ final class Router {
     }
 
     /** @throws HttpRefusal 404 if the path of the call has no routes, 405 if none of them takes its method */
-    static Route byMethod(HttpCall call, List<Route> ofPath) {
+    public static Route byMethod(HttpCall call, List<Route> ofPath) {
         if (ofPath.isEmpty()) {
             throw HttpRefusal.notFound(call.path());
         }

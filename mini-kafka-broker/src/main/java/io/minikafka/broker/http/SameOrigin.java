@@ -21,7 +21,7 @@ import java.util.Set;
  *       both for the same site. {@code Host} then has his domain, which is no name of this broker.
  * </ul>
  */
-final class SameOrigin {
+public final class SameOrigin {
     private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]");
     private static final String ANY = "*";
 
@@ -109,7 +109,7 @@ final class SameOrigin {
     }
 
     /** The same for several types. None of them may be a form or plain text. */
-    static void requireType(HttpCall call, List<String> allowed) {
+    public static void requireType(HttpCall call, List<String> allowed) {
         String type = call.header(HttpHeaderNames.CONTENT_TYPE).orElse("");
         String withoutParameters = type.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
         if (!allowed.contains(withoutParameters)) {

@@ -35,7 +35,7 @@ import java.util.function.Supplier;
  * @param self the id of this broker
  * @param hasLogins whether the other brokers check what the client may do
  */
-record Brokers(
+public record Brokers(
         int self, MetadataStore metadata, Dispatcher dispatcher, Peers peers, OpenFetches fetches, boolean hasLogins) {
     /** What a broker needs to answer, besides the time for which the request lets it wait. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -97,7 +97,7 @@ record Brokers(
         return Optional.ofNullable(answer);
     }
 
-    CompletableFuture<JsonObject> ask(Client client, int broker, ApiMethod method, JsonObject params) {
+    public CompletableFuture<JsonObject> ask(Client client, int broker, ApiMethod method, JsonObject params) {
         return ask(client, broker, method, params, 0);
     }
 

@@ -6,7 +6,7 @@ import io.minikafka.common.rpc.JsonObject;
 import java.io.IOException;
 
 /** The result of any method, which this broker passes on without reading it. */
-record JsonResult(JsonObject json) implements ApiMessage {
+public record JsonResult(JsonObject json) implements ApiMessage {
     @Override
     public void writeFields(JsonGenerator out) throws IOException {
         json.writeFields(out);

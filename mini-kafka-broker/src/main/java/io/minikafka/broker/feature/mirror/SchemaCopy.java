@@ -1,7 +1,7 @@
 package io.minikafka.broker.feature.mirror;
 
+import io.minikafka.broker.feature.schema.SchemaLeader;
 import io.minikafka.broker.metadata.MirrorImage;
-import io.minikafka.broker.schema.SchemaLeader;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.time.Duration;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package io.minikafka.broker.feature.mirror;
 
-import io.minikafka.broker.schema.SchemaLeader;
+import io.minikafka.broker.feature.schema.SchemaLeader;
 import io.minikafka.common.api.AlterSubjects;
 import io.minikafka.common.api.DeleteSchemas;
 import io.minikafka.common.api.DescribeSubjects;

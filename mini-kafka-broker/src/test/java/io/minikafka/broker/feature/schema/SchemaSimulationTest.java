@@ -1,0 +1,49 @@
+package io.minikafka.broker.feature.schema;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code -Dschema.simulation.seeds=1000000} runs as many, {@code -Dschema.simulation.seed=N} runs one. */
+@Tag("slow")
+final class SchemaSimulationTest {
+    private static final int SEEDS = 200;
+
+    @Test
+    void allInvariantsHold() {
+        Long given = Long.getLong("schema.simulation.seed");
+        long first = given == null ? System.nanoTime() : given;
+        long last = first + (given == null ? Long.getLong("schema.simulation.seeds", SEEDS) : 1) - 1;
+        System.out.println("schema simulation: seeds " + first + " to " + last);
+        long registered = 0;
+
+        for (long seed = first; seed <= last; seed++) {
+            SchemaSimulation simulation = new SchemaSimulation(seed, SchemaSimulation.Mutant.NONE);
+            assertThat(simulation.run()).as("-Dschema.simulation.seed=" + seed).isEmpty();
+            registered += simulation.registered();
+        }
+
+        assertThat(registered).isGreaterThan(last - first);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ANSWERS_BEFORE_SETTLED, ANSWERED_IS_KEPT",
+        "ANSWERS_BEFORE_SETTLED, ONE_SCHEMA_FOR_AN_ID",
+        "LAST_ID_NOT_WRITTEN, IDS_NEVER_RETURN",
+        "LAST_ID_NOT_WRITTEN, REPLAY_EQUALS_MEMORY",
+        "DELETED_VERSION_COUNTS, ANSWERED_IS_KEPT",
+        "HARD_DELETE_IGNORES_REFERENCES, REFERENCES_RESOLVE",
+        "IDS_DO_NOT_JUMP, IDS_NEVER_RETURN"
+    })
+    void aPlantedFaultIsFound(SchemaSimulation.Mutant mutant, SchemaSimulation.Invariant invariant) {
+        assertThat(LongStream.range(0, 2_000)
+                        .anyMatch(
+                                seed -> new SchemaSimulation(seed, mutant).run().containsKey(invariant)))
+                .isTrue();
+    }
+}
