@@ -14,7 +14,6 @@ import io.minikafka.broker.handler.ConfigHandlers;
 import io.minikafka.broker.handler.CoordinatorFinder;
 import io.minikafka.broker.handler.LogLevels;
 import io.minikafka.broker.handler.MetadataHandler;
-import io.minikafka.broker.handler.QueueHandlers;
 import io.minikafka.broker.handler.SingleBrokerHandlers;
 import io.minikafka.broker.handler.TopicHandlers;
 import io.minikafka.broker.health.Watchdog;
@@ -36,7 +35,6 @@ import io.minikafka.broker.records.RecordHandlers;
 import io.minikafka.broker.request.BrokerAddresses;
 import io.minikafka.broker.request.RequestHook;
 import io.minikafka.broker.rpc.JsonRpc;
-import io.minikafka.broker.security.Authorizer;
 import io.minikafka.broker.security.LoginPolicy;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FileSystem;
@@ -55,7 +53,6 @@ import io.minikafka.broker.topic.Topics;
 import io.minikafka.broker.transaction.TransactionCoordinator;
 import io.minikafka.broker.transaction.TransactionRouting;
 import io.minikafka.common.SoftwareVersion;
-import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.error.BrokerException;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
@@ -71,8 +68,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Builds a broker, in this order: data folder, logs, port, cluster, topics, groups, transactions, schemas, queues, records.
- * Only the classes {@code …Start} of this package create the parts of a broker.
+ * Builds a broker, in this order: data folder, logs, port, cluster, topics, groups, transactions, features, records.
+ * The classes {@code …Start} of this package create the parts of the core, and each of the {@link Features} creates its own.
  *
  * <p>Threads: the one that starts the broker.
  */
@@ -149,8 +146,7 @@ final class BrokerStart {
             cluster.awaitActive();
         }
         security.serve(folder, metadata, this::change);
-        BrokerState state = startState(
-                identity, folder, metadata, registry, logs, security.policy().authorizer());
+        BrokerState state = startState(identity, folder, metadata, registry, logs);
         if (cluster != null) {
             CoordinatorElections elections = new CoordinatorElections(metadata, state.groups(), state.transactions());
             metadataThread.execute(() -> registry.onLeadership(elections));
@@ -235,8 +231,7 @@ final class BrokerStart {
             DataFolder folder,
             MetadataStore metadata,
             TopicRegistry registry,
-            LogsStart logs,
-            Authorizer authorizer) {
+            LogsStart logs) {
         Topics topics = serveTopics(identity, metadata, registry);
         groupStart = new GroupStart(context, metadata, leaders(metadata), registry);
         GroupCoordinator groups = groupStart.coordinator(groupConfig(), folder);
@@ -257,19 +252,18 @@ final class BrokerStart {
                 context.threads.start("mini-kafka-compressor"),
                 port.memory().forOffloadedRequests());
         writer.withSchemas(features.schemas);
-        QueueStart queues = new QueueStart(context, metadata, registry, groups, writer, authorizer, cluster);
-        GroupChanges groupChanges = new GroupChanges(metadata, config.settings(), queues::topicsOf);
+
+        GroupChanges groupChanges = new GroupChanges(metadata, config.settings(), features.queues::topicsOf);
 
         return new BrokerState(
                 topics,
                 registry,
                 groups,
                 coordinator,
-                queues,
+                features.queues,
                 features.schemas,
                 configs(metadata),
-                groupChanges,
-                logs.deleteConsumed(metadata, registry, queues.stores()));
+                groupChanges);
     }
 
     /** After a failover, no session may end before that of the broker which had the group. */
@@ -349,19 +343,18 @@ final class BrokerStart {
     }
 
     private void serveRecords(BrokerState state) {
-        RecordHandlers.RecordLimits limits = recordLimits();
+
         RecordHandlers records = new RecordHandlers(
-                state.topics(), state.registry(), writer, routing.entry(state.transactions()), limits, context.clock);
+                state.topics(),
+                state.registry(),
+                writer,
+                routing.entry(state.transactions()),
+                recordLimits(),
+                context.clock);
         if (cluster != null) {
             cluster.serveFollowers(records, state.registry());
         }
-        context.dispatcher
-                .with(records.withSchemas(features.schemas))
-                .withOnDemand(
-                        () -> QueueHandlers.of(state.registry(), state.queues().get(), limits),
-                        ApiMethod.RECEIVE,
-                        ApiMethod.ACKNOWLEDGE)
-                .withOnDemand(state.queues()::peerHandlers, ApiMethod.RESERVE_WORKER, ApiMethod.WRITE_DEAD_LETTER);
+        context.dispatcher.with(records.withSchemas(features.schemas));
     }
 
     /** Serves clients in all protocols. */
@@ -410,7 +403,7 @@ final class BrokerStart {
                                 configs(metadata),
                                 writer,
                                 security.logins())
-                        .withQueues(state.queues(), config.queues().maxShareSessions()));
+                        .withFeatures(features::addKafkaApis));
         port.http().createWith(() -> httpServer(registry, readiness, security));
         NetworkServer server = port.server();
         if (cluster == null) {
@@ -418,7 +411,7 @@ final class BrokerStart {
         }
         context.teardown.onClose("requests under way", server::drain);
         context.teardown.onClose("features", context.beforeDrain);
-        context.teardown.onClose("queues", state.queues()::stop);
+
         context.teardown.onClose("watchdog", watchdog);
         context.onWatch(() -> watchdog.start(BrokerThreads.WATCHDOG_INTERVAL, server::ensureOpen));
         context.gate.open();

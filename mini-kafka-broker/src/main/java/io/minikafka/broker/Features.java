@@ -8,6 +8,7 @@ import io.minikafka.broker.feature.restproxy.RestProxyFeature;
 import io.minikafka.broker.feature.schema.SchemaFeature;
 import io.minikafka.broker.http.HttpApi;
 import io.minikafka.broker.http.Route;
+import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.rpc.JsonRpc;
 import java.util.List;
 
@@ -19,14 +20,20 @@ import java.util.List;
 public final class Features {
 
     final SchemaFeature schemas = new SchemaFeature();
+    final QueueFeature queues = new QueueFeature();
 
     /** They start in this order, and stop in the opposite order. */
-    private final List<Feature> all = List.of(schemas, new MirrorFeature(schemas.leader()), new RestProxyFeature());
+    private final List<Feature> all =
+            List.of(schemas, queues, new MirrorFeature(schemas.leader()), new RestProxyFeature());
 
     void start(FeatureContext broker) {
         for (Feature feature : all) {
             feature.start(broker);
         }
+    }
+
+    void addKafkaApis(KafkaHandlers kafka) {
+        all.forEach(feature -> feature.addKafkaApis(kafka));
     }
 
     void addRouting(Forwarder forwarder) {

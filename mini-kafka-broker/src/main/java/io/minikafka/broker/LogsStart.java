@@ -1,19 +1,15 @@
 package io.minikafka.broker;
 
-import io.minikafka.broker.group.QueueStore;
 import io.minikafka.broker.handler.LogHandlers;
 import io.minikafka.broker.log.LogCleaner;
 import io.minikafka.broker.log.LogContext;
 import io.minikafka.broker.log.LogManager;
 import io.minikafka.broker.log.PartitionLog;
 import io.minikafka.broker.metadata.LocalMetadata;
-import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataStore;
-import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.metrics.CleanerMetrics;
 import io.minikafka.broker.metrics.DiskMetrics;
-import io.minikafka.broker.queue.ConsumedRecords;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FolderFeature;
 import io.minikafka.broker.topic.LogDirs;
@@ -30,9 +26,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -157,34 +150,6 @@ final class LogsStart {
                     "the file lost-records of " + log.partition() + " cannot be deleted: " + e.getMessage(),
                     e);
         }
-    }
-
-    /**
-     * Begins to delete consumed records when the first topic has {@code retention.consumed.by}. Only then is {@code store} asked.
-     *
-     * @return deletes them at once, for a test that moves the clock: a jump would run the timer hundreds of thousands of times
-     */
-    Supplier<CompletableFuture<Void>> deleteConsumed(
-            MetadataStore metadata, TopicRegistry registry, Supplier<QueueStore> store) {
-        AtomicReference<ConsumedRecords> deletion = new AtomicReference<>();
-        Consumer<MetadataImage> startIfUsed = image -> {
-            if (deletion.get() == null && isConsumedByQueues(image)) {
-                ConsumedRecords records = new ConsumedRecords(metadata, registry, store.get(), cleaner.join());
-                if (deletion.compareAndSet(null, records)) {
-                    records.start(context.threads.periodic().on(context.clock.clients()));
-                }
-            }
-        };
-        metadata.onChange((before, after) -> startIfUsed.accept(after));
-        startIfUsed.accept(metadata.image());
-        return () -> deletion.get() == null
-                ? CompletableFuture.completedFuture(null)
-                : deletion.get().deleteNow();
-    }
-
-    private static boolean isConsumedByQueues(MetadataImage image) {
-        return image.topics().values().stream()
-                .anyMatch(topic -> topic.configs().containsKey(TopicImage.CONSUMED_BY));
     }
 
     /** Retention, compaction and the deletion of records share one thread, the only one that removes segments. */

@@ -68,7 +68,7 @@ final class ConsumedRecordsTest extends BrokerTestBase {
     }
 
     private long startAfterDeletion() throws IOException {
-        broker().state().deleteConsumed().get().join();
+        broker().state().queues().deleteConsumed().join();
         return QueueCalls.startOffset(client);
     }
 }

@@ -53,7 +53,7 @@ final class MirroredQueuesTest extends MirrorTestBase {
         source.close();
 
         promote(",force:true");
-        target.state().deleteConsumed().get().join();
+        target.state().queues().deleteConsumed().join();
         here.call(
                         "produce",
                         "{partitions:[{topic:'jobs',partition:0,records:[{value:'later',headers:[{key:'x-delay',value:'3600000'}]},{value:'e'}]}]}")
@@ -88,7 +88,7 @@ final class MirroredQueuesTest extends MirrorTestBase {
         QueueCalls.accept(
                 here, "idle", QueueCalls.receive(here, "idle", 4).values().toArray(String[]::new));
 
-        target.state().deleteConsumed().get().join();
+        target.state().queues().deleteConsumed().join();
 
         assertThat(QueueCalls.startOffset(here)).isZero();
     }

@@ -120,7 +120,7 @@ final class MirroredTopicTest extends BrokerTestBase {
     }
 
     private long startAfterDeletion() throws IOException {
-        broker().state().deleteConsumed().get().join();
+        broker().state().queues().deleteConsumed().join();
         return QueueCalls.startOffset(client);
     }
 

@@ -75,7 +75,7 @@ final class QueuePowerCutTest extends BrokerTestBase {
         List<String> written = write("new");
         client.call("alterConfigs", "{topics:[{name:'jobs',set:{'retention.consumed.by':'mailers'}}]}")
                 .result();
-        broker().state().deleteConsumed().get().join();
+        broker().state().queues().deleteConsumed().join();
 
         assertThat(QueueCalls.startOffset(client)).isEqualTo(kept);
         assertThat(QueueCalls.receive(client, "mailers", RECORDS).keySet()).containsExactlyElementsOf(written);

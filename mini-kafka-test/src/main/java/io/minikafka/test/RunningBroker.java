@@ -185,7 +185,7 @@ final class RunningBroker implements AutoCloseable {
     void advance(Duration time) {
         clock.advance(time);
         if (!closed) {
-            Answers.await(state().deleteConsumed().get()); // its timer runs in real time
+            Answers.await(state().queues().deleteConsumed()); // its timer runs in real time
         }
     }
 

@@ -3,6 +3,7 @@ package io.minikafka.broker.feature;
 import io.minikafka.broker.cluster.forward.Forwarder;
 import io.minikafka.broker.http.HttpApi;
 import io.minikafka.broker.http.Route;
+import io.minikafka.broker.kafka.KafkaHandlers;
 import io.minikafka.broker.rpc.JsonRpc;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,9 @@ public interface Feature {
 
     /** Called once, before clients are admitted. It only registers handlers and listeners, which build the feature on first use. */
     default void start(FeatureContext broker) {}
+
+    /** Registers the feature's Kafka APIs. Called on an event loop, at the first Kafka connection. */
+    default void addKafkaApis(KafkaHandlers kafka) {}
 
     /** Tells which broker serves the feature's methods. Called only in a cluster, and before {@link #start}. */
     default void addRouting(Forwarder forwarder) {}

@@ -4,7 +4,6 @@ import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.group.GroupLag;
 import io.minikafka.broker.group.LeaderOffsets;
 import io.minikafka.broker.group.RedriveCommits;
-import io.minikafka.broker.group.ShareGroups;
 import io.minikafka.broker.records.OffsetLookup;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Handler;
@@ -51,13 +50,6 @@ public final class GroupHandlers implements HandlerSet {
                 .with(
                         ApiMethod.ALTER_OFFSETS,
                         new AlterOffsetsHandler(offsets, otherOffsets, groups, dispatcher.offload()));
-        dispatcher.withOnDemand(
-                () -> new ShareGroupHandlers(new ShareGroups(groups), lag),
-                ApiMethod.SHARE_GROUP_HEARTBEAT,
-                ApiMethod.DESCRIBE_QUEUES,
-                ApiMethod.DELETE_SHARE_GROUP_OFFSETS,
-                ApiMethod.LOAD_QUEUE,
-                ApiMethod.WRITE_QUEUE);
     }
 
     private CompletableFuture<OffsetFetch.Result> fetch(Access access, OffsetFetch.Request request) {

@@ -14,15 +14,10 @@ public final class QueueHandlers implements HandlerSet {
     private final Queues queues;
     private final RecordHandlers.RecordLimits limits;
 
-    private QueueHandlers(TopicRegistry topics, Queues queues, RecordHandlers.RecordLimits limits) {
+    public QueueHandlers(TopicRegistry topics, Queues queues, RecordHandlers.RecordLimits limits) {
         this.topics = topics;
         this.queues = queues;
         this.limits = limits;
-    }
-
-    /** Returns the interface, so that the caller loads this class only when it calls. */
-    public static HandlerSet of(TopicRegistry topics, Queues queues, RecordHandlers.RecordLimits limits) {
-        return new QueueHandlers(topics, queues, limits);
     }
 
     @Override

@@ -14,7 +14,7 @@ import io.minikafka.common.api.QueueState;
 import io.minikafka.common.api.ShareGroupHeartbeat;
 
 /** The methods of share groups that their coordinator serves. */
-record ShareGroupHandlers(ShareGroups groups, GroupLag lag) implements HandlerSet {
+public record ShareGroupHandlers(ShareGroups groups, GroupLag lag) implements HandlerSet {
     @Override
     public void addTo(Dispatcher dispatcher) {
         Handler<ShareGroupHeartbeat.Request, ConsumerGroupHeartbeat.Result> heartbeat = Handler.of((access, request) ->

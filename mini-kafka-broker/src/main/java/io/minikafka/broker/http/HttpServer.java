@@ -6,7 +6,6 @@ import io.minikafka.broker.connection.ProtocolService;
 import io.minikafka.broker.connection.ServedConnection;
 import io.minikafka.broker.rpc.JsonRpc;
 import io.minikafka.broker.security.Logins;
-import io.minikafka.common.api.ApiMethod;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpServerCodec;
@@ -130,12 +129,7 @@ public final class HttpServer implements ProtocolService {
         Route.Senders sameOrigin = Route.Senders.SAME_ORIGIN;
         Route.Senders anyone = Route.Senders.ANYONE;
         return List.of(
-                Route.post("/rpc", sameOrigin, new RpcRoute(rpc, Optional.empty())),
-                Route.post("/queues/{group}/receive", sameOrigin, new RpcRoute(rpc, Optional.of(ApiMethod.RECEIVE))),
-                Route.post(
-                        "/queues/{group}/acknowledge",
-                        sameOrigin,
-                        new RpcRoute(rpc, Optional.of(ApiMethod.ACKNOWLEDGE))),
+                Route.post("/rpc", sameOrigin, new RpcRoute(rpc, RpcOverHttp::new)),
                 Route.get("/health/live", anyone, health::live).withoutLogin(),
                 Route.get("/health/ready", anyone, health::ready).withoutLogin(),
                 Route.get("/health/in-sync", anyone, health::inSync).withoutLogin(),

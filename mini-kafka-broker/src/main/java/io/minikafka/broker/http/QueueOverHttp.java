@@ -14,7 +14,7 @@ import java.util.Optional;
  * One request to {@code /queues/{group}/receive} or {@code /queues/{group}/acknowledge}: the method without the envelopes of
  * JSON-RPC, and with its error in the status. On the connection's event loop.
  */
-final class QueueOverHttp extends RpcOverHttp {
+public final class QueueOverHttp extends RpcOverHttp {
     private final ApiMethod method;
     private HttpResponseStatus status = HttpResponseStatus.OK;
 
@@ -24,7 +24,7 @@ final class QueueOverHttp extends RpcOverHttp {
     }
 
     /** Returns the superclass, so that the caller loads this class only when it calls. */
-    static RpcOverHttp of(HttpCall call, LargeResponses answers, ApiMethod method) {
+    public static RpcOverHttp of(HttpCall call, LargeResponses answers, ApiMethod method) {
         return new QueueOverHttp(call, answers, method);
     }
 

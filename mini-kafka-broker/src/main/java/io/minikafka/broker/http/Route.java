@@ -31,7 +31,7 @@ public record Route(
         return of(HttpMethod.GET, pattern, senders, handler);
     }
 
-    static Route post(String pattern, Senders senders, RouteHandler handler) {
+    public static Route post(String pattern, Senders senders, RouteHandler handler) {
         return of(HttpMethod.POST, pattern, senders, handler);
     }
 

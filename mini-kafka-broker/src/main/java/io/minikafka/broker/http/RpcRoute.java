@@ -2,18 +2,18 @@ package io.minikafka.broker.http;
 
 import io.minikafka.broker.request.LargeResponses;
 import io.minikafka.broker.rpc.JsonRpc;
-import io.minikafka.common.api.ApiMethod;
-import java.util.Optional;
+import java.util.function.BiFunction;
 
-/** {@code POST /rpc}: any method of the protocol, in JSON alone. Also serves the two paths of a queue, which name their method. */
-final class RpcRoute implements RouteHandler {
+/** Serves a JSON-RPC method whose request is the JSON body of a POST, as at {@code /rpc}. */
+public final class RpcRoute implements RouteHandler {
+
     private final JsonRpc rpc;
-    private final Optional<ApiMethod> ofQueue;
+    private final BiFunction<HttpCall, LargeResponses, RpcOverHttp> exchanges;
 
-    /** @param ofQueue empty if the body names the method */
-    RpcRoute(JsonRpc rpc, Optional<ApiMethod> ofQueue) {
-        this.ofQueue = ofQueue;
+    /** @param exchanges creates the object that reads one request and writes its response */
+    public RpcRoute(JsonRpc rpc, BiFunction<HttpCall, LargeResponses, RpcOverHttp> exchanges) {
         this.rpc = rpc;
+        this.exchanges = exchanges;
     }
 
     @Override
@@ -23,9 +23,6 @@ final class RpcRoute implements RouteHandler {
 
     @Override
     public void handle(HttpCall call) {
-        LargeResponses answers = rpc.dispatcher().offload().largeResponses();
-        RpcOverHttp exchange =
-                ofQueue.isPresent() ? QueueOverHttp.of(call, answers, ofQueue.get()) : new RpcOverHttp(call, answers);
-        exchange.serve(rpc);
+        exchanges.apply(call, rpc.dispatcher().offload().largeResponses()).serve(rpc);
     }
 }

@@ -25,7 +25,7 @@ import java.util.List;
  * The table of the APIs of Kafka's protocol that the broker serves. A row has the API's key, the lowest and highest version that
  * clients are offered, and how its requests are served. No column has a default.
  */
-enum KafkaApi {
+public enum KafkaApi {
     /** Versions 0 to 2 are offered but not served: without them librdkafka switches compression off (KAFKA-18659). */
     PRODUCE(0, 0, 13, WAITING, AFTER_DISCONNECT, BYTES_IN, SENDER),
     FETCH(1, 4, 18, WAITING, LOGGED_IN, BYTES_OUT, SENDER),

@@ -8,21 +8,21 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /**
- * One handler for each API. Those of share groups are created when the first of their requests comes.
+ * One handler for each API. Those of features are created when the first of their requests comes.
  *
- * <p>Threads: any, once {@link #complete} has returned. The monitor of {@code shareApis} lets one thread create their handlers.
+ * <p>Threads: any, once {@link #complete} has returned. The monitor of {@code onDemand} lets one thread create their handlers.
  */
-final class KafkaHandlers {
+public final class KafkaHandlers {
     private final Dispatcher dispatcher;
     private final OncePerMinute strangers = new OncePerMinute();
     private final OncePerMinute unhandledErrors = new OncePerMinute();
     private final Map<KafkaApi, ApiHandler<?, ?>> handlers = new ConcurrentHashMap<>();
     private final Map<KafkaApi, RequestStats.OfMethod> stats = new EnumMap<>(KafkaApi.class);
-    private final Set<KafkaApi> shareApis =
-            EnumSet.range(KafkaApi.SHARE_GROUP_HEARTBEAT, KafkaApi.DELETE_SHARE_GROUP_OFFSETS);
-    private Runnable addShareHandlers;
+    private final Map<KafkaApi, Consumer<KafkaHandlers>> onDemand = new EnumMap<>(KafkaApi.class);
+    private final SessionBudget sessionBudget = new SessionBudget();
 
     /** Every request passes {@code dispatcher}. */
     KafkaHandlers(Dispatcher dispatcher) {
@@ -42,15 +42,18 @@ final class KafkaHandlers {
         return this;
     }
 
-    /**
-     * Checks that every API that is offered is served.
-     *
-     * @param forShareGroups adds the handlers of share groups, when a client first needs one
-     */
-    KafkaHandlers complete(Runnable forShareGroups) {
-        addShareHandlers = forShareGroups;
+    /** The first request for one of {@code apis} runs {@code add}, which has to add the handlers of all of them. */
+    public KafkaHandlers withOnDemand(Consumer<KafkaHandlers> add, KafkaApi... apis) {
+        for (KafkaApi api : apis) {
+            onDemand.put(api, add);
+        }
+        return this;
+    }
+
+    /** Checks that every API that is offered is served. */
+    KafkaHandlers complete() {
         Set<KafkaApi> missing = EnumSet.allOf(KafkaApi.class);
-        missing.removeAll(shareApis);
+        missing.removeAll(onDemand.keySet());
         missing.removeAll(handlers.keySet());
         if (!missing.isEmpty()) {
             throw new IllegalStateException("no handlers for " + missing);
@@ -60,6 +63,11 @@ final class KafkaHandlers {
 
     Dispatcher dispatcher() {
         return dispatcher;
+    }
+
+    /** Limits the partitions of all fetch sessions, including the sessions of features. */
+    public SessionBudget sessionBudget() {
+        return sessionBudget;
     }
 
     /** For the log line about clients that do not log in. */
@@ -77,9 +85,9 @@ final class KafkaHandlers {
         if (handler != null) {
             return handler;
         }
-        synchronized (shareApis) {
+        synchronized (onDemand) {
             if (!handlers.containsKey(api)) {
-                addShareHandlers.run();
+                onDemand.get(api).accept(this);
             }
             return handlers.get(api);
         }

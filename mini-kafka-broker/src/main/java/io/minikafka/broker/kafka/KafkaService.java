@@ -6,7 +6,6 @@ import io.minikafka.broker.connection.ProtocolService;
 import io.minikafka.broker.connection.ServedConnection;
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.handler.CoordinatorFinder;
-import io.minikafka.broker.queue.Queues;
 import io.minikafka.broker.records.BatchWriter;
 import io.minikafka.broker.records.OffsetLookup;
 import io.minikafka.broker.request.BrokerAddresses;
@@ -25,16 +24,13 @@ import io.netty.channel.Channel;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 
 /** Serves Apache Kafka's protocol: {@code docs/reference/kafka-compatibility.md}. */
 public final class KafkaService implements ProtocolService {
     private final KafkaHandlers handlers;
     private final int maxRequestBytes;
     private final SessionBudget sessions;
-    private final SessionBudget budget = new SessionBudget();
-    private Supplier<Queues> queues;
-    private int maxShareSessions;
 
     /**
      * Who keeps the state of clients.
@@ -63,7 +59,7 @@ public final class KafkaService implements ProtocolService {
         this.handlers = new KafkaHandlers(dispatcher);
         this.maxRequestBytes = writer.maxRequestBytes();
         // A hook needs requests that name all partitions.
-        this.sessions = dispatcher.isHooked() ? new SessionBudget(0) : budget;
+        this.sessions = dispatcher.isHooked() ? new SessionBudget(0) : handlers.sessionBudget();
         ApiVersionsApi.addTo(handlers);
         new SaslApi(logins).addTo(handlers);
         new CoordinatorApi(coordinators.finder()).addTo(handlers);
@@ -96,22 +92,13 @@ public final class KafkaService implements ProtocolService {
         AclApi.addTo(handlers);
         QuotaApi.addTo(handlers);
         ScramCredentialsApi.addTo(handlers);
-        handlers.complete(() -> addShareGroups(topics, groups));
     }
 
-    /** To be called before the first connection. {@code supplier} is asked when a worker has come. */
-    public KafkaService withQueues(Supplier<Queues> supplier, int maxSessions) {
-        queues = supplier;
-        maxShareSessions = maxSessions;
+    /** Adds the APIs of features, and checks that every API has a handler. Must be called before the first connection. */
+    public KafkaService withFeatures(Consumer<KafkaHandlers> add) {
+        add.accept(handlers);
+        handlers.complete();
         return this;
-    }
-
-    private void addShareGroups(TopicRegistry topics, GroupCoordinator groups) {
-        new ShareGroupApi(groups, topics).addTo(handlers);
-        new ShareOffsetsApi(topics).addTo(handlers);
-        ShareSessions shareSessions = new ShareSessions(queues, budget, maxShareSessions);
-        new ShareFetchApi(topics, queues, shareSessions, handlers.dispatcher().requests()::nanos).addTo(handlers);
-        new ShareAcknowledgeApi(topics, queues, shareSessions).addTo(handlers);
     }
 
     /** Kafka's names of the APIs that the broker serves. */

@@ -3,7 +3,7 @@ package io.minikafka.it.queue;
 import static io.minikafka.it.queue.TestQueue.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minikafka.broker.QueueStart;
+import io.minikafka.broker.QueueFeature;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.it.queue.TestQueue.Job;
 import java.io.IOException;
@@ -59,7 +59,7 @@ final class QueueFailoverTest {
         queue.receive(1);
 
         for (int id = 1; id <= 3; id++) {
-            QueueStart queues = cluster.brokers.broker(id).state().queues();
+            QueueFeature queues = cluster.brokers.broker(id).state().queues();
             assertThat(queues.topicsOf("jobs").join()).containsExactly("jobs");
             assertThat(queues.topicsOf("unknown").join()).isEmpty();
         }

@@ -86,17 +86,15 @@ public final class Forwarder implements Forwarding {
             return Optional.empty();
         }
         OptionalInt named = origin.broker().isPresent() ? origin.broker() : JsonRequest.broker(params);
-        boolean isForQueue = method == ApiMethod.RECEIVE || method == ApiMethod.ACKNOWLEDGE;
+
         if (routers.containsKey(method)) {
             return routeByMethod(method, params, named);
         }
         if (named.isPresent()) {
-            if (isForQueue) {
-                new QueueRouting(leaders, brokers).checkNamed(method, params, named.getAsInt());
-            }
+
             return to(named, method, params);
         }
-        boolean hasRecords = method == ApiMethod.PRODUCE || method == ApiMethod.FETCH || isForQueue;
+        boolean hasRecords = method == ApiMethod.PRODUCE || method == ApiMethod.FETCH;
         return hasRecords || origin.isHttp() || JsonRequest.mayBeForwarded(params)
                 ? routeByMethod(method, params, named)
                 : Optional.empty();
@@ -107,7 +105,7 @@ public final class Forwarder implements Forwarding {
         return switch (method) {
             case PRODUCE -> produce(params);
             case FETCH -> fetch(params);
-            case RECEIVE, ACKNOWLEDGE -> new QueueRouting(leaders, brokers).route(method, params);
+
             case LIST_OFFSETS, DELETE_RECORDS, DESCRIBE_PRODUCERS -> split(byLeader(method, params));
             case DESCRIBE_GROUPS, DESCRIBE_QUEUES, DELETE_GROUPS ->
                 split(byCoordinator(method, params, GROUPS, TopicNames.CONSUMER_OFFSETS));
@@ -129,7 +127,9 @@ public final class Forwarder implements Forwarding {
             case DESCRIBE_LOG_DIRS -> logDirs(params);
             case ELECT_LEADERS, REASSIGN_PARTITIONS, REMOVE_BROKER ->
                 to(brokers.metadata().controller(), method, params);
-            case REGISTER_SCHEMA,
+            case RECEIVE,
+                    ACKNOWLEDGE,
+                    REGISTER_SCHEMA,
                     FIND_SCHEMA,
                     CHECK_SCHEMA,
                     CHECK_SCHEMA_IMPORT,

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -27,15 +28,30 @@ import java.util.concurrent.CompletableFuture;
  * Finds the leaders for {@code receive} and {@code acknowledge}. Requests about records that a connection holds are never
  * forwarded: the leader has to see that connection end.
  */
-record QueueRouting(PartitionLeaders leaders, Brokers brokers) {
-    /** @throws BrokerException {@link ErrorCode#INVALID_PARAMS} if the request names another broker, and cannot be forwarded */
-    void checkNamed(ApiMethod method, JsonObject params, int named) {
-        if (named != brokers.self() && isForConnection(method, params)) {
-            throw params.wrong("forwardTo", "none for records that the connection holds; connect to that broker");
-        }
+public final class QueueRouting {
+
+    private final Forwarder forwarder;
+    private final PartitionLeaders leaders;
+    private final Brokers brokers;
+
+    public QueueRouting(Forwarder forwarder) {
+        this.forwarder = forwarder;
+        this.leaders = forwarder.leaders();
+        this.brokers = forwarder.brokers();
     }
 
-    Optional<Forwarded> route(ApiMethod method, JsonObject params) {
+    /**
+     * See {@link MethodRouter#route}.
+     *
+     * @throws BrokerException {@link ErrorCode#INVALID_PARAMS} if the request names another broker, and cannot be forwarded
+     */
+    public Optional<Forwarded> route(ApiMethod method, JsonObject params, OptionalInt named) {
+        if (named.isPresent()) {
+            if (named.getAsInt() != brokers.self() && isForConnection(method, params)) {
+                throw params.wrong("forwardTo", "none for records that the connection holds; connect to that broker");
+            }
+            return forwarder.to(named, method, params);
+        }
         if (isForConnection(method, params)) {
             return Optional.empty();
         }
