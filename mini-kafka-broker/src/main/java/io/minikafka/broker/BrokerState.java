@@ -1,5 +1,6 @@
 package io.minikafka.broker;
 
+import io.minikafka.broker.feature.queue.QueueFeature;
 import io.minikafka.broker.feature.schema.SchemaFeature;
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.topic.ConfigViews;

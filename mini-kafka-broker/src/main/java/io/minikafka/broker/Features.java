@@ -4,6 +4,7 @@ import io.minikafka.broker.cluster.forward.Forwarder;
 import io.minikafka.broker.feature.Feature;
 import io.minikafka.broker.feature.FeatureContext;
 import io.minikafka.broker.feature.mirror.MirrorFeature;
+import io.minikafka.broker.feature.queue.QueueFeature;
 import io.minikafka.broker.feature.restproxy.RestProxyFeature;
 import io.minikafka.broker.feature.schema.SchemaFeature;
 import io.minikafka.broker.http.HttpApi;

@@ -15,6 +15,8 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import io.minikafka.broker.config.CommandLineOptions;
 import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.feature.Feature;
+import io.minikafka.broker.feature.queue.Queues;
+import io.minikafka.broker.feature.queue.Worker;
 import io.minikafka.broker.feature.schema.SchemaLeader;
 import io.minikafka.broker.feature.schema.Schemas;
 import io.minikafka.broker.group.GroupCoordinator;
@@ -22,8 +24,6 @@ import io.minikafka.broker.group.GroupLag;
 import io.minikafka.broker.group.MemberConnection;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.overload.HeapBudgets;
-import io.minikafka.broker.queue.Queues;
-import io.minikafka.broker.queue.Worker;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.ConfigViews;
 import io.minikafka.broker.topic.GroupChanges;
@@ -77,14 +77,13 @@ final class ArchitectureTest {
             List.of("group", "cluster.controller"),
             List.of("request", "transaction", "filter"),
             List.of("records"),
-            List.of("queue"),
             List.of("cluster", "rpc"),
             List.of("handler", "http"),
             List.of("config"),
             List.of("kafka", "http.stream", "cluster.forward", "metrics", "tool"),
             List.of("feature"),
-            List.of("feature.schema", "feature.restproxy", "feature.mirror.source"),
-            List.of("feature.schema.api", "feature.mirror"),
+            List.of("feature.queue", "feature.schema", "feature.restproxy", "feature.mirror.source"),
+            List.of("feature.queue.api", "feature.schema.api", "feature.mirror"),
             List.of(""));
 
     private static final Set<Class<?>> DOORS = Set.of(

@@ -42,12 +42,10 @@ final class LazyLoadingTest {
 
     private static final List<String> QUEUES = List.of(
             "io.minikafka.broker.queue.",
+            "io.minikafka.broker.feature.queue.",
             "io.minikafka.broker.group.Share",
             "io.minikafka.broker.group.Queue",
             "io.minikafka.broker.group.GroupQueue",
-            "io.minikafka.broker.handler.Queue",
-            "io.minikafka.broker.handler.Share",
-            "io.minikafka.broker.kafka.Share",
             "io.minikafka.broker.topic.Share");
 
     private static final List<String> SCHEMAS = List.of(
@@ -62,6 +60,7 @@ final class LazyLoadingTest {
     /** The classes through which features enter. Every broker loads them, with their nested classes. */
     private static final List<String> ENTRIES = List.of(
             "io.minikafka.broker.feature.mirror.MirrorFeature",
+            "io.minikafka.broker.feature.queue.QueueFeature",
             "io.minikafka.broker.feature.restproxy.RestProxyFeature",
             "io.minikafka.broker.feature.restproxy.RestProxyApi",
             "io.minikafka.broker.feature.schema.SchemaFeature",
@@ -195,7 +194,7 @@ final class LazyLoadingTest {
         client.call("receive", "{group:'mailers',topics:['orders'],maxWaitMs:0}")
                 .result();
 
-        assertThat(loaded()).contains("io.minikafka.broker.queue.");
+        assertThat(loaded()).contains("io.minikafka.broker.feature.queue.Queues");
     }
 
     @Test

@@ -105,7 +105,7 @@ public final class Peers implements AutoCloseable {
     }
 
     /** The same with an attachment, which nobody changes any more. */
-    <R extends ApiMessage> CompletableFuture<R> ask(
+    public <R extends ApiMessage> CompletableFuture<R> ask(
             int brokerId, ApiRequest<R> request, ByteBuffer attachment, Duration timeout) {
         return ask(brokerId, Sender.SELF, request, Unpooled.wrappedBuffer(attachment), timeout);
     }

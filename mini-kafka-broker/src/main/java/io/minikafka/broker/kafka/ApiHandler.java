@@ -15,23 +15,23 @@ import io.minikafka.wire.WireWriter;
 record ApiHandler<Q, R>(
         KafkaApi api, Reader<Q> reader, Handler<Q, R> handler, Failure<Q, R> failure, Writer<R> writer) {
     @FunctionalInterface
-    interface Reader<Q> {
+    public interface Reader<Q> {
         Q read(WireReader in, int version);
     }
 
     @FunctionalInterface
-    interface Handler<Q, R> {
+    public interface Handler<Q, R> {
         void handle(Q request, KafkaCall<R> call);
     }
 
     @FunctionalInterface
-    interface Failure<Q, R> {
+    public interface Failure<Q, R> {
         /** {@link KafkaCall#code} gives the code for {@code failure}. */
         R answer(Q request, KafkaCall<R> call, BrokerException failure);
     }
 
     @FunctionalInterface
-    interface Writer<R> {
+    public interface Writer<R> {
         void write(R answer, WireWriter out, int version);
     }
 }

@@ -7,7 +7,7 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /** The operations that a client may do, as Kafka's protocol encodes them: one bit for each. */
-final class AuthorizedOperations {
+public final class AuthorizedOperations {
     private static final Set<AclOperation> OF_TOPIC = EnumSet.of(
             AclOperation.READ,
             AclOperation.WRITE,
@@ -39,7 +39,7 @@ final class AuthorizedOperations {
         return bits(access, OF_TOPIC, ResourceType.TOPIC, name);
     }
 
-    static int ofGroup(Access access, String groupId) {
+    public static int ofGroup(Access access, String groupId) {
         return bits(access, OF_GROUP, ResourceType.GROUP, groupId);
     }
 

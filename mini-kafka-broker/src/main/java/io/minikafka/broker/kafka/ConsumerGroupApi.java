@@ -29,7 +29,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /** The group protocol of KIP-848, in which the broker assigns the partitions. */
-final class ConsumerGroupApi {
+public final class ConsumerGroupApi {
     /** From this version of a heartbeat on, a member chooses its id before it joins (KIP-1082). */
     private static final int OWN_MEMBER_IDS = 1;
 
@@ -100,7 +100,7 @@ final class ConsumerGroupApi {
     }
 
     /** The two heartbeats differ in this error from the requests of classic members, which get INVALID_GROUP_ID. */
-    static void requireGroupId(String groupId) {
+    public static void requireGroupId(String groupId) {
         if (groupId.isEmpty()) {
             throw new BrokerException(ErrorCode.KAFKA_INVALID_REQUEST, "GroupId can't be empty.");
         }
@@ -145,7 +145,7 @@ final class ConsumerGroupApi {
         return topics.topicUuid(topic);
     }
 
-    static Map<String, int[]> byTopic(Collection<TopicPartition> partitions) {
+    public static Map<String, int[]> byTopic(Collection<TopicPartition> partitions) {
         return partitions.stream()
                 .collect(Collectors.groupingBy(
                         TopicPartition::topic,

@@ -27,7 +27,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** ListGroups, DescribeGroups and DeleteGroups. */
-final class GroupAdminApi {
+public final class GroupAdminApi {
     /** From this version on a description of a group that does not exist is an error. */
     private static final int UNKNOWN_GROUP_IS_AN_ERROR = 6;
 
@@ -138,7 +138,7 @@ final class GroupAdminApi {
     }
 
     /** The message of GROUP_ID_NOT_FOUND in a description. It is Apache Kafka's, because tools print it and scripts look for it. */
-    static String notFound(GroupListing group, GroupType asked) {
+    public static String notFound(GroupListing group, GroupType asked) {
         return "Group " + group.groupId()
                 + (group.state() == GroupState.DEAD ? " not found." : " is not a " + asked.wireName() + " group.");
     }

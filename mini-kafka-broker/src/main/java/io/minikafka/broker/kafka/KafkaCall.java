@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * <p>Threads: the client's event loop. {@link #reply}, {@link #replyWith}, {@link #ask} and {@link #fail} are for any
  * thread, and so is {@link #code} while one thread makes the answer.
  */
-final class KafkaCall<R> implements Responder<R> {
+public final class KafkaCall<R> implements Responder<R> {
     private static final Logger LOG = LoggerFactory.getLogger(KafkaCall.class);
 
     /** Requests without records take several times their size in the heap. */
@@ -62,7 +62,7 @@ final class KafkaCall<R> implements Responder<R> {
     }
 
     /** The leader that a failure names, with its address for this client. On any thread. */
-    Optional<CurrentLeader> leaderIn(BrokerException failure) {
+    public Optional<CurrentLeader> leaderIn(BrokerException failure) {
         return failure.currentLeader()
                 .flatMap(leader ->
                         connection.dispatcher().forwarding().addresses().leader(leader, client()));
@@ -148,12 +148,12 @@ final class KafkaCall<R> implements Responder<R> {
         return head.version();
     }
 
-    Client client() {
+    public Client client() {
         return exchange.client();
     }
 
     /** The client id of this request; empty if it has none. */
-    String clientId() {
+    public String clientId() {
         return clientId;
     }
 
@@ -173,7 +173,7 @@ final class KafkaCall<R> implements Responder<R> {
     }
 
     /** The exchange, for code that serves all protocols. */
-    Exchange<R> exchange() {
+    public Exchange<R> exchange() {
         return exchange;
     }
 
@@ -181,12 +181,12 @@ final class KafkaCall<R> implements Responder<R> {
      * Kafka's number for an error inside the response, or for its substitute if clients do not handle it in this API. The first one is
      * counted as the outcome of the request.
      */
-    short code(ErrorCode error) {
+    public short code(ErrorCode error) {
         return codeAsIn(KafkaApi.of(head.apiKey()), error);
     }
 
     /** The same for a part of the response that clients handle as one of another API, which has the same versions. */
-    short codeAsIn(KafkaApi api, ErrorCode error) {
+    public short codeAsIn(KafkaApi api, ErrorCode error) {
         ErrorCode sent = exchange.hasScriptedFailure() ? error : forClients(api, error);
         if (firstError.isEmpty()) {
             firstError = Optional.of(sent);
@@ -210,7 +210,7 @@ final class KafkaCall<R> implements Responder<R> {
     }
 
     /** The same for an element of a result, which may have no error. */
-    short code(Optional<RpcError> error) {
+    public short code(Optional<RpcError> error) {
         return error.map(failure -> code(failure.code)).orElse(KafkaErrors.NONE);
     }
 
@@ -219,7 +219,7 @@ final class KafkaCall<R> implements Responder<R> {
     }
 
     /** Answers with the result of the future, converted by {@code translation}, or with its failure. */
-    <T> void replyWith(CompletableFuture<T> future, Function<T, R> translation) {
+    public <T> void replyWith(CompletableFuture<T> future, Function<T, R> translation) {
         if (cost().isInline()) {
             exchange.replyWith(future.thenApply(translation));
         } else {
@@ -228,7 +228,7 @@ final class KafkaCall<R> implements Responder<R> {
     }
 
     /** As {@link #replyWith}, for a response that may be large: it is made and written where that does not delay others. */
-    <T> void replyOffloadedWith(CompletableFuture<T> future, Function<T, R> translation) {
+    public <T> void replyOffloadedWith(CompletableFuture<T> future, Function<T, R> translation) {
         connection.dispatcher().offload().replyWith(exchange, future, translation.andThen(this::written));
     }
 
@@ -237,7 +237,7 @@ final class KafkaCall<R> implements Responder<R> {
         connection.dispatcher().offload().replyConverted(exchange, cost, answer, regions, conversion);
     }
 
-    void fail(BrokerException failure) {
+    public void fail(BrokerException failure) {
         exchange.fail(failure);
     }
 
@@ -260,7 +260,7 @@ final class KafkaCall<R> implements Responder<R> {
      * Lets the handler of a JSON-RPC method serve the request, and answers with its result, converted by {@code
      * translation}.
      */
-    <M extends ApiMessage> void ask(ApiMethod method, ApiRequest<M> request, Function<M, R> translation) {
+    public <M extends ApiMessage> void ask(ApiMethod method, ApiRequest<M> request, Function<M, R> translation) {
         connection
                 .dispatcher()
                 .handle(method, request, exchange.translated(result -> written(translation.apply(result))));

@@ -3,8 +3,8 @@ package io.minikafka.broker.kafka;
 import io.minikafka.common.error.ErrorCode;
 
 /** Error codes as Kafka's clients know them. */
-final class KafkaErrors {
-    static final short NONE = 0;
+public final class KafkaErrors {
+    public static final short NONE = 0;
 
     private KafkaErrors() {}
 

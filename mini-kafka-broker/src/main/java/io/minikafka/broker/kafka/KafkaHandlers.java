@@ -32,7 +32,7 @@ public final class KafkaHandlers {
         }
     }
 
-    <Q, R> KafkaHandlers with(
+    public <Q, R> KafkaHandlers with(
             KafkaApi api,
             ApiHandler.Reader<Q> reader,
             ApiHandler.Handler<Q, R> handler,

@@ -9,10 +9,10 @@ import java.util.stream.Stream;
  * The leaders that an answer names, because this broker does not lead what the client has asked for (KIP-951). So the client need
  * not ask for metadata. Immutable.
  */
-record NamedLeaders(List<CurrentLeader> leaders) {
-    static final NamedLeaders NONE = new NamedLeaders(List.of());
+public record NamedLeaders(List<CurrentLeader> leaders) {
+    public static final NamedLeaders NONE = new NamedLeaders(List.of());
 
-    NamedLeaders with(CurrentLeader leader) {
+    public NamedLeaders with(CurrentLeader leader) {
         return leaders.stream().anyMatch(named -> named.id == leader.id)
                 ? this
                 : new NamedLeaders(
@@ -20,7 +20,7 @@ record NamedLeaders(List<CurrentLeader> leaders) {
     }
 
     /** Their addresses, as an answer has them. */
-    <T> List<T> endpoints(Function<CurrentLeader, T> endpoint) {
+    public <T> List<T> endpoints(Function<CurrentLeader, T> endpoint) {
         return leaders.isEmpty() ? List.of() : leaders.stream().map(endpoint).toList();
     }
 }

@@ -8,7 +8,7 @@ import io.minikafka.broker.overload.HeapBudgets;
  *
  * <p>Threads: any.
  */
-final class SessionBudget {
+public final class SessionBudget {
     private static final int BYTES_PER_PARTITION = 300;
 
     private final Budget partitions;
@@ -26,7 +26,7 @@ final class SessionBudget {
      * Counts a session that grows or shrinks from {@code before} to {@code now} partitions. Returns false if there are
      * too many now.
      */
-    boolean resized(int before, int now) {
+    public boolean resized(int before, int now) {
         return partitions.add(now - before) <= partitions.limit() || now <= before;
     }
 }

@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.clock.TestClock;
+import io.minikafka.broker.feature.queue.api.QueueMemoryMetrics;
 import io.minikafka.common.QueueCount;
 import io.minikafka.common.QueueLimit;
 import io.minikafka.common.TopicPartition;

@@ -3,7 +3,7 @@ package io.minikafka.it.queue;
 import static io.minikafka.it.queue.TestQueue.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minikafka.broker.QueueFeature;
+import io.minikafka.broker.feature.queue.QueueFeature;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.it.queue.TestQueue.Job;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import io.minikafka.broker.Broker;
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.clock.TestClock;
 import io.minikafka.broker.disk.PowerLossDisk;
-import io.minikafka.broker.queue.Queues;
+import io.minikafka.broker.feature.queue.Queues;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.it.TestBatches;

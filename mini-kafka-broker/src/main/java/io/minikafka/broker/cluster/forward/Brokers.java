@@ -102,7 +102,8 @@ public record Brokers(
     }
 
     /** @param waitMs how long the request lets the broker wait before it answers */
-    CompletableFuture<JsonObject> ask(Client client, int broker, ApiMethod method, JsonObject params, int waitMs) {
+    public CompletableFuture<JsonObject> ask(
+            Client client, int broker, ApiMethod method, JsonObject params, int waitMs) {
         return send(client, broker, method, params, waitMs)
                 .thenApply(result -> new ClientAddresses(addresses(), client).in(method, result));
     }
@@ -147,7 +148,7 @@ public record Brokers(
         return answer;
     }
 
-    static JsonObject read(Json.Writer value) {
+    public static JsonObject read(Json.Writer value) {
         byte[] text = Json.text(value).getBytes(StandardCharsets.UTF_8);
         return Json.readTrustedObject("result", new ByteArrayInputStream(text));
     }

@@ -1,0 +1,80 @@
+package io.minikafka.broker.feature.queue;
+
+import io.minikafka.broker.overload.ClientKey;
+import io.minikafka.broker.overload.FairSemaphore;
+import io.minikafka.broker.queue.core.DeadRun;
+import io.minikafka.broker.queue.core.QueuePartition;
+import io.minikafka.common.error.BrokerException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Has the dead records of a queue copied to its group's dead-letter topic, some at a time, and finishes each one after its copy.
+ *
+ * <p>Threads: that of the queues.
+ */
+final class DeadLetters {
+    private static final int RECORDS_AT_A_TIME = 200;
+    private static final int MAX_FAILURES_IN_A_TICK = 10;
+
+    private final LeaderGroup group;
+    private final LeaderQueue queue;
+    private boolean isBusy;
+    private int failures; // since the last tick
+
+    DeadLetters(LeaderGroup group, LeaderQueue queue) {
+        this.group = group;
+        this.queue = queue;
+    }
+
+    void resume() {
+        failures = 0;
+    }
+
+    /** After some failures it pauses until the next tick: a missing topic must not keep the worker's thread busy. */
+    void continueWith(QueuePartition state) {
+        List<DeadRun> dead =
+                isBusy || failures >= MAX_FAILURES_IN_A_TICK ? List.of() : state.takeDead(RECORDS_AT_A_TIME);
+        if (!dead.isEmpty()) {
+            isBusy = true;
+            copy(new DeadLetterCopy(group.context, group.id, group.settings(), queue.log, dead));
+        }
+    }
+
+    private void copy(DeadLetterCopy copy) {
+        group.all.copiers.acquire(ClientKey.of(group.id), "", permit -> {
+            long startNanos = System.nanoTime();
+            group.thread.after(
+                    () -> CompletableFuture.completedFuture(copy)
+                            .thenComposeAsync(DeadLetterCopy::step, group.context.worker()),
+                    outcomes -> ended(copy, outcomes, permit, startNanos),
+                    failure -> ended(copy, copy.failRest(failure), permit, startNanos));
+        });
+    }
+
+    private void ended(
+            DeadLetterCopy copy, List<DeadLetterCopy.Outcome> outcomes, FairSemaphore.Permit permit, long startNanos) {
+        permit.release(System.nanoTime() - startNanos);
+        Optional<BrokerException> failure = Optional.empty();
+        for (DeadLetterCopy.Outcome outcome : outcomes) {
+            long offset = outcome.offset();
+            if (outcome.failure().isPresent()) {
+                failure = outcome.failure();
+                queue.update(state -> state.copyFailed(offset, offset, group.thread.now()));
+            } else {
+                queue.reports.deadLettered += outcome.isCopied() ? 1 : 0;
+                queue.update(state -> state.copied(offset, offset));
+            }
+        }
+        failure.ifPresent(why -> {
+            failures++;
+            queue.reports.deadLetterError = Optional.of(why.getMessage());
+            group.all.warn("Group " + group.id + " cannot copy dead records of " + queue.id.partition, why);
+        });
+        isBusy = !copy.isOver() && !queue.isDropped();
+        if (isBusy) {
+            copy(copy);
+        }
+    }
+}

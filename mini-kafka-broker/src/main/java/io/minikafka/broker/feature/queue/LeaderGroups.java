@@ -1,0 +1,140 @@
+package io.minikafka.broker.feature.queue;
+
+import io.minikafka.broker.health.OncePerMinute;
+import io.minikafka.broker.overload.FairSemaphore;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The share groups that read from this broker, and what they share: memory, and the worker's thread.
+ *
+ * <p>Threads: that of the queues; {@link #bytes} is for any.
+ */
+final class LeaderGroups {
+    private static final Logger LOG = LoggerFactory.getLogger(Queues.class);
+
+    /** How often each queue looks whether it is still led, used and owned. */
+    static final int TICK_MS = 1_000;
+
+    /** These end by themselves when a coordinator has loaded its groups, or a leader is elected. */
+    private static final Set<ErrorCode> PASSING = Set.of(
+            ErrorCode.COORDINATOR_LOAD_IN_PROGRESS,
+            ErrorCode.NOT_COORDINATOR,
+            ErrorCode.OFFSET_NOT_AVAILABLE,
+            ErrorCode.LEADER_NOT_AVAILABLE);
+
+    final QueueContext context;
+    final QueueThread thread;
+
+    /** One permit for each turn of reading ahead. */
+    final FairSemaphore readers = new FairSemaphore(4);
+
+    /** One permit for each megabyte of dead letters under way. */
+    final FairSemaphore copiers = new FairSemaphore(8);
+
+    final KeyHashes keys = new KeyHashes();
+
+    int refusedPartitions; // that the RefusedLoads of all groups remember
+
+    private final Map<String, LeaderGroup> groups = new HashMap<>();
+    private final OncePerMinute failureLog = new OncePerMinute();
+    private final OncePerMinute memoryLog = new OncePerMinute();
+    private volatile long bytes; // written by the thread of the queues
+    private boolean ticks;
+
+    LeaderGroups(QueueContext context, QueueThread thread) {
+        this.context = context;
+        this.thread = thread;
+    }
+
+    /** With its current settings. */
+    LeaderGroup group(String id) {
+        LeaderGroup group = groups.computeIfAbsent(id, name -> new LeaderGroup(name, this));
+        group.refreshSettings();
+        if (!ticks) {
+            ticks = true;
+            thread.later(this::tick, TICK_MS);
+        }
+        return group;
+    }
+
+    Optional<LeaderGroup> find(String id) {
+        return Optional.ofNullable(groups.get(id));
+    }
+
+    private void tick() {
+        try {
+            long nowMs = thread.steadyMs();
+            groups.values().removeIf(group -> !group.tick(nowMs));
+        } finally {
+            ticks = !groups.isEmpty();
+            if (ticks) {
+                thread.later(this::tick, TICK_MS);
+            }
+        }
+    }
+
+    /** Its records fail, but for those that it has never got. */
+    void leave(Worker worker) {
+        List.copyOf(worker.fetches).forEach(QueueFetch::end);
+        worker.deliveries.forEach(Delivery::takeBack);
+        worker.deliveries.clear();
+        find(worker.group)
+                .ifPresent(group -> worker.partitions.forEach(
+                        partition -> group.loaded(partition).ifPresent(queue -> queue.leave(worker))));
+        worker.partitions.clear();
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    @SuppressWarnings("NonAtomicVolatileUpdate") // one writer
+    void count(LeaderGroup group, long difference) {
+        group.bytes += difference;
+        bytes += difference;
+    }
+
+    /** Whether the queues of a group must take no new records. */
+    boolean isFull(LeaderGroup group) {
+        return isAbove(context.maxBytes(), group);
+    }
+
+    /** Loads end earlier, or loaded partitions alone could fill the memory, and none of them would deliver a record. */
+    boolean isScarce(LeaderGroup group) {
+        return isAbove(context.maxBytes() / 4 * 3, group);
+    }
+
+    private boolean isAbove(long limit, LeaderGroup group) {
+        return bytes >= limit || group.bytes >= limit / 4;
+    }
+
+    boolean admitsLoad(LeaderGroup group) {
+        if (!isScarce(group)) {
+            return true;
+        }
+        memoryLog.say(unsaid -> LOG.warn(
+                "Group {} gets no records of further partitions until there is memory: its queues take {} bytes, and all"
+                        + " {}; allowed: {}, and a quarter of it for a group (queue.memory.max.bytes)",
+                group.id,
+                group.bytes,
+                bytes,
+                context.maxBytes()));
+        return false;
+    }
+
+    /** Logs what is tried again. */
+    void warn(String what, BrokerException failure) {
+        if (!PASSING.contains(failure.code())) {
+            failureLog.say(
+                    unsaid -> LOG.warn("{}: {}{}", what, failure.getMessage(), OncePerMinute.more(unsaid, "more")));
+        }
+    }
+}

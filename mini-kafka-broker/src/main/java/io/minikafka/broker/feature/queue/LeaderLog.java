@@ -1,0 +1,77 @@
+package io.minikafka.broker.feature.queue;
+
+import io.minikafka.broker.log.LogRegion;
+import io.minikafka.broker.log.TimestampOffset;
+import io.minikafka.broker.queue.core.QueueLog;
+import io.minikafka.broker.topic.Partition;
+import io.minikafka.broker.topic.ShareSettings;
+import io.minikafka.common.IsolationLevel;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+
+/** A partition's log as a share group reads it during one leader epoch. Threads: any. */
+record LeaderLog(Partition partition, int leaderEpoch, IsolationLevel isolation) implements QueueLog {
+    @Override
+    public long startOffset() {
+        return partition.logStartOffset();
+    }
+
+    @Override
+    public long endOffset() {
+        return partition.log().logEndOffset();
+    }
+
+    @Override
+    public int epochAt(long offset) {
+        return partition.log().epochs().at(offset);
+    }
+
+    @Override
+    public long endOfEpoch(int epoch) {
+        return partition.log().epochs().endOf(epoch).endOffset();
+    }
+
+    /** Workers may get the records before this offset. */
+    long readableOffset() {
+        return isolation == IsolationLevel.READ_COMMITTED
+                ? partition.transactions().lastStableOffset(partition.highWatermark())
+                : partition.highWatermark();
+    }
+
+    /**
+     * The caller closes the region. If it is empty, the log has no batch from {@code offset} up to {@code end}.
+     *
+     * @param end what {@link #readableOffset} was before this call
+     * @throws BrokerException NOT_LEADER_OR_FOLLOWER if the log may have been cut meanwhile: then it proves no gap
+     */
+    LogRegion read(long offset, long end, int maxBytes) {
+        LogRegion region = partition.read(offset, maxBytes, isolation);
+        if (partition.leaderEpoch() != leaderEpoch || (region.isEmpty() && readableOffset() < end)) {
+            region.close();
+            throw deposed();
+        }
+        return region;
+    }
+
+    BrokerException deposed() {
+        return BrokerException.ofElement(
+                ErrorCode.NOT_LEADER_OR_FOLLOWER,
+                "this broker no longer leads " + partition.id() + " in epoch " + leaderEpoch);
+    }
+
+    /**
+     * The offset for a result of {@link ShareSettings#startTimestamp}. A time is searched in the records.
+     *
+     * @param latest where the partition ended when the group first asked
+     */
+    long offsetAt(long timestamp, long latest) {
+        if (timestamp < 0) {
+            return timestamp == ShareSettings.LATEST ? latest : startOffset();
+        }
+        return partition
+                .log()
+                .offsetForTimestamp(timestamp, latest)
+                .map(TimestampOffset::offset)
+                .orElse(latest);
+    }
+}

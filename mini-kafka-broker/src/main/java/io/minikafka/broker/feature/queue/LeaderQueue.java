@@ -1,0 +1,424 @@
+package io.minikafka.broker.feature.queue;
+
+import io.minikafka.broker.group.QueueStore;
+import io.minikafka.broker.queue.core.Acknowledgement;
+import io.minikafka.broker.queue.core.Acquired;
+import io.minikafka.broker.queue.core.Claim;
+import io.minikafka.broker.queue.core.QueuePartition;
+import io.minikafka.broker.queue.core.QueueSettings;
+import io.minikafka.broker.queue.core.QueueTime;
+import io.minikafka.broker.security.Access;
+import io.minikafka.broker.topic.Partition;
+import io.minikafka.broker.topic.ShareSettings;
+import io.minikafka.common.api.TopicIdPartition;
+import io.minikafka.common.error.BrokerException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+/**
+ * One group's queue of one partition, from its load until it is dropped with its locks. It feeds a {@link QueuePartition} with
+ * events, and then does what that wants: write, serve waiting fetches, read ahead, copy dead records, set timers.
+ *
+ * <p>Threads: that of the queues; {@link #changed} is for any.
+ */
+final class LeaderQueue {
+    private static final long UNLOAD_AFTER_MS = TimeUnit.MINUTES.toMillis(5);
+
+    /** How often the owner is checked while no worker asks: a deleted group frees its memory, and a new coordinator gets the counts. */
+    private static final long IDLE_CHECK_MS = 5_000;
+
+    /** This object and its helpers. */
+    private static final int OWN_BYTES = 1_000;
+
+    final Partition partition;
+    final TopicIdPartition id;
+    final LeaderLog log;
+    final QueueReports reports = new QueueReports();
+    long askedMs;
+
+    private final LeaderGroup group;
+    private final Set<QueueFetch> fetches = new LinkedHashSet<>(); // that wait, in the order of arrival
+    private final List<Awaited> awaited = new ArrayList<>();
+    private final ReadAhead readAhead;
+    private final DeadLetters deadLetters;
+    private final QueueTimers timers;
+    private final AtomicBoolean isChanged = new AtomicBoolean();
+    private final Runnable onAppend = this::appended;
+    private volatile boolean isListening; // set by the owner, and cleared by who appends
+    private QueuePartition state; // null while it loads, and when it is dropped
+    private boolean isDropped;
+    private long checkedStamp; // of the last load or write that has succeeded
+    private long checkedMs;
+    private long bytes;
+
+    /**
+     * An element of a request that waits for the coordinator.
+     *
+     * @param unapplied acknowledgements that wait for the load
+     */
+    private record Awaited(Confirmation request, int index, List<Acknowledgement> unapplied, long ticket, long stamp) {}
+
+    LeaderQueue(LeaderGroup group, LeaderLog log) {
+        this.group = group;
+        this.partition = log.partition();
+        this.id = new TopicIdPartition(partition.id(), partition.topicId());
+        this.log = log;
+        this.readAhead = new ReadAhead(group, this);
+        this.deadLetters = new DeadLetters(group, this);
+        this.timers = new QueueTimers(group.thread, this::react);
+    }
+
+    void load(FirstOffset first, String host) {
+        count(OWN_BYTES);
+        new QueueLoader(group, this, first, host).load();
+    }
+
+    void loaded(QueueStore.Loaded stored, long startIfNew, long stamp) {
+        if (!isDropped) {
+            QueueTime now = group.thread.now();
+            state = QueuePartition.load(stored.head(), stored.pages(), startIfNew, settings(), log, now);
+            checkedStamp = stamp;
+            checkedMs = now.steadyMs();
+            checkOwner(); // for those who have come during the load
+            List<Awaited> early = List.copyOf(awaited);
+            awaited.clear();
+            early.forEach(one -> acknowledge(one.unapplied, one.request, one.index));
+            react();
+        }
+    }
+
+    private QueueSettings settings() {
+        ShareSettings now = group.settings();
+        return new QueueSettings(
+                now.lockMs(),
+                now.deliveryLimit(),
+                now.backoffMs(),
+                now.delayEnabled(),
+                now.orderedByKey(),
+                now.deadLetterTopic()
+                        .filter(topic -> !topic.equals(id.partition.topic()))
+                        .isPresent(),
+                now.renewEnabled(),
+                now.maxLocks(),
+                now.maxWaiting());
+    }
+
+    void configure() {
+        update(state -> state.configure(settings(), group.thread.now()));
+    }
+
+    /** Applies an event, unless the queue is not loaded. */
+    void update(Consumer<QueuePartition> event) {
+        if (state != null) {
+            state.outOfMemory(isOutOfMemory());
+            event.accept(state);
+            count(OWN_BYTES + state.heapBytes());
+            changed();
+        }
+    }
+
+    void giveBack(Worker worker, List<Acquired.Range> ranges) {
+        update(state -> state.giveBack(worker.holder(), ranges));
+    }
+
+    void leave(Worker worker) {
+        update(state -> state.holdersGone(holder -> holder == worker.holder(), group.thread.now()));
+    }
+
+    void holdsOthers(Worker worker) {
+        update(state -> state.holdsOthers(worker.holder()));
+    }
+
+    boolean hasHolder(Worker worker) {
+        return state != null && state.hasHolder(worker.holder());
+    }
+
+    /** The suspects that can be delivered now. A worker that is reserved for any other would get nothing from other partitions. */
+    long suspects() {
+        return state != null && state.offersSuspect() ? state.suspects() : 0;
+    }
+
+    boolean offersLastDelivery() {
+        return state != null && state.offersLastDelivery();
+    }
+
+    /** Adds a part to {@code delivery} if it has got records or markers. */
+    Acquired acquire(Claim claim, int maxBytes, int batchSize, Delivery delivery, QueueTime now) {
+        readAhead.requireWorking();
+        if (state == null) {
+            return RecordAcquirer.NOTHING;
+        }
+        partition.role().requireWritable(false); // without a lease, workers may have finished these at a new leader
+        advance(now);
+        RecordAcquirer acquiring = new RecordAcquirer(state, log, claim, maxBytes, batchSize);
+        Acquired acquired = acquiring.run(now, part -> delivery.add(this, part));
+        if (acquiring.hasChanged()) {
+            count(OWN_BYTES + state.heapBytes());
+            changed();
+        }
+        return acquired;
+    }
+
+    void acknowledge(List<Acknowledgement> ranges, Confirmation request, int index) {
+        if (state == null) {
+            awaited.add(new Awaited(request, index, ranges, 0, 0));
+            return;
+        }
+        try {
+            long ticket = state.acknowledge(ranges, group.thread.now());
+            if (state.isSettled(ticket)) {
+                request.set(index, Optional.empty());
+            } else {
+                awaited.add(new Awaited(request, index, List.of(), ticket, 0));
+                group.writer.write(this);
+            }
+        } catch (BrokerException e) {
+            request.set(index, Optional.of(e));
+        }
+        changed();
+    }
+
+    /** Confirms {@code request} when the coordinator has the changes and counts of this moment. */
+    void report(Confirmation request, int index) {
+        if (state == null) {
+            request.set(index, Optional.empty());
+        } else {
+            advance(group.thread.now());
+            awaited.add(new Awaited(request, index, List.of(), 0, group.writer.nextStamp()));
+            report(true);
+        }
+    }
+
+    void reportIfChanged() {
+        if (state != null) {
+            report(false);
+        }
+    }
+
+    private void report(boolean evenIfSame) {
+        if (reports.update(state.counts(partition.highWatermark()), evenIfSame, group.writer.isFull())) {
+            group.writer.write(this);
+        }
+    }
+
+    /** Has the coordinator say whether this is still the stored state: somebody may have altered the group's offsets. */
+    void checkOwner() {
+        if (state != null) {
+            group.writer.write(this);
+        }
+    }
+
+    boolean hasPaused(long nowMs) {
+        return nowMs - checkedMs > 3 * LeaderGroups.TICK_MS;
+    }
+
+    boolean isCheckedSince(long stamp) {
+        return checkedStamp >= stamp || group.writer.isStalled();
+    }
+
+    /** Whether it would have found the records that there are. */
+    boolean isPrepared() {
+        long end = log.readableOffset();
+        return state != null
+                && state.hasBegun()
+                && state.readAheadFrom(end).isEmpty()
+                && state.firstAvailable(end).isEmpty();
+    }
+
+    QueueStore.Write write() {
+        return new QueueStore.Write(id, state.write(), reports.take());
+    }
+
+    void written(boolean isStored, long stamp) {
+        if (!isStored) {
+            unload();
+        } else if (state != null) {
+            QueueTime now = group.thread.now();
+            state.written(now);
+            reports.stored();
+            checkedStamp = stamp;
+            checkedMs = now.steadyMs();
+            awaited.removeIf(one -> {
+                if (state.isSettled(one.ticket) && one.stamp <= stamp) {
+                    one.request.set(one.index, Optional.empty());
+                    return true;
+                }
+                return false;
+            });
+            changed(); // later: a fetch may take from all partitions of this write
+        }
+    }
+
+    void add(QueueFetch fetch) {
+        fetches.add(fetch);
+        if (!isListening || (state != null && !isPrepared())) {
+            changed();
+        }
+    }
+
+    void remove(QueueFetch fetch) {
+        fetches.remove(fetch);
+    }
+
+    private void appended() {
+        isListening = false;
+        changed();
+    }
+
+    /** Reacts once to all that happens until the thread gets to it. */
+    void changed() {
+        if (!isChanged.getAndSet(true)) {
+            group.thread.execute(() -> {
+                isChanged.set(false);
+                if (!isDropped) {
+                    group.refreshSettings(); // a fetch that waits must not get new records under the old configs
+                }
+                react();
+            });
+        }
+    }
+
+    private void react() {
+        if (state == null || !isLed()) {
+            return;
+        }
+        boolean readsAhead = group.settings().delayEnabled() || group.settings().orderedByKey();
+        if (!isListening && (readsAhead || !fetches.isEmpty())) { // first listen, then read
+            isListening = true;
+            partition.addWaiter(onAppend, log.isolation());
+        }
+        QueueTime now = group.thread.now();
+        advance(now);
+        readAhead.continueWith(state);
+        deadLetters.continueWith(state);
+        if (state.hasChanges()) {
+            group.writer.write(this);
+        }
+        group.writer.report(this, now.steadyMs());
+        timers.set(state, now);
+        if (suspects() > 0) {
+            wakeAll(); // one of their workers has to be reserved
+        }
+        serveWaiting();
+        if (!fetches.isEmpty() && isPrepared()) {
+            fetches.forEach(QueueFetch::lookSoonIfLate);
+        }
+    }
+
+    private void advance(QueueTime now) {
+        state.advance(now);
+        count(OWN_BYTES + state.heapBytes());
+        state.outOfMemory(isOutOfMemory());
+    }
+
+    private boolean isOutOfMemory() {
+        return group.all.isFull(group) || group.writer.isFull();
+    }
+
+    private void count(long nowBytes) {
+        if (nowBytes != bytes) {
+            group.all.count(group, nowBytes - bytes);
+            bytes = nowBytes;
+        }
+    }
+
+    /** Gives what is available to the fetches that have waited longest. */
+    void serveWaiting() {
+        while (!fetches.isEmpty()
+                && state != null
+                && state.firstAvailable(log.readableOffset()).isPresent()) {
+            Optional<QueueFetch> first = fetches.stream()
+                    .filter(fetch -> fetch.mayTakeFrom(this) && !fetch.isReserved())
+                    .findFirst();
+            first.ifPresent(QueueFetch::lookAgain);
+            if (first.isEmpty() || fetches.contains(first.get())) {
+                return;
+            }
+        }
+    }
+
+    /** Has all waiting fetches look again, because they may have to fail. */
+    void wakeAll() {
+        List.copyOf(fetches).forEach(QueueFetch::lookAgain);
+    }
+
+    void tick(long nowMs) {
+        askedMs = fetches.isEmpty() ? askedMs : nowMs;
+        awaited.removeIf(one -> one.request.isDone());
+        if (isDropped || !isLed()) {
+            return;
+        }
+        long unusedMs = nowMs - askedMs;
+        if (!isWanted(unusedMs)) {
+            unload();
+        } else if (state != null) {
+            readAhead.resume();
+            deadLetters.resume();
+            if (nowMs - checkedMs >= IDLE_CHECK_MS || unusedMs <= LeaderGroups.TICK_MS) {
+                report(true);
+            }
+            react();
+        }
+    }
+
+    /** Dead records are tried again for ever, unless their memory is needed. */
+    private boolean isWanted(long unusedMs) {
+        if (state == null) {
+            return unusedMs <= Confirmation.TIMEOUT_MS;
+        }
+        return !state.isIdle()
+                || (group.all.isScarce(group)
+                        ? unusedMs < LeaderGroups.TICK_MS
+                        : unusedMs < UNLOAD_AFTER_MS || state.counts(0).dead() > 0);
+    }
+
+    /** Drops the queue if this broker does not lead its partition any more, or in another epoch. */
+    private boolean isLed() {
+        try {
+            group.requireLed(Access.BROKER, partition);
+        } catch (BrokerException e) {
+            fail(e);
+        }
+        if (partition.leaderEpoch() != log.leaderEpoch()) {
+            unload();
+        }
+        return !isDropped;
+    }
+
+    boolean isDropped() {
+        return isDropped;
+    }
+
+    /** Drops the queue. Fetches that wait load it again. */
+    void unload() {
+        if (!isDropped) {
+            drop(group.noLocks(partition));
+            group.thread.execute(this::wakeAll);
+        }
+    }
+
+    /** Drops the queue, and ends all that waits for it. */
+    void fail(BrokerException failure) {
+        if (!isDropped) {
+            drop(failure);
+            List.copyOf(fetches).forEach(fetch -> fetch.fail(partition, failure));
+        }
+    }
+
+    private void drop(BrokerException failure) {
+        isDropped = true;
+        state = null;
+        group.remove(this);
+        count(0);
+        timers.cancel();
+        partition.removeWaiter(onAppend);
+        awaited.forEach(one -> one.request.set(one.index, Optional.of(failure)));
+        awaited.clear();
+    }
+}

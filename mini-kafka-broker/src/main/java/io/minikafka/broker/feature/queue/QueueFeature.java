@@ -1,0 +1,215 @@
+package io.minikafka.broker.feature.queue;
+
+import io.minikafka.broker.cluster.Peers;
+import io.minikafka.broker.cluster.forward.Forwarder;
+import io.minikafka.broker.feature.Feature;
+import io.minikafka.broker.feature.FeatureContext;
+import io.minikafka.broker.feature.OnDemand;
+import io.minikafka.broker.feature.queue.api.QueueHandlers;
+import io.minikafka.broker.feature.queue.api.QueueMemoryMetrics;
+import io.minikafka.broker.feature.queue.api.QueueOverHttp;
+import io.minikafka.broker.feature.queue.api.QueuePeerHandlers;
+import io.minikafka.broker.feature.queue.api.QueueRouting;
+import io.minikafka.broker.feature.queue.api.ShareApis;
+import io.minikafka.broker.feature.queue.api.ShareGroupHandlers;
+import io.minikafka.broker.group.QueueStore;
+import io.minikafka.broker.group.ShareGroups;
+import io.minikafka.broker.http.Route;
+import io.minikafka.broker.http.RpcRoute;
+import io.minikafka.broker.kafka.KafkaApi;
+import io.minikafka.broker.kafka.KafkaHandlers;
+import io.minikafka.broker.metadata.MetadataImage;
+import io.minikafka.broker.metadata.PartitionLeaders;
+import io.minikafka.broker.metadata.TopicImage;
+import io.minikafka.broker.overload.HeapBudgets;
+import io.minikafka.broker.request.HandlerSet;
+import io.minikafka.broker.rpc.JsonRpc;
+import io.minikafka.broker.topic.GroupSettings;
+import io.minikafka.common.api.ApiMethod;
+import io.netty.util.concurrent.EventExecutor;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Adds queues, which Kafka calls share groups. It builds the leader's side when the first worker asks for records. Until then the
+ * thread of the queues does not run.
+ *
+ * <p>Threads: any, after {@link #start}.
+ */
+public final class QueueFeature implements Feature, Supplier<Queues> {
+
+    private final OnDemand<Leader> leader = new OnDemand<>(Leader::new);
+    private final OnDemand<Deletion> deletion = new OnDemand<>(Deletion::new);
+    private FeatureContext broker; // set by start, before any other thread calls
+    private EventExecutor owner; // the same
+
+    @Override
+    public void start(FeatureContext context) {
+        broker = context;
+        owner = broker.thread("mini-kafka-queues");
+        broker.beforeDrain("queues", () -> leader.ifBuilt().ifPresent(built -> built.queues.stop()));
+        broker.dispatcher()
+                .withOnDemand(
+                        () -> new QueueHandlers(broker.registry(), get(), broker.recordLimits()),
+                        ApiMethod.RECEIVE,
+                        ApiMethod.ACKNOWLEDGE)
+                .withOnDemand(() -> new Links().peerHandlers(), ApiMethod.RESERVE_WORKER, ApiMethod.WRITE_DEAD_LETTER)
+                .withOnDemand(
+                        () -> new ShareGroupHandlers(new ShareGroups(broker.groups()), broker.groupLag()),
+                        ApiMethod.SHARE_GROUP_HEARTBEAT,
+                        ApiMethod.DESCRIBE_QUEUES,
+                        ApiMethod.DELETE_SHARE_GROUP_OFFSETS,
+                        ApiMethod.LOAD_QUEUE,
+                        ApiMethod.WRITE_QUEUE);
+        broker.metadata().onChange((before, after) -> startDeletionIfUsed(after));
+        startDeletionIfUsed(broker.metadata().image());
+    }
+
+    @Override
+    public void addKafkaApis(KafkaHandlers kafka) {
+        kafka.withOnDemand(
+                handlers -> ShareApis.addTo(handlers, broker, this),
+                KafkaApi.SHARE_GROUP_HEARTBEAT,
+                KafkaApi.SHARE_GROUP_DESCRIBE,
+                KafkaApi.SHARE_FETCH,
+                KafkaApi.SHARE_ACKNOWLEDGE,
+                KafkaApi.DESCRIBE_SHARE_GROUP_OFFSETS,
+                KafkaApi.ALTER_SHARE_GROUP_OFFSETS,
+                KafkaApi.DELETE_SHARE_GROUP_OFFSETS);
+    }
+
+    @Override
+    public void addRouting(Forwarder forwarder) {
+        forwarder.withRouter(
+                (method, params, named) -> new QueueRouting(forwarder).route(method, params, named),
+                ApiMethod.RECEIVE,
+                ApiMethod.ACKNOWLEDGE);
+    }
+
+    @Override
+    public List<Route> httpRoutes(JsonRpc rpc) {
+        return Stream.of(ApiMethod.RECEIVE, ApiMethod.ACKNOWLEDGE)
+                .map(method -> Route.post(
+                        "/queues/{group}/" + method.wireName(),
+                        Route.Senders.SAME_ORIGIN,
+                        new RpcRoute(rpc, (call, answers) -> QueueOverHttp.of(call, answers, method))))
+                .toList();
+    }
+
+    /** Builds the leader's side if this is its first use. */
+    @Override
+    public Queues get() {
+        return leader.get().queues;
+    }
+
+    /** Empty if no worker has asked since the broker started. */
+    public Optional<Queues> ifUsed() {
+        return leader.ifBuilt().isPresent() ? Optional.of(get()) : Optional.empty();
+    }
+
+    /** See {@link QueueStore#topics}. */
+    public CompletableFuture<Set<String>> topicsOf(String group) {
+        return new Links().store().topics(group);
+    }
+
+    /** Deletes finished records at once, for a test that moves the clock. The timer that usually does so runs in real time. */
+    public CompletableFuture<Void> deleteConsumed() {
+        return deletion.ifBuilt()
+                .map(built -> built.records.deleteNow())
+                .orElseGet(() -> CompletableFuture.completedFuture(null));
+    }
+
+    private void startDeletionIfUsed(MetadataImage image) {
+        if (deletion.ifBuilt().isEmpty() && isConsumedByQueues(image)) {
+            deletion.get();
+        }
+    }
+
+    private static boolean isConsumedByQueues(MetadataImage image) {
+        return image.topics().values().stream()
+                .anyMatch(topic -> topic.configs().containsKey(TopicImage.CONSUMED_BY));
+    }
+
+    // The following are classes of their own so that a broker without queues loads none of the types that they use.
+
+    /** The queues of the partitions that this broker leads. */
+    private final class Leader {
+
+        final Queues queues;
+
+        Leader() {
+            Links links = new Links();
+            long configured = broker.config().queues().memoryBytes();
+            queues = new Queues(new QueueContext(
+                    broker.registry(),
+                    broker.metadata(),
+                    links.leaders,
+                    new GroupSettings(broker.metadata(), broker.config().settings()),
+                    broker.authorizer(),
+                    links.store(),
+                    links.appender(),
+                    links.otherLeaders(),
+                    broker.clock(),
+                    broker.watch("thread of the queues", owner),
+                    broker.workerThread(),
+                    configured > 0 ? configured : HeapBudgets.QUEUES.bytes()));
+            broker.metrics().with(new QueueMemoryMetrics(queues::usedBytes, queues.maxBytes()));
+        }
+    }
+
+    /** Deletes finished records, once a topic has {@code retention.consumed.by}. */
+    private final class Deletion {
+
+        final ConsumedRecords records;
+
+        Deletion() {
+            records = new ConsumedRecords(
+                    broker.metadata(), broker.registry(), new Links().store(), broker.cleanerThread());
+            records.start(broker.periodic().on(broker.clock().clients()));
+        }
+    }
+
+    /** Reaches coordinators and leaders. In a cluster, each link has its own connections, so that it waits for no other request. */
+    private final class Links {
+
+        final PartitionLeaders leaders = new PartitionLeaders(broker.config().brokerId(), broker.metadata());
+        private final boolean isCluster = broker.metadata().isCluster();
+
+        QueueStore store() {
+            QueueStore local = new ShareGroups(broker.groups());
+            return isCluster ? new ClusterQueueStore(leaders, peers(), local) : local;
+        }
+
+        Appender appender() {
+            return isCluster
+                    ? new ClusterAppender(
+                            leaders,
+                            broker.metadata(),
+                            peers(),
+                            localAppender(),
+                            broker.writer().maxRequestBytes())
+                    : localAppender();
+        }
+
+        OtherLeaders otherLeaders() {
+            return isCluster ? new ClusterLeaders(leaders.brokerId(), broker.metadata(), peers()) : OtherLeaders.NONE;
+        }
+
+        HandlerSet peerHandlers() {
+            return new QueuePeerHandlers(
+                    QueueFeature.this, localAppender(), broker.writer().order());
+        }
+
+        private Appender localAppender() {
+            return new LocalAppender(broker.registry(), broker.writer(), owner);
+        }
+
+        private Peers peers() {
+            return broker.newPeers().orElseThrow();
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package io.minikafka.broker.feature.queue;
+
+import io.minikafka.broker.group.QueueStore;
+import io.minikafka.broker.queue.core.Position;
+import io.minikafka.common.error.BrokerException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** Gets the stored state of one queue, and finds its start if it is new. It tries again while the coordinator is missing. */
+final class QueueLoader {
+    private final LeaderGroup group;
+    private final LeaderQueue queue;
+    private final String host;
+    private final FirstOffset first;
+
+    private record Found(QueueStore.Loaded stored, long startIfNew) {}
+
+    QueueLoader(LeaderGroup group, LeaderQueue queue, FirstOffset first, String host) {
+        this.group = group;
+        this.queue = queue;
+        this.first = first;
+        this.host = host;
+    }
+
+    void load() {
+        if (queue.isDropped()) {
+            return;
+        }
+        long stamp = group.writer.nextStamp();
+        group.thread.after(this::find, found -> loaded(found, stamp), this::failed);
+    }
+
+    private void loaded(Found found, long stamp) {
+        try {
+            queue.loaded(found.stored, found.startIfNew, stamp);
+        } catch (RuntimeException | Error e) { // or it would be loading for as long as workers ask
+            queue.fail(BrokerException.of(e));
+            throw e;
+        }
+    }
+
+    private CompletableFuture<Found> find() {
+        Function<Position, CompletableFuture<Long>> finder = first.finder();
+        return group.context
+                .store()
+                .load(group.id, queue.id, queue.log.leaderEpoch(), host)
+                .thenCompose(
+                        stored -> finder.apply(stored.head().position()).thenApply(start -> new Found(stored, start)));
+    }
+
+    private void failed(BrokerException failure) {
+        switch (failure.code()) {
+            case GROUP_ID_NOT_FOUND, INVALID_GROUP_ID, GROUP_MAX_SIZE_REACHED, UNSUPPORTED_VERSION ->
+                queue.fail(failure);
+            case FENCED_LEADER_EPOCH -> queue.fail(queue.log.deposed());
+            default -> {
+                group.all.warn("Group " + group.id + " cannot load " + queue.id.partition + " yet", failure);
+                group.thread.later(this::load, QueueWriter.RETRY_MS);
+            }
+        }
+    }
+}

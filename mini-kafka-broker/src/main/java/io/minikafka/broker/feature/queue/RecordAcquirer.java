@@ -1,0 +1,132 @@
+package io.minikafka.broker.feature.queue;
+
+import io.minikafka.broker.log.LogRegion;
+import io.minikafka.broker.log.RegionBatches;
+import io.minikafka.broker.queue.core.Acquired;
+import io.minikafka.broker.queue.core.Batch;
+import io.minikafka.broker.queue.core.Claim;
+import io.minikafka.broker.queue.core.QueuePartition;
+import io.minikafka.broker.queue.core.QueueTime;
+import io.minikafka.common.IsolationLevel;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Locks the records of one file region for a claim. It reads batch headers, and copies no records. On the thread of the queues. */
+final class RecordAcquirer {
+    static final Acquired NOTHING = new Acquired(List.of(), 0, false);
+
+    /** So many regions of markers and aborted batches one claim passes; then other requests have their turn. */
+    private static final int MAX_READS = 4;
+
+    private static final long NONE = -1;
+
+    private final QueuePartition state;
+    private final LeaderLog log;
+    private final Claim claim;
+    private final int maxBytes;
+    private final int batchSize;
+    private boolean hasChanged;
+    private boolean hasPart;
+
+    RecordAcquirer(QueuePartition state, LeaderLog log, Claim claim, int maxBytes, int batchSize) {
+        this.state = state;
+        this.log = log;
+        this.claim = claim;
+        this.maxBytes = maxBytes;
+        this.batchSize = batchSize;
+    }
+
+    /** Whether it has locked or finished anything. */
+    boolean hasChanged() {
+        return hasChanged;
+    }
+
+    /** {@code owner} takes over the part, if there are records, or markers for a member. */
+    Acquired run(QueueTime now, Consumer<Delivery.Part> owner) {
+        long end = log.readableOffset();
+        long from = state.firstAvailable(end, claim.others()).orElse(NONE);
+        for (int reads = 0; reads < MAX_READS && from != NONE; reads++) {
+            Acquired acquired = acquire(from, end, now, owner);
+            long next = state.firstAvailable(end, claim.others()).orElse(NONE);
+            hasChanged |= acquired.records() > 0 || next != from;
+            if (hasPart || next == from) {
+                return acquired;
+            }
+            from = next;
+        }
+        return NOTHING;
+    }
+
+    private Acquired acquire(long from, long end, QueueTime now, Consumer<Delivery.Part> owner) {
+        // Without a limit the log need not search for an end; but it names the aborted transactions up to there.
+        int readBytes = log.isolation() == IsolationLevel.READ_COMMITTED ? maxBytes : Integer.MAX_VALUE;
+        try (LogRegion region = log.read(from, end, readBytes)) {
+            if (region.isEmpty()) {
+                return state.acquire(
+                        claim, from, List.of(new Batch(from, end - 1, false)).iterator(), now);
+            }
+            RegionBatches batches = new RegionBatches(region);
+            long firstNew = state.firstNew();
+            Acquired acquired = state.acquire(claim, from, new Fitting(batches, region.position() + maxBytes), now);
+            List<Acquired.Range> ranges = claim.isMember()
+                    ? MemberRanges.of(
+                            batches.seen(), acquired.ranges(), markers(batches, firstNew, acquired), batchSize)
+                    : acquired.ranges();
+            if (!ranges.isEmpty()) {
+                LogRegion cut = batches.cut(
+                        ranges.get(0).first(), ranges.get(ranges.size() - 1).last());
+                owner.accept(new Delivery.Part(log.partition(), cut, acquired.ranges(), ranges));
+                hasPart = true;
+            }
+            return acquired;
+        } catch (BrokerException e) {
+            if (e.code() != ErrorCode.OFFSET_OUT_OF_RANGE || from >= log.startOffset()) {
+                throw e;
+            }
+            state.advance(now); // the start of the log has just moved
+            return NOTHING;
+        }
+    }
+
+    /** The markers that the claim has passed. They count as records here, so that the member can acknowledge all in one request. */
+    private List<RegionBatches.Header> markers(RegionBatches batches, long firstNewBefore, Acquired acquired) {
+        return batches.seen().stream()
+                .filter(batch -> batch.isMarker() && batch.first() >= firstNewBefore && batch.last() < state.firstNew())
+                .limit(Math.max(0, claim.maxRecords() - acquired.records()))
+                .toList();
+    }
+
+    /** The batches that fit into the response. Its first one may have any size. */
+    private final class Fitting implements Iterator<Batch> {
+        private final RegionBatches batches;
+        private final long endPosition;
+        private boolean hasNext;
+        private boolean isOver;
+
+        Fitting(RegionBatches batches, long endPosition) {
+            this.batches = batches;
+            this.endPosition = endPosition;
+        }
+
+        @Override
+        public boolean hasNext() {
+            if (!hasNext && !isOver) {
+                hasNext = batches.count() < Queues.MAX_RECORDS
+                        && batches.advance()
+                        && (batches.current().end() <= endPosition || (claim.emptyHanded() && batches.count() == 1));
+                isOver = !hasNext;
+            }
+            return hasNext;
+        }
+
+        @Override
+        public Batch next() {
+            hasNext = false;
+            RegionBatches.Header header = batches.current();
+            return new Batch(header.first(), header.last(), header.hasRecords());
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package io.minikafka.broker.feature.queue.api;
+
+import io.minikafka.broker.cluster.forward.Brokers;
+import io.minikafka.broker.request.Client;
+import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.Receive;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.rpc.JsonObject;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * One {@code receive} from the leaders of its topics. It asks one at a time, so that the client never holds more than it has asked
+ * for: first each without waiting, then each in turn for a short time.
+ *
+ * <p>Threads: the client's event loop.
+ */
+final class JsonReceive {
+    /** While one leader waits, the others may have records. */
+    private static final int TURN_MS = 100;
+
+    private final JsonObject params;
+    private final List<Integer> leaders;
+    private final Brokers brokers;
+    private final Client client;
+    private final CompletableFuture<Void> end = new CompletableFuture<>(); // completes when it must not wait any more
+    private final CompletableFuture<JsonObject> answer = new CompletableFuture<>();
+    private final long deadlineNanos;
+    private JsonObject nothing; // the last answer without records; null while all leaders have failed
+    private long turn;
+
+    /** @param leaders not empty */
+    JsonReceive(JsonObject params, List<Integer> leaders, Brokers brokers, Client client) {
+        this.params = params;
+        this.leaders = new ArrayList<>(leaders);
+        this.brokers = brokers;
+        this.client = client;
+        this.deadlineNanos = System.nanoTime()
+                + TimeUnit.MILLISECONDS.toNanos(
+                        params.int32("maxWaitMs", 0, Integer.MAX_VALUE, Receive.DEFAULT_WAIT_MS));
+        Collections.shuffle(
+                this.leaders, ThreadLocalRandom.current()); // or one leader's records would always come first
+    }
+
+    /** @param waits is run on the event loop if there are no records yet, or if a leader is slow */
+    CompletableFuture<JsonObject> ask(Runnable waits) {
+        client.inFlight().waitFor(end);
+        var slow = client.loop().schedule(waits, TURN_MS, TimeUnit.MILLISECONDS);
+        askNext();
+        return answer.whenComplete((result, failure) -> {
+            slow.cancel(false);
+            end.complete(null);
+        });
+    }
+
+    private void askNext() {
+        int waitMs = turn < leaders.size()
+                ? 0
+                : (int) Math.max(
+                        0, Math.min(TURN_MS, TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime())));
+        long nextNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitMs);
+        int leader = leaders.get((int) (turn++ % leaders.size()));
+        brokers.ask(client, leader, ApiMethod.RECEIVE, params.with("maxWaitMs", (long) waitMs), waitMs)
+                .handleAsync(
+                        (result, failure) -> {
+                            if (failure == null
+                                    && (result.has("partitions")
+                                            || !receipts(result).isEmpty())) {
+                                deliver(leader, result);
+                            } else {
+                                goOn(result, failure, nextNanos);
+                            }
+                            return null;
+                        },
+                        client::later)
+                .exceptionally(bug -> answer.completeExceptionally(bug));
+    }
+
+    /** A leader that fails or answers early still takes its whole turn, so that this does not spin. */
+    private void goOn(JsonObject result, Throwable failure, long nextNanos) {
+        nothing = failure == null ? result : nothing;
+        boolean isOver = end.isDone()
+                || !client.isOpen()
+                || client.inFlight().isDraining()
+                || (turn >= leaders.size() && deadlineNanos - System.nanoTime() <= 0);
+        if (failure != null && (!BrokerException.of(failure).retriable() || (isOver && nothing == null))) {
+            answer.completeExceptionally(failure);
+        } else if (isOver) {
+            answer.complete(nothing);
+        } else {
+            client.later(this::askNext, Math.max(0, nextNanos - System.nanoTime()));
+        }
+    }
+
+    /** The leader cannot see that the client has gone. Its records need not wait for the end of their locks. */
+    private void deliver(int leader, JsonObject result) {
+        if (!client.isOpen()) {
+            JsonObject release = JsonObject.EMPTY
+                    .with("group", params.string("group"))
+                    .with("release", receipts(result))
+                    .with("delayMs", 0L);
+            brokers.ask(client, leader, ApiMethod.ACKNOWLEDGE, release);
+        }
+        answer.complete(result);
+    }
+
+    private static List<String> receipts(JsonObject result) {
+        return result.list("records", record -> record.string("receipt"));
+    }
+}

@@ -1,0 +1,185 @@
+package io.minikafka.broker.feature.queue.api;
+
+import io.minikafka.broker.group.GroupCoordinator;
+import io.minikafka.broker.group.GroupDescription;
+import io.minikafka.broker.group.GroupType;
+import io.minikafka.broker.group.ShareGroups;
+import io.minikafka.broker.group.ShareHeartbeat;
+import io.minikafka.broker.group.classic.MemberIdentity;
+import io.minikafka.broker.kafka.AuthorizedOperations;
+import io.minikafka.broker.kafka.ConsumerGroupApi;
+import io.minikafka.broker.kafka.GroupAdminApi;
+import io.minikafka.broker.kafka.KafkaApi;
+import io.minikafka.broker.kafka.KafkaCall;
+import io.minikafka.broker.kafka.KafkaErrors;
+import io.minikafka.broker.kafka.KafkaHandlers;
+import io.minikafka.broker.security.Access;
+import io.minikafka.broker.topic.TopicRegistry;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.api.ConsumerGroupHeartbeat;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.wire.message.ShareGroupDescribeRequest;
+import io.minikafka.wire.message.ShareGroupDescribeResponse;
+import io.minikafka.wire.message.ShareGroupDescribeResponse.DescribedGroup;
+import io.minikafka.wire.message.ShareGroupHeartbeatRequest;
+import io.minikafka.wire.message.ShareGroupHeartbeatResponse;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/** ShareGroupHeartbeat and ShareGroupDescribe: the members of share groups. */
+final class ShareGroupApi {
+    private final GroupCoordinator groups;
+    private final TopicRegistry topics;
+
+    ShareGroupApi(GroupCoordinator groups, TopicRegistry topics) {
+        this.groups = groups;
+        this.topics = topics;
+    }
+
+    void addTo(KafkaHandlers handlers) {
+        handlers.with(
+                        KafkaApi.SHARE_GROUP_HEARTBEAT,
+                        ShareGroupHeartbeatRequest::new,
+                        this::heartbeat,
+                        ShareGroupApi::refused,
+                        ShareGroupHeartbeatResponse::write)
+                .with(
+                        KafkaApi.SHARE_GROUP_DESCRIBE,
+                        ShareGroupDescribeRequest::new,
+                        this::describe,
+                        ShareGroupApi::notDescribed,
+                        ShareGroupDescribeResponse::write);
+    }
+
+    private void heartbeat(ShareGroupHeartbeatRequest request, KafkaCall<ShareGroupHeartbeatResponse> call) {
+        ConsumerGroupApi.requireGroupId(request.groupId);
+        ShareHeartbeat heartbeat = new ShareHeartbeat(
+                new MemberIdentity(
+                        request.memberId,
+                        Optional.empty(),
+                        call.clientId(),
+                        call.client().host()),
+                request.memberEpoch,
+                Optional.ofNullable(request.subscribedTopicNames));
+        call.replyWith(
+                new ShareGroups(groups).heartbeat(call.client().access(), request.groupId, heartbeat), this::answer);
+    }
+
+    private ShareGroupHeartbeatResponse answer(ConsumerGroupHeartbeat.Result result) {
+        ShareGroupHeartbeatResponse answer = new ShareGroupHeartbeatResponse();
+        answer.memberId = result.memberId;
+        answer.memberEpoch = result.memberEpoch;
+        answer.heartbeatIntervalMs = result.heartbeatIntervalMs;
+        result.assignment.ifPresent(assigned -> {
+            answer.assignment = new ShareGroupHeartbeatResponse.Assignment();
+            answer.assignment.topicPartitions = new ArrayList<>();
+            ConsumerGroupApi.byTopic(assigned)
+                    .forEach((name, partitions) -> topics.topicUuid(name).ifPresent(id -> {
+                        var topic = new ShareGroupHeartbeatResponse.TopicPartitions();
+                        topic.topicId = id;
+                        topic.partitions = partitions;
+                        answer.assignment.topicPartitions.add(topic);
+                    }));
+        });
+        return answer;
+    }
+
+    private static ShareGroupHeartbeatResponse refused(
+            ShareGroupHeartbeatRequest request, KafkaCall<ShareGroupHeartbeatResponse> call, BrokerException failure) {
+        ShareGroupHeartbeatResponse answer = new ShareGroupHeartbeatResponse();
+        answer.errorCode = call.code(failure.code());
+        answer.errorMessage = failure.getMessage();
+        return answer;
+    }
+
+    private void describe(ShareGroupDescribeRequest request, KafkaCall<ShareGroupDescribeResponse> call) {
+        Access access = call.client().access();
+        call.replyOffloadedWith(groups.descriptions(access, request.groupIds), described -> {
+            Map<String, Optional<ShareGroupDescribeResponse.TopicPartitions>> assigned =
+                    new HashMap<>(); // members share them
+            ShareGroupDescribeResponse answer = new ShareGroupDescribeResponse();
+            answer.groups = described.stream()
+                    .map(group -> described(
+                            group, call, topic -> assigned.computeIfAbsent(topic, name -> whole(access, name))))
+                    .toList();
+            if (request.includeAuthorizedOperations) {
+                answer.groups.stream()
+                        .filter(group -> group.errorCode == KafkaErrors.NONE)
+                        .forEach(group ->
+                                group.authorizedOperations = AuthorizedOperations.ofGroup(access, group.groupId));
+            }
+            return answer;
+        });
+    }
+
+    private static DescribedGroup described(
+            GroupDescription group,
+            KafkaCall<?> call,
+            Function<String, Optional<ShareGroupDescribeResponse.TopicPartitions>> assigned) {
+        String id = group.group().groupId();
+        if (group.refusal().isPresent()) {
+            return failed(id, call.code(group.refusal()), group.refusal().get().message);
+        }
+        if (group.group().type() != GroupType.SHARE) {
+            return failed(
+                    id,
+                    call.code(ErrorCode.GROUP_ID_NOT_FOUND),
+                    GroupAdminApi.notFound(group.group(), GroupType.SHARE));
+        }
+        DescribedGroup answer = new DescribedGroup();
+        answer.groupId = id;
+        answer.groupState = group.group().state().kafkaName();
+        answer.groupEpoch = group.epoch();
+        answer.assignmentEpoch = group.epoch();
+        answer.assignorName = group.protocol();
+        answer.members = new ArrayList<>();
+        for (GroupDescription.Member each : group.members()) {
+            var member = new ShareGroupDescribeResponse.Member();
+            member.memberId = each.identity().memberId();
+            member.memberEpoch = each.epoch();
+            member.clientId = each.identity().clientId();
+            member.clientHost = "/" + each.identity().host();
+            member.subscribedTopicNames = List.copyOf(each.subscription().topics());
+            member.assignment.topicPartitions = member.subscribedTopicNames.stream()
+                    .flatMap(name -> assigned.apply(name).stream())
+                    .toList();
+            answer.members.add(member);
+        }
+        return answer;
+    }
+
+    /** All partitions of a topic; empty if it does not exist. */
+    private Optional<ShareGroupDescribeResponse.TopicPartitions> whole(Access access, String name) {
+        return topics.topicUuid(name).map(id -> {
+            var topic = new ShareGroupDescribeResponse.TopicPartitions();
+            topic.topicId = id;
+            topic.topicName = name;
+            topic.partitions = IntStream.range(0, topics.partitionCount(access, AclOperation.DESCRIBE, name))
+                    .toArray();
+            return topic;
+        });
+    }
+
+    private static DescribedGroup failed(String groupId, short errorCode, String message) {
+        DescribedGroup group = new DescribedGroup();
+        group.groupId = groupId;
+        group.errorCode = errorCode;
+        group.errorMessage = message;
+        return group;
+    }
+
+    private static ShareGroupDescribeResponse notDescribed(
+            ShareGroupDescribeRequest request, KafkaCall<ShareGroupDescribeResponse> call, BrokerException failure) {
+        ShareGroupDescribeResponse answer = new ShareGroupDescribeResponse();
+        answer.groups = request.groupIds.stream()
+                .map(id -> failed(id, call.code(failure.code()), failure.getMessage()))
+                .toList();
+        return answer;
+    }
+}

@@ -1,0 +1,236 @@
+package io.minikafka.broker.feature.queue.api;
+
+import io.minikafka.broker.kafka.ConsumerGroupApi;
+import io.minikafka.broker.kafka.KafkaApi;
+import io.minikafka.broker.kafka.KafkaCall;
+import io.minikafka.broker.kafka.KafkaHandlers;
+import io.minikafka.broker.topic.TopicRegistry;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.acl.ResourceType;
+import io.minikafka.common.api.AlterOffsets;
+import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.DeleteShareGroupOffsets;
+import io.minikafka.common.api.DescribeQueues;
+import io.minikafka.common.api.NamedOutcome;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.RpcError;
+import io.minikafka.wire.WireReader;
+import io.minikafka.wire.message.AlterShareGroupOffsetsRequest;
+import io.minikafka.wire.message.AlterShareGroupOffsetsResponse;
+import io.minikafka.wire.message.AlterShareGroupOffsetsResponse.AlterShareGroupOffsetsResponsePartition;
+import io.minikafka.wire.message.AlterShareGroupOffsetsResponse.AlterShareGroupOffsetsResponseTopic;
+import io.minikafka.wire.message.DeleteShareGroupOffsetsRequest;
+import io.minikafka.wire.message.DeleteShareGroupOffsetsResponse;
+import io.minikafka.wire.message.DeleteShareGroupOffsetsResponse.DeleteShareGroupOffsetsResponseTopic;
+import io.minikafka.wire.message.DescribeShareGroupOffsetsRequest;
+import io.minikafka.wire.message.DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup;
+import io.minikafka.wire.message.DescribeShareGroupOffsetsResponse;
+import io.minikafka.wire.message.DescribeShareGroupOffsetsResponse.DescribeShareGroupOffsetsResponseGroup;
+import io.minikafka.wire.message.DescribeShareGroupOffsetsResponse.DescribeShareGroupOffsetsResponsePartition;
+import io.minikafka.wire.message.DescribeShareGroupOffsetsResponse.DescribeShareGroupOffsetsResponseTopic;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/** DescribeShareGroupOffsets, AlterShareGroupOffsets and DeleteShareGroupOffsets, by the handlers of JSON-RPC. */
+final class ShareOffsetsApi {
+    private final TopicRegistry topics;
+
+    ShareOffsetsApi(TopicRegistry topics) {
+        this.topics = topics;
+    }
+
+    void addTo(KafkaHandlers handlers) {
+        handlers.with(
+                        KafkaApi.DESCRIBE_SHARE_GROUP_OFFSETS,
+                        DescribeShareGroupOffsetsRequest::new,
+                        this::describe,
+                        ShareOffsetsApi::notDescribed,
+                        DescribeShareGroupOffsetsResponse::write)
+                .with(
+                        KafkaApi.ALTER_SHARE_GROUP_OFFSETS,
+                        AlterShareGroupOffsetsRequest::new,
+                        this::alter,
+                        ShareOffsetsApi::notAltered,
+                        AlterShareGroupOffsetsResponse::write)
+                .with(
+                        KafkaApi.DELETE_SHARE_GROUP_OFFSETS,
+                        DeleteShareGroupOffsetsRequest::new,
+                        this::delete,
+                        ShareOffsetsApi::notDeleted,
+                        DeleteShareGroupOffsetsResponse::write);
+    }
+
+    private void describe(DescribeShareGroupOffsetsRequest request, KafkaCall<DescribeShareGroupOffsetsResponse> call) {
+        Map<String, DescribeShareGroupOffsetsRequestGroup> once = new LinkedHashMap<>();
+        request.groups.forEach(group -> once.putIfAbsent(group.groupId, group));
+        call.ask(ApiMethod.DESCRIBE_QUEUES, new DescribeQueues.Request(List.copyOf(once.keySet())), result -> {
+            DescribeShareGroupOffsetsResponse answer = new DescribeShareGroupOffsetsResponse();
+            answer.groups = result.groups.stream()
+                    .map(group -> described(group, once.get(group.groupId), call))
+                    .toList();
+            return answer;
+        });
+    }
+
+    /** As in Kafka, a group that is no share group has no offsets, and no error. */
+    private DescribeShareGroupOffsetsResponseGroup described(
+            DescribeQueues.Group group, DescribeShareGroupOffsetsRequestGroup asked, KafkaCall<?> call) {
+        if (group.error.isPresent() && group.error.get().code != ErrorCode.GROUP_ID_NOT_FOUND) {
+            return failed(group.groupId, call.code(group.error), group.error.get().message);
+        }
+        Map<TopicPartition, DescribeQueues.Progress> known = new HashMap<>();
+        group.partitions.forEach(partition -> known.put(partition.partition, partition.progress));
+        var answer = new DescribeShareGroupOffsetsResponseGroup();
+        answer.groupId = group.groupId;
+        answer.topics = new ArrayList<>();
+        if (asked.topics == null) {
+            ConsumerGroupApi.byTopic(known.keySet())
+                    .forEach((name, indexes) -> answer.topics.add(described(name, indexes, known, call)));
+        } else {
+            asked.topics.forEach(topic -> answer.topics.add(described(topic.topicName, topic.partitions, known, call)));
+        }
+        return answer;
+    }
+
+    private DescribeShareGroupOffsetsResponseTopic described(
+            String name, int[] indexes, Map<TopicPartition, DescribeQueues.Progress> known, KafkaCall<?> call) {
+        Optional<RpcError> refusal = Optional.empty();
+        try {
+            call.client().access().require(AclOperation.DESCRIBE, ResourceType.TOPIC, name);
+        } catch (BrokerException e) {
+            refusal = Optional.of(RpcError.of(e));
+        }
+        var topic = new DescribeShareGroupOffsetsResponseTopic();
+        topic.topicName = name;
+        topic.topicId = idOf(name, call);
+        topic.partitions = new ArrayList<>();
+        for (int index : indexes) {
+            DescribeQueues.Progress progress = known.get(new TopicPartition(name, index));
+            // As in Kafka, a partition that has never had a record has no start offset. The group's position is stored
+            // nevertheless.
+            boolean hasBegun = progress != null && progress.startOffset >= 0 && progress.endOffset > 0;
+            var partition = new DescribeShareGroupOffsetsResponsePartition();
+            partition.partitionIndex = index;
+            partition.startOffset = hasBegun ? progress.startOffset : -1;
+            partition.leaderEpoch = -1;
+            partition.lag = hasBegun ? progress.lag : -1;
+            partition.errorCode = call.code(refusal);
+            partition.errorMessage = message(refusal);
+            topic.partitions.add(partition);
+        }
+        return topic;
+    }
+
+    private static DescribeShareGroupOffsetsResponseGroup failed(String groupId, short errorCode, String message) {
+        var group = new DescribeShareGroupOffsetsResponseGroup();
+        group.groupId = groupId;
+        group.errorCode = errorCode;
+        group.errorMessage = message;
+        return group;
+    }
+
+    private static DescribeShareGroupOffsetsResponse notDescribed(
+            DescribeShareGroupOffsetsRequest request,
+            KafkaCall<DescribeShareGroupOffsetsResponse> call,
+            BrokerException failure) {
+        DescribeShareGroupOffsetsResponse answer = new DescribeShareGroupOffsetsResponse();
+        answer.groups = request.groups.stream()
+                .map(group -> failed(group.groupId, call.code(failure.code()), failure.getMessage()))
+                .toList();
+        return answer;
+    }
+
+    private void alter(AlterShareGroupOffsetsRequest request, KafkaCall<AlterShareGroupOffsetsResponse> call) {
+        List<AlterOffsets.Partition> moves = request.topics.stream()
+                .flatMap(topic -> topic.partitions.stream()
+                        .map(partition -> new AlterOffsets.Partition(
+                                new TopicPartition(topic.topicName, partition.partitionIndex),
+                                new AlterOffsets.To(AlterOffsets.To.Kind.OFFSET, partition.startOffset))))
+                .toList();
+        call.ask(ApiMethod.ALTER_OFFSETS, new AlterOffsets.Request(request.groupId, false, moves, true), result -> {
+            Map<String, AlterShareGroupOffsetsResponseTopic> byName = new LinkedHashMap<>();
+            for (AlterOffsets.Moved moved : result.partitions) {
+                var partition = new AlterShareGroupOffsetsResponsePartition();
+                partition.partitionIndex = moved.partition.partition();
+                partition.errorCode = call.code(moved.error);
+                partition.errorMessage = message(moved.error);
+                byName.computeIfAbsent(moved.partition.topic(), name -> altered(name, call))
+                        .partitions
+                        .add(partition);
+            }
+            AlterShareGroupOffsetsResponse answer = new AlterShareGroupOffsetsResponse();
+            answer.responses = List.copyOf(byName.values());
+            return answer;
+        });
+    }
+
+    private AlterShareGroupOffsetsResponseTopic altered(String name, KafkaCall<?> call) {
+        var topic = new AlterShareGroupOffsetsResponseTopic();
+        topic.topicName = name;
+        topic.topicId = idOf(name, call);
+        topic.partitions = new ArrayList<>();
+        return topic;
+    }
+
+    private static AlterShareGroupOffsetsResponse notAltered(
+            AlterShareGroupOffsetsRequest request,
+            KafkaCall<AlterShareGroupOffsetsResponse> call,
+            BrokerException failure) {
+        AlterShareGroupOffsetsResponse answer = new AlterShareGroupOffsetsResponse();
+        answer.errorCode = call.code(failure.code());
+        answer.errorMessage = failure.getMessage();
+        return answer;
+    }
+
+    private void delete(DeleteShareGroupOffsetsRequest request, KafkaCall<DeleteShareGroupOffsetsResponse> call) {
+        List<String> names =
+                request.topics.stream().map(topic -> topic.topicName).distinct().toList();
+        call.ask(
+                ApiMethod.DELETE_SHARE_GROUP_OFFSETS,
+                new DeleteShareGroupOffsets.Request(request.groupId, names),
+                result -> {
+                    DeleteShareGroupOffsetsResponse answer = new DeleteShareGroupOffsetsResponse();
+                    answer.responses = result.topics.stream()
+                            .map(outcome -> deleted(outcome, call))
+                            .toList();
+                    return answer;
+                });
+    }
+
+    private DeleteShareGroupOffsetsResponseTopic deleted(NamedOutcome outcome, KafkaCall<?> call) {
+        var topic = new DeleteShareGroupOffsetsResponseTopic();
+        topic.topicName = outcome.name;
+        topic.topicId = idOf(outcome.name, call);
+        topic.errorCode = call.code(outcome.error);
+        topic.errorMessage = message(outcome.error);
+        return topic;
+    }
+
+    private static DeleteShareGroupOffsetsResponse notDeleted(
+            DeleteShareGroupOffsetsRequest request,
+            KafkaCall<DeleteShareGroupOffsetsResponse> call,
+            BrokerException failure) {
+        DeleteShareGroupOffsetsResponse answer = new DeleteShareGroupOffsetsResponse();
+        answer.errorCode = call.code(failure.code());
+        answer.errorMessage = failure.getMessage();
+        return answer;
+    }
+
+    /** The id would tell that the topic exists, so only a client that may see the topic gets it. */
+    private UUID idOf(String topic, KafkaCall<?> call) {
+        return topics.topicUuid(topic)
+                .filter(id -> call.client().access().allows(AclOperation.DESCRIBE, ResourceType.TOPIC, topic))
+                .orElse(WireReader.ZERO_UUID);
+    }
+
+    private static String message(Optional<RpcError> error) {
+        return error.map(failure -> failure.message).orElse(null);
+    }
+}
