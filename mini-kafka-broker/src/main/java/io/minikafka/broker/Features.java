@@ -7,6 +7,7 @@ import io.minikafka.broker.feature.mirror.MirrorFeature;
 import io.minikafka.broker.feature.queue.QueueFeature;
 import io.minikafka.broker.feature.restproxy.RestProxyFeature;
 import io.minikafka.broker.feature.schema.SchemaFeature;
+import io.minikafka.broker.group.GroupKind;
 import io.minikafka.broker.http.HttpApi;
 import io.minikafka.broker.http.Route;
 import io.minikafka.broker.kafka.KafkaHandlers;
@@ -47,5 +48,9 @@ public final class Features {
 
     List<HttpApi> httpApis() {
         return all.stream().flatMap(feature -> feature.httpApi().stream()).toList();
+    }
+
+    List<GroupKind<?>> groupKinds() {
+        return all.stream().flatMap(feature -> feature.groupKind().stream()).toList();
     }
 }

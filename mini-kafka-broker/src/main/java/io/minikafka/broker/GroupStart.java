@@ -96,7 +96,7 @@ final class GroupStart {
                 () -> UUID.randomUUID().toString());
         context.teardown.onClose("groups", () -> groups.close().join());
         metadata.onChange((before, after) -> groups.topicsChanged(new SubscribedTopics(after)));
-        loaded = groups.load(new SubscribedTopics(metadata.image()));
+        loaded = groups.withKinds(context.features.groupKinds()).load(new SubscribedTopics(metadata.image()));
         return groups;
     }
 
@@ -140,8 +140,7 @@ final class GroupStart {
                 context.clock::millis,
                 context.threads.start("mini-kafka-lag"),
                 otherLeaders);
-        sampler = new Sampler(
-                lag::observe, lag::observeQueues, registry::partitions, context.clock.clients(), context.view);
+        sampler = new Sampler(lag::observe, registry::partitions, context.clock.clients(), context.view);
         context.onWatch(sampler::runAlways);
         context.dispatcher
                 .with(new GroupHandlers(groups, lag, new OffsetLookup(registry), otherOffsets))

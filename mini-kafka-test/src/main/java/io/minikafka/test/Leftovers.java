@@ -3,6 +3,7 @@ package io.minikafka.test;
 import io.minikafka.broker.BrokerState;
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.group.GroupDescription;
+import io.minikafka.broker.group.GroupType;
 import io.minikafka.broker.group.classic.LeavingMember;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
@@ -51,7 +52,7 @@ final class Leftovers {
         }
         Answers.await(groups.delete(Access.BROKER, new DeleteGroups.Request(all))); // refuses those with members
         state.queues().ifUsed().ifPresent(queues -> {
-            List<String> staying = Answers.await(groups.shareGroupIds());
+            List<String> staying = Answers.await(groups.idsOf(GroupType.SHARE));
             all.stream().filter(id -> !staying.contains(id)).forEach(id -> Answers.await(queues.unload(id)));
         });
     }

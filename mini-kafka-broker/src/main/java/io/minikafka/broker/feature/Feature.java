@@ -1,6 +1,7 @@
 package io.minikafka.broker.feature;
 
 import io.minikafka.broker.cluster.forward.Forwarder;
+import io.minikafka.broker.group.GroupKind;
 import io.minikafka.broker.http.HttpApi;
 import io.minikafka.broker.http.Route;
 import io.minikafka.broker.kafka.KafkaHandlers;
@@ -32,6 +33,11 @@ public interface Feature {
 
     /** The feature's REST API. Called on an event loop for an HTTP connection, which may come before {@link #start}. */
     default Optional<HttpApi> httpApi() {
+        return Optional.empty();
+    }
+
+    /** The type of group that the feature adds to the coordinator. Called before {@link #start}. */
+    default Optional<GroupKind<?>> groupKind() {
         return Optional.empty();
     }
 }

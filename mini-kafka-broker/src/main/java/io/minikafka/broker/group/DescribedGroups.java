@@ -9,7 +9,9 @@ import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.RpcError;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 
 /**
  * Describes the groups of one request. As in Apache Kafka, nobody sees a group whose topics he may not see. On the coordinator's
@@ -45,18 +47,23 @@ final class DescribedGroups {
         }
     }
 
-    /** A share group, without the topics that the client may not see, as Kafka tells the offsets of one. */
-    QueueView asQueue(String groupId, GroupTopics topics) {
+    /** See {@link GroupsOfKind#describe}. */
+    <V> V ofKind(
+            String groupId,
+            GroupKind<?> kind,
+            Function<Group, V> view,
+            ToIntFunction<V> size,
+            BiFunction<String, RpcError, V> refused) {
         try {
             RequestChecks.groupId(groupId);
             requireRoom(groupId);
-            Group group =
-                    groups.apply(groupId).filter(Group::isShareGroup).orElseThrow(() -> ShareGroups.notFound(groupId));
-            QueueView view = QueueView.of(group, topics, access);
-            elements += view.members().size() + view.partitions().size();
-            return view;
+            V described = view.apply(groups.apply(groupId)
+                    .filter(group -> group.as(kind).isPresent())
+                    .orElseThrow(() -> kind.type().notFound(groupId)));
+            elements += size.applyAsInt(described);
+            return described;
         } catch (BrokerException e) {
-            return QueueView.refused(groupId, RpcError.of(e));
+            return refused.apply(groupId, RpcError.of(e));
         }
     }
 

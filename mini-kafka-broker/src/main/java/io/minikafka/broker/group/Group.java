@@ -22,8 +22,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * One group: its members and its committed offsets. A group without members is of neither kind: the next member that joins
- * decides. Only a share group keeps its type, and has queues in place of offsets. On the coordinator's owner only.
+ * One group: its members and its committed offsets. If a classic or consumer group has no members, the next member that
+ * joins decides its type. A group of a {@link GroupKind} keeps its type. On the coordinator's owner only.
  */
 final class Group {
     private final String id;
@@ -32,7 +32,7 @@ final class Group {
     private final GroupOffsets offsets;
     private final GroupJournal journal;
     private Members members;
-    private GroupQueues queues; // null unless this is a share group
+    private Optional<GroupKind<?>> kind = Optional.empty(); // empty for classic and consumer groups
 
     private Group(
             String id, GroupContext context, Supplier<GroupTopics> topics, GroupOffsets offsets, GroupJournal journal) {
@@ -56,9 +56,9 @@ final class Group {
         GroupJournal journal = new GroupJournal(id, context, from.metadata(), true);
         GroupOffsets offsets = new GroupOffsets(id, context, topics, from.offsets(), from.pending());
         Group group = new Group(id, context, topics, offsets, journal);
-        if (from.isShareGroup()) {
-            group.queues = GroupQueues.loaded(id, context, topics, from.share());
-            group.members = new ShareMembers(id, context, topics, journal.log());
+        group.kind = from.kind();
+        if (group.kind.isPresent()) {
+            group.members = from.replayOf(group.kind.get()).load(group.parts());
             return group;
         }
         Optional<ClassicMembers> classic = from.classic()
@@ -104,48 +104,58 @@ final class Group {
         return offsets;
     }
 
-    boolean isShareGroup() {
-        return queues != null;
-    }
-
-    /** Of a share group only. */
-    GroupQueues queues() {
-        return queues;
-    }
-
-    /** Of a share group only. */
-    ShareMembers shareMembers() {
-        return (ShareMembers) members;
-    }
-
     int epoch() {
-        return isShareGroup() ? shareMembers().epoch() : journal.metadata().epoch();
+        return members.groupEpoch(journal.metadata().epoch());
     }
 
-    /** @throws BrokerException GROUP_ID_NOT_FOUND if the group exists with another type */
-    void requireShareGroupOrNew() {
-        if (exists() && !isShareGroup()) {
+    /** Empty for a classic or consumer group. */
+    Optional<GroupKind<?>> kind() {
+        return kind;
+    }
+
+    /** Returns the members if the group has this kind. */
+    @SuppressWarnings("unchecked") // each type has one kind, which has created the members
+    public <M extends Members> Optional<M> as(GroupKind<M> wanted) {
+        context.assertOwner();
+        return members.type() == wanted.type() ? Optional.of((M) members) : Optional.empty();
+    }
+
+    /** Throws a {@link BrokerException} with GROUP_ID_NOT_FOUND if the group exists with another type. */
+    public void requireKindOrNew(GroupKind<?> wanted) {
+        if (exists() && as(wanted).isEmpty()) {
             throw new BrokerException(
                     ErrorCode.GROUP_ID_NOT_FOUND,
-                    "group " + id + " is a consumer group; a share group needs another name, or this one deleted");
+                    "group " + id + " is a " + protocolType() + " group; a "
+                            + wanted.type().wireName() + " group needs another name, or this one deleted");
         }
     }
 
-    /** Creates the share group, for a client at {@code host}, unless it exists. */
-    void becomeShareGroup(String host) {
-        requireShareGroupOrNew();
-        if (!isShareGroup()) {
+    /** Returns the members of this kind. A new group is created with it, for the client at {@code host}. */
+    public <M extends Members> M become(GroupKind<M> wanted, String host) {
+        requireKindOrNew(wanted);
+        if (as(wanted).isEmpty()) {
             RequestChecks.named(id);
-            queues = GroupQueues.create(id, context, topics, host);
+            M created = wanted.create(parts(), host);
             journal.committed();
-            replace(new ShareMembers(id, context, topics, journal.log()));
-            journal.log().happened("begins as a share group");
+            replace(created);
+            kind = Optional.of(wanted);
+            journal.log().happened("begins as a " + protocolType() + " group");
         }
+        return as(wanted).orElseThrow();
     }
 
-    private void requireNoShareGroup() {
-        if (isShareGroup()) {
-            throw ShareMembers.noConsumerGroup(id, ErrorCode.GROUP_ID_NOT_FOUND);
+    /** Kafka's protocol type, unless classic members have named another one. */
+    String protocolType() {
+        return kind.isPresent() ? members.type().wireName() : ConsumerProtocol.TYPE;
+    }
+
+    public GroupParts parts() {
+        return new GroupParts(id, context, topics, journal.log());
+    }
+
+    private void requireCommitsOffsets() {
+        if (!members.commitsOffsets()) {
+            throw members.type().noConsumerGroup(id, ErrorCode.GROUP_ID_NOT_FOUND);
         }
     }
 
@@ -253,7 +263,7 @@ final class Group {
 
     /** The offsets count when the producer's transaction is committed. */
     OffsetCommit.Result commitInTransaction(OffsetCommit.Request request, long producerId, short producerEpoch) {
-        requireNoShareGroup();
+        requireCommitsOffsets();
         OffsetCommit.Result result =
                 offsets.commitInTransaction(request, members, journal.first(), producerId, producerEpoch);
         if (!offsets.pending().isEmpty()) {
@@ -264,7 +274,7 @@ final class Group {
 
     /** Removes commits of topics that the group does not subscribe to. */
     OffsetCommit.Result deleteOffsets(List<TopicPartition> partitions) {
-        requireNoShareGroup();
+        requireCommitsOffsets();
         if (!journal.metadata().classicType().orElse(ConsumerProtocol.TYPE).equals(ConsumerProtocol.TYPE)) {
             checkEmpty("they are no consumers, so the broker cannot tell which topics they read");
         }
@@ -323,17 +333,14 @@ final class Group {
     void close(BrokerException reason) {
         members.close(reason);
         offsets.close();
-        if (isShareGroup()) {
-            queues.close();
-        }
     }
 
     /** Deletes all records of the group. It must not be used afterwards. */
     void delete() {
         checkEmpty("it can be deleted when all of them have left");
         offsets.requireNonePending();
-        if (isShareGroup()) {
-            queues.delete();
+        if (!members.commitsOffsets()) {
+            members.startOffsets().orElseThrow().delete();
             end("deleted with all that it had stored");
             return;
         }
@@ -371,9 +378,7 @@ final class Group {
      * empty gets the current time.
      */
     void removeObsolete() {
-        if (isShareGroup()) {
-            queues.removeDeletedTopics();
-        }
+        members.startOffsets().ifPresent(StartOffsets::removeDeletedTopics);
         offsets.remove(offsets.ofDeletedTopics(), List.of());
         if (isEmptySinceUnknown()) {
             journal.write(journal.metadata().emptySince(context.clock().epochMillis()), List.of());
@@ -391,7 +396,10 @@ final class Group {
      * @return whether there may be more to remove
      */
     boolean expire(int most) {
-        if (isShareGroup() || !members.isUnused() || !offsets.pending().isEmpty() || isEmptySinceUnknown()) {
+        if (!members.commitsOffsets()
+                || !members.isUnused()
+                || !offsets.pending().isEmpty()
+                || isEmptySinceUnknown()) {
             return false;
         }
         if (id.endsWith(Redrive.SUFFIX) && offsets.size() > 0) {

@@ -40,7 +40,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * All groups of this broker, of both of Kafka's group protocols. {@link ShareGroups} has the calls that only share groups need.
+ * All groups of this broker, of both of Kafka's group protocols. Features reach theirs through {@link GroupsOfKind}.
  *
  * <p>Threads: {@code owner} alone touches the state. Any thread may call the methods here. Their futures complete on the
  * owner, with the result or with a {@link BrokerException}: see {@link CoordinatorRuntime}. What an answer says has been
@@ -55,6 +55,8 @@ public final class GroupCoordinator {
     private final TransactionEnds transactionEnds = new TransactionEnds();
     private volatile MatchedTopics topics = MatchedTopics.NONE; // written by the owner
     private final OutdatedGroups outdated;
+    private List<GroupKind<?>> kinds = List.of(); // set before the load
+
     private volatile boolean ready; // whether each shard has had its first attempt to load, until the close
 
     /** @param memberIds unique ids for members that have none */
@@ -71,10 +73,20 @@ public final class GroupCoordinator {
                 "group coordinator",
                 offsetsTopic,
                 log -> new GroupShard(
-                        new GroupContext(config, log, logEnds, clock, owner, memory, memberIds), () -> topics),
+                        new GroupContext(config, log, logEnds, clock, owner, memory, memberIds), kinds, () -> topics),
                 owner);
         requests = new GroupRequests(runtime);
         outdated = new OutdatedGroups(runtime);
+    }
+
+    /** Adds the types of groups that features provide. Must be called before {@link #load}. */
+    public GroupCoordinator withKinds(List<GroupKind<?>> added) {
+        kinds = List.copyOf(added);
+        return this;
+    }
+
+    GroupKind<?> kind(GroupType type) {
+        return kinds.stream().filter(kind -> kind.type() == type).findAny().orElseThrow();
     }
 
     /** Reads all groups, for the topics that exist now. To be called once, before anything else. */
@@ -388,13 +400,13 @@ public final class GroupCoordinator {
     public CompletableFuture<List<AlterOffsets.Moved>> alterOffsets(
             Access access, String groupId, boolean dryRun, List<OffsetMove> moves) {
         access.require(AclOperation.READ, ResourceType.GROUP, groupId);
+        OffsetReset reset = new OffsetReset(access.host(), dryRun, false, moves);
         return change(
                 access,
                 groupId,
-                group -> CompletableFuture.completedFuture(
-                        group.isShareGroup()
-                                ? new ShareGroups(this).move(group, access.host(), dryRun, moves)
-                                : group.alterOffsets(moves, dryRun)),
+                group -> CompletableFuture.completedFuture(group.kind()
+                        .map(kind -> kind.alterOffsets(group, reset))
+                        .orElseGet(() -> group.alterOffsets(moves, dryRun))),
                 () -> {});
     }
 
@@ -442,10 +454,12 @@ public final class GroupCoordinator {
         return new ListedGroups(runtime).list(access, GroupView::listed, GroupListing::groupId);
     }
 
-    /** The ids of all share groups. Loads no class of theirs. */
-    public CompletableFuture<List<String>> shareGroupIds() {
+    /** The ids of all groups of one type. */
+    public CompletableFuture<List<String>> idsOf(GroupType type) {
         return runtime.call(() -> new ListedGroups(runtime)
-                .all(Group::isShareGroup).stream().map(Group::id).toList());
+                .all(group -> group.members().type() == type).stream()
+                        .map(Group::id)
+                        .toList());
     }
 
     /** Groups that would make the answer too long have an error in it. */
@@ -477,7 +491,7 @@ public final class GroupCoordinator {
     /** All groups but share groups, for metrics. */
     CompletableFuture<List<GroupView.Observed>> observe() {
         return runtime.callEach(
-                () -> new ListedGroups(runtime).all(group -> !group.isShareGroup()),
+                () -> new ListedGroups(runtime).all(group -> group.members().commitsOffsets()),
                 group -> view(group).observed());
     }
 

@@ -4,7 +4,6 @@ import io.minikafka.broker.security.Access;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.DescribeLag;
-import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.Iterator;
@@ -82,16 +81,6 @@ public final class GroupLag {
                                 .toList())
                         .thenCompose(others::complete)
                         .thenApply(partitions -> observations(all, partitions.iterator())));
-    }
-
-    /** All share groups for metrics. Loads no class of theirs if there is none. */
-    public CompletableFuture<List<DescribeQueues.Group>> observeQueues() {
-        return groups.shareGroupIds()
-                .thenCompose(ids -> ids.isEmpty()
-                        ? CompletableFuture.completedFuture(List.of())
-                        : new ShareGroups(groups)
-                                .describe(Access.BROKER, ids, this)
-                                .thenApply(result -> result.groups));
     }
 
     /** @param next the partitions of all groups */

@@ -11,6 +11,7 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import java.io.ByteArrayInputStream;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,12 +34,14 @@ final class GroupLoader {
 
     private final SortedMap<String, LoadedGroup> groups = new TreeMap<>();
     private final Map<String, Integer> skipped = new TreeMap<>();
+    private final Map<String, GroupKind<?>> kindsByRecordType = new HashMap<>();
     private final GroupTopics topics;
     private final GroupMemory memory;
     private final long nowNanos;
 
     /** @param nowNanos counts as the time at which members were asked to revoke partitions */
-    GroupLoader(GroupTopics topics, GroupMemory memory, long nowNanos) {
+    GroupLoader(GroupTopics topics, GroupMemory memory, List<GroupKind<?>> kinds, long nowNanos) {
+        kinds.forEach(kind -> kind.recordTypes().forEach(type -> kindsByRecordType.put(type, kind)));
         this.topics = topics;
         this.memory = memory;
         this.nowNanos = nowNanos;
@@ -71,9 +74,13 @@ final class GroupLoader {
                 }
                 case GroupRecords.CLASSIC -> group.putClassic(content.map(GroupLoader::classic));
                 case GroupRecords.GROUP -> group.putMetadata(content.map(GroupLoader::metadata));
-                case GroupRecords.SHARE, GroupRecords.QUEUE, GroupRecords.QUEUE_PAGE ->
-                    group.share().replay(name, content);
-                default -> skipped.merge("type " + type, 1, Integer::sum);
+                default -> {
+                    if (kindsByRecordType.containsKey(type)) {
+                        group.replayOf(kindsByRecordType.get(type)).replay(name, content);
+                    } else {
+                        skipped.merge("type " + type, 1, Integer::sum);
+                    }
+                }
             }
             if (memory.isExceeded()) {
                 dropMembersOfTheLargestGroup();

@@ -5,6 +5,7 @@ import io.minikafka.broker.queue.core.Head;
 import io.minikafka.broker.queue.core.Page;
 import io.minikafka.broker.queue.core.Position;
 import io.minikafka.broker.queue.core.StoredQueue;
+import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.TopicIdPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -21,6 +22,7 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * The stored state of one share group. Each change is written first, and only then applied. On the coordinator's owner only.
@@ -28,7 +30,7 @@ import java.util.function.Supplier;
  * <p>All partitions of a topic get their heads together. So a partition without a head, of a topic with heads, was added later,
  * and begins at its first record.
  */
-final class GroupQueues {
+final class GroupQueues implements StartOffsets {
     /** Share groups never expire, so one without state has to count too. */
     private static final int GROUP_BYTES = 2_000;
 
@@ -38,34 +40,45 @@ final class GroupQueues {
     private final Map<GroupQueue.Key, GroupQueue> queues;
     private final GroupMemory.Account memory;
 
-    private GroupQueues(
-            String groupId,
-            GroupContext context,
-            Supplier<GroupTopics> topics,
-            Map<GroupQueue.Key, GroupQueue> queues) {
-        this.groupId = groupId;
-        this.context = context;
-        this.topics = topics;
+    private GroupQueues(GroupParts group, Map<GroupQueue.Key, GroupQueue> queues) {
+        this.groupId = group.id();
+        this.context = group.context();
+        this.topics = group.topics();
         this.queues = queues;
         this.memory = context.memory().account(groupId);
     }
 
     /** Stores a new share group, whose memory counts for {@code host}. */
-    static GroupQueues create(String groupId, GroupContext context, Supplier<GroupTopics> topics, String host) {
+    static GroupQueues create(GroupParts group, String host) {
+        GroupContext context = group.context();
         context.config().live().requireShareGroups();
-        GroupQueues created = new GroupQueues(groupId, context, topics, new HashMap<>());
+        GroupQueues created = new GroupQueues(group, new HashMap<>());
         created.memory.usedBy(host);
         created.memory.checkWithoutMembers(created.ownBytes(), ErrorCode.GROUP_MAX_SIZE_REACHED);
-        context.write(List.of(QueueRecords.group(groupId, context.clock().epochMillis())));
+        context.write(List.of(QueueRecords.group(group.id(), context.clock().epochMillis())));
         created.memory.set(created.ownBytes());
         return created;
     }
 
-    static GroupQueues loaded(
-            String groupId, GroupContext context, Supplier<GroupTopics> topics, QueueRecords.Replay from) {
-        GroupQueues loaded = new GroupQueues(groupId, context, topics, from.queues);
+    static GroupQueues loaded(GroupParts group, QueueRecords.Replay from) {
+        GroupQueues loaded = new GroupQueues(group, from.queues);
         loaded.memory.set(loaded.ownBytes() + bytesOf(from.queues.values()));
         return loaded;
+    }
+
+    /** Empty unless the group is a share group. */
+    static Optional<GroupQueues> of(Group group) {
+        return group.as(ShareKind.KIND).map(ShareMembers::queues);
+    }
+
+    /** Throws a {@link BrokerException} with GROUP_ID_NOT_FOUND unless the group is a share group. */
+    static GroupQueues require(Group group) {
+        return of(group).orElseThrow(() -> GroupType.SHARE.notFound(group.id()));
+    }
+
+    /** As {@link #position(TopicIdPartition)}, for a group of any type. */
+    static Position positionOf(Group group, TopicIdPartition id) {
+        return of(group).map(queues -> queues.position(id)).orElse(Position.NOT_BEGUN);
     }
 
     private long ownBytes() {
@@ -189,22 +202,30 @@ final class GroupQueues {
         changes.keySet().forEach(queue -> queue.report = Optional.empty());
     }
 
-    /** Takes the positions of a mirror's source. */
-    void copy(Map<TopicIdPartition, Position> positions, String host) {
+    @Override
+    public void copy(List<MirroredGroups.Change> copied, String host) {
         Map<GroupQueue, StoredQueue.Change> changes = new LinkedHashMap<>();
-        positions.forEach((id, position) -> {
-            GroupQueue queue = findOrAdd(id, host);
-            changes.put(queue, queue.state.copy(position));
-        });
+        for (MirroredGroups.Change change : copied) {
+            GroupQueue queue = findOrAdd(change.partition(), host);
+            changes.put(queue, queue.state.copy(Position.at(change.offset(), change.leaderEpoch())));
+        }
         store(changes);
     }
 
-    /** The partitions of existing topics in which the group has begun. */
-    List<GroupQueue> begun() {
+    @Override
+    public Map<TopicPartition, MirroredGroups.Offset> begun() {
         return queues.values().stream()
                 .filter(queue -> queue.existsIn(topics.get())
                         && queue.state.head().position().hasBegun())
-                .toList();
+                .collect(Collectors.toMap(GroupQueue::partition, queue -> offset(queue.state.head())));
+    }
+
+    /** No release has copied the start offset of a share group without saying so. */
+    private static MirroredGroups.Offset offset(Head head) {
+        return new MirroredGroups.Offset(
+                head.position().start(),
+                "",
+                head.owner().equals(Head.MIRROR) ? OffsetOrigin.SOURCE : OffsetOrigin.LOCAL);
     }
 
     private void store(Map<GroupQueue, StoredQueue.Change> changes) {
@@ -218,16 +239,18 @@ final class GroupQueues {
         });
     }
 
-    void removeTopics(Set<String> names) {
+    @Override
+    public void removeTopics(Set<String> names) {
         remove(queue -> names.contains(queue.topic), List.of());
     }
 
-    void removeDeletedTopics() {
+    @Override
+    public void removeDeletedTopics() {
         remove(queue -> !queue.existsIn(topics.get()), List.of());
     }
 
-    /** Removes all records of the group. */
-    void delete() {
+    @Override
+    public void delete() {
         remove(queue -> true, List.of(QueueRecords.noGroup(groupId)));
     }
 

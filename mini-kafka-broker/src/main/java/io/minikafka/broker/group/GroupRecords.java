@@ -27,7 +27,7 @@ final class GroupRecords {
     static final String MEMBER = "member";
     static final String GROUP = "group";
     static final String CLASSIC = "classic";
-    // QueueRecords writes these.
+    // The records of share groups, which their GroupKind reads and writes.
     static final String SHARE = "share";
     static final String QUEUE = "queue";
     static final String QUEUE_PAGE = "queuePage";

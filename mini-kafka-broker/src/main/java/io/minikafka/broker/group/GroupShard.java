@@ -49,12 +49,12 @@ final class GroupShard implements CoordinatorShard {
     private final OffsetsExpiry expiry;
 
     /** @param topics those that exist now */
-    GroupShard(GroupContext context, Supplier<GroupTopics> topics) {
+    GroupShard(GroupContext context, List<GroupKind<?>> kinds, Supplier<GroupTopics> topics) {
         this.context = context;
         this.topics = topics;
         this.topicsBeforeLoad = topics.get();
         this.loader = new GroupLoader(
-                topicsBeforeLoad, context.memory(), context.clock().nanos());
+                topicsBeforeLoad, context.memory(), kinds, context.clock().nanos());
         this.removal = new DeadlineTimer(context.clock());
         this.expiry = new OffsetsExpiry(context, groups);
     }

@@ -1,5 +1,7 @@
 package io.minikafka.broker.group;
 
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import java.util.Locale;
 
 /** By which of Kafka's group protocols the members of a group speak. */
@@ -14,5 +16,17 @@ public enum GroupType {
     /** As in JSON and in Kafka's protocol. */
     public String wireName() {
         return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** The error for a request that needs an existing group of this type. */
+    public BrokerException notFound(String groupId) {
+        return BrokerException.ofElement(
+                ErrorCode.GROUP_ID_NOT_FOUND, "there is no " + wireName() + " group \"" + groupId + "\"");
+    }
+
+    /** The error for a consumer's request to a group of this type, which has no consumers. */
+    public BrokerException noConsumerGroup(String groupId, ErrorCode code) {
+        return new BrokerException(
+                code, "group " + groupId + " is a " + wireName() + " group; consumers need a group of another name");
     }
 }

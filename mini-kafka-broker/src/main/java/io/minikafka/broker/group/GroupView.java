@@ -70,12 +70,12 @@ final class GroupView {
                 group.id(),
                 members.type(),
                 members.state(),
-                group.journal().metadata().classicType().orElse(group.isShareGroup() ? "share" : "consumer"));
+                group.journal().metadata().classicType().orElse(group.protocolType()));
     }
 
     /** Whether the group has never had a member: its consumers choose their partitions themselves. */
     private static boolean hasOnlyOffsets(Group group) {
-        return !group.isShareGroup()
+        return group.kind().isEmpty()
                 && group.members().size() == 0
                 && group.journal().metadata().epoch() == 0;
     }
@@ -105,7 +105,7 @@ final class GroupView {
                 members.protocol(),
                 group.epoch(),
                 members.described().stream().map(GroupView::member).toList(),
-                group.isShareGroup() ? List.of() : partitions(), // describeQueues has those
+                group.members().commitsOffsets() ? partitions() : List.of(),
                 group.journal().history().latest().stream()
                         .map(GroupView::rebalance)
                         .toList(),

@@ -6,6 +6,7 @@ import io.minikafka.common.TopicPartition;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,9 +28,10 @@ final class LoadedGroup {
     private final Map<TopicPartition, CommittedOffset> offsets = new HashMap<>();
     private final Map<Long, PendingOffsets> pending = new HashMap<>(); // by producer id
     private final Set<String> dropped = new TreeSet<>();
+    private final Map<GroupKind<?>, GroupKind.Replay<?>> replays = new LinkedHashMap<>();
     private Optional<ClassicMembers> classic = Optional.empty();
     private Optional<GroupMetadata> metadata = Optional.empty();
-    private QueueRecords.Replay share; // null without records of a share group, so that its classes are not loaded
+
     private boolean tooLarge;
 
     LoadedGroup(String id, GroupMemory memory) {
@@ -87,16 +89,17 @@ final class LoadedGroup {
         metadata = newMetadata;
     }
 
-    QueueRecords.Replay share() {
-        if (share == null) {
-            share = new QueueRecords.Replay();
-        }
-        return share;
+    GroupKind.Replay<?> replayOf(GroupKind<?> kind) {
+        return replays.computeIfAbsent(kind, GroupKind::newReplay);
     }
 
-    /** An older version skips the records of a share group, and may have given its id to a consumer group. Then that one counts. */
-    boolean isShareGroup() {
-        return share != null && share.exists() && !isConsumerGroup();
+    /** An older release skips the records of a kind that it lacks, and may have given the id to a consumer group. That group wins. */
+    Optional<GroupKind<?>> kind() {
+        return isConsumerGroup()
+                ? Optional.empty()
+                : replays.keySet().stream()
+                        .filter(kind -> replays.get(kind).exists())
+                        .findFirst();
     }
 
     long memberBytes() {
@@ -135,7 +138,7 @@ final class LoadedGroup {
     }
 
     boolean exists() {
-        return isConsumerGroup() || isShareGroup();
+        return isConsumerGroup() || kind().isPresent();
     }
 
     private boolean isConsumerGroup() {

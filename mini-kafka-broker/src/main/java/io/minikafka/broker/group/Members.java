@@ -27,6 +27,21 @@ interface Members {
 
     int size();
 
+    /** The epoch of the group, given the one in its stored metadata. */
+    default int groupEpoch(int storedEpoch) {
+        return storedEpoch;
+    }
+
+    /** What the group stores in place of committed offsets; empty if it commits offsets. */
+    default Optional<StartOffsets> startOffsets() {
+        return Optional.empty();
+    }
+
+    /** Whether the group has committed offsets, which expire and which give its lag. */
+    default boolean commitsOffsets() {
+        return startOffsets().isEmpty();
+    }
+
     /** Whether nobody is a member or about to become one. */
     default boolean isUnused() {
         return size() == 0;

@@ -1,8 +1,6 @@
 package io.minikafka.broker.group;
 
 import io.minikafka.broker.coordinator.CoordinatorRuntime;
-import io.minikafka.broker.queue.core.Head;
-import io.minikafka.broker.queue.core.Position;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.OffsetCommit;
@@ -75,9 +73,10 @@ public final class MirroredGroups {
     }
 
     private static Stream<TopicPartition> partitionsOf(Group group) {
-        return group.isShareGroup()
-                ? group.queues().begun().stream().map(GroupQueue::partition)
-                : group.offsets().partitions().stream();
+        return group.members()
+                .startOffsets()
+                .map(starts -> starts.begun().keySet().stream())
+                .orElseGet(() -> group.offsets().partitions().stream());
     }
 
     public CompletableFuture<State> read(String groupId, Predicate<String> topics) {
@@ -87,8 +86,9 @@ public final class MirroredGroups {
 
     private static State state(Group group, Predicate<String> topics) {
         Map<TopicPartition, Offset> offsets = new HashMap<>();
-        if (group.isShareGroup()) {
-            group.queues().begun().forEach(queue -> offsets.put(queue.partition(), offset(queue.state.head())));
+        Optional<StartOffsets> starts = group.members().startOffsets();
+        if (starts.isPresent()) {
+            offsets.putAll(starts.get().begun());
         } else {
             group.offsets()
                     .partitions()
@@ -98,15 +98,7 @@ public final class MirroredGroups {
         offsets.keySet().removeIf(partition -> !topics.test(partition.topic()));
         boolean isInUse =
                 group.members().size() > 0 || !group.offsets().pending().isEmpty();
-        return new State(group.exists(), group.isShareGroup(), isInUse, group.epoch() > 0, offsets);
-    }
-
-    /** No release has copied the start offset of a share group without saying so. */
-    private static Offset offset(Head head) {
-        return new Offset(
-                head.position().start(),
-                "",
-                head.owner().equals(Head.MIRROR) ? OffsetOrigin.SOURCE : OffsetOrigin.LOCAL);
+        return new State(group.exists(), starts.isPresent(), isInUse, group.epoch() > 0, offsets);
     }
 
     /** No release has copied the leader epoch of a commit, so one that has an epoch is a client's. */
@@ -134,7 +126,7 @@ public final class MirroredGroups {
                 () -> {});
     }
 
-    private static void write(Group group, boolean isShare, List<Change> changes) {
+    private void write(Group group, boolean isShare, List<Change> changes) {
         State before = state(group, topic -> true);
         List<TopicPartition> removed = changes.stream()
                 .filter(change -> change.offset() == Change.REMOVED)
@@ -175,20 +167,15 @@ public final class MirroredGroups {
         return old == null || change.offset() < old.offset();
     }
 
-    private static void writeStarts(Group group, List<Change> written, Set<String> forgotten) {
+    private void writeStarts(Group group, List<Change> written, Set<String> forgotten) {
         if (!written.isEmpty()) {
-            group.becomeShareGroup(Access.BROKER.host());
-            group.queues()
-                    .copy(
-                            written.stream()
-                                    .collect(Collectors.toMap(
-                                            Change::partition,
-                                            change -> Position.at(change.offset(), change.leaderEpoch()))),
-                            Access.BROKER.host());
+            String host = Access.BROKER.host();
+            group.become(groups.kind(GroupType.SHARE), host)
+                    .startOffsets()
+                    .orElseThrow()
+                    .copy(written, host);
         }
-        if (group.isShareGroup()) {
-            group.queues().removeTopics(forgotten);
-        }
+        group.members().startOffsets().ifPresent(starts -> starts.removeTopics(forgotten));
     }
 
     private static void writeCommits(Group group, List<Change> written, List<TopicPartition> removed) {

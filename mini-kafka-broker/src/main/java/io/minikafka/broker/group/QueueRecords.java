@@ -69,12 +69,12 @@ final class QueueRecords {
     }
 
     /** What the records of one share group say, as far as they have been read. */
-    static final class Replay {
+    static final class Replay implements GroupKind.Replay<ShareMembers> {
         final Map<GroupQueue.Key, GroupQueue> queues = new HashMap<>();
         private boolean created;
 
-        /** @param value empty for a tombstone */
-        void replay(JsonObject name, Optional<JsonObject> value) {
+        @Override
+        public void replay(JsonObject name, Optional<JsonObject> value) {
             String type = name.string("type");
             if (type.equals(GroupRecords.SHARE)) {
                 created = value.isPresent();
@@ -97,7 +97,13 @@ final class QueueRecords {
             }
         }
 
-        boolean exists() {
+        @Override
+        public ShareMembers load(GroupParts group) {
+            return new ShareMembers(group, GroupQueues.loaded(group, this));
+        }
+
+        @Override
+        public boolean exists() {
             return created || !queues.isEmpty();
         }
     }

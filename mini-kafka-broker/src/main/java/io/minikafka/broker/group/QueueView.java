@@ -84,17 +84,21 @@ record QueueView(
         return new QueueView(groupId, GroupState.DEAD, List.of(), List.of(), Optional.of(why));
     }
 
-    /** Has all partitions of the topics that the group subscribes to or has state for. On the coordinator's owner only. */
-    static QueueView of(Group group, GroupTopics topics, Access access) {
+    /**
+     * Has all partitions of the topics that the group subscribes to or has state for. As in Kafka, it leaves out the topics that the
+     * client may not describe. On the coordinator's owner only.
+     */
+    static QueueView of(Group group, Access access) {
+        GroupQueues queues = GroupQueues.require(group);
+        GroupTopics topics = group.parts().topics().get();
         Predicate<String> isVisible = topic -> access.allows(AclOperation.DESCRIBE, ResourceType.TOPIC, topic);
-        SortedSet<String> names = group.queues().topics();
+        SortedSet<String> names = queues.topics();
         names.addAll(group.members().subscribedTopics());
         List<Partition> partitions = new ArrayList<>();
         for (String name : names) {
             topics.topic(name).filter(topic -> isVisible.test(name)).ifPresent(topic -> {
                 for (int p = 0; p < topic.partitionCount(); p++) {
-                    partitions.add(
-                            partition(group.queues(), new TopicIdPartition(new TopicPartition(name, p), topic.id())));
+                    partitions.add(partition(queues, new TopicIdPartition(new TopicPartition(name, p), topic.id())));
                 }
             });
         }

@@ -55,31 +55,12 @@ final class RequestChecks {
         subscription.topics().ifPresent(RequestChecks::topics);
     }
 
-    static void heartbeat(ShareHeartbeat heartbeat) {
-        identity(heartbeat.member());
-        heartbeat.topics().ifPresent(RequestChecks::topics);
-        if (heartbeat.member().memberId().isBlank()) {
-            throw new BrokerException(
-                    ErrorCode.INVALID_PARAMS, "memberId is blank; allowed: an id that the member chooses");
-        }
-        if (heartbeat.memberEpoch() < MemberHeartbeat.LEAVE) {
-            throw new BrokerException(
-                    ErrorCode.INVALID_PARAMS, "memberEpoch is " + heartbeat.memberEpoch() + "; allowed: -1 or more");
-        }
-        if (heartbeat.memberEpoch() == MemberHeartbeat.JOIN
-                && heartbeat.topics().orElse(List.of()).isEmpty()) {
-            throw new BrokerException(
-                    ErrorCode.INVALID_PARAMS,
-                    "subscribedTopics is empty; allowed for a member that joins: one topic or more");
-        }
-    }
-
     static void join(JoinGroup request, GroupConfig config) {
         identity(request.member().identity());
         sessionTimeout(request.member().sessionTimeoutMs(), config);
     }
 
-    private static void identity(MemberIdentity identity) {
+    public static void identity(MemberIdentity identity) {
         id("memberId", identity.memberId());
         id("clientId", identity.clientId());
         identity.instanceId().ifPresent(RequestChecks::instanceId);
@@ -111,7 +92,7 @@ final class RequestChecks {
         }
     }
 
-    private static void topics(List<String> topics) {
+    public static void topics(List<String> topics) {
         if (topics.size() > MAX_TOPICS) {
             throw new BrokerException(
                     ErrorCode.INVALID_PARAMS,

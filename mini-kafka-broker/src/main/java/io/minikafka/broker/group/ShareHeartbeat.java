@@ -2,6 +2,8 @@ package io.minikafka.broker.group;
 
 import io.minikafka.broker.group.classic.MemberIdentity;
 import io.minikafka.common.api.ShareGroupHeartbeat;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,5 +19,24 @@ public record ShareHeartbeat(MemberIdentity member, int memberEpoch, Optional<Li
                 new MemberIdentity(request.memberId, Optional.empty(), request.clientId, host),
                 request.memberEpoch,
                 Optional.of(request.subscribedTopics).filter(names -> !names.isEmpty()));
+    }
+
+    /** Throws a {@link BrokerException} if a field is not valid. */
+    void check() {
+        RequestChecks.identity(member);
+        topics.ifPresent(RequestChecks::topics);
+        if (member.memberId().isBlank()) {
+            throw new BrokerException(
+                    ErrorCode.INVALID_PARAMS, "memberId is blank; allowed: an id that the member chooses");
+        }
+        if (memberEpoch < MemberHeartbeat.LEAVE) {
+            throw new BrokerException(
+                    ErrorCode.INVALID_PARAMS, "memberEpoch is " + memberEpoch + "; allowed: -1 or more");
+        }
+        if (memberEpoch == MemberHeartbeat.JOIN && topics.orElse(List.of()).isEmpty()) {
+            throw new BrokerException(
+                    ErrorCode.INVALID_PARAMS,
+                    "subscribedTopics is empty; allowed for a member that joins: one topic or more");
+        }
     }
 }

@@ -42,6 +42,7 @@ final class ShareMembers implements Members {
     private final GroupContext context;
     private final Supplier<GroupTopics> topics;
     private final GroupLog log;
+    private final GroupQueues queues;
     private final GroupMemory.Account memory;
     private final DeadlineTimer timer;
     private final SortedMap<String, ShareMember> members = new TreeMap<>();
@@ -65,18 +66,29 @@ final class ShareMembers implements Members {
         }
     }
 
-    ShareMembers(String groupId, GroupContext context, Supplier<GroupTopics> topics, GroupLog log) {
-        this.groupId = groupId;
-        this.context = context;
-        this.topics = topics;
-        this.log = log;
+    ShareMembers(GroupParts group, GroupQueues queues) {
+        this.groupId = group.id();
+        this.context = group.context();
+        this.topics = group.topics();
+        this.log = group.log();
+        this.queues = queues;
         this.memory = context.memory().account(groupId);
         this.timer = new DeadlineTimer(context.clock());
     }
 
     /** Grows with each change of a member or of its partitions. */
-    int epoch() {
+    @Override
+    public int groupEpoch(int storedEpoch) {
         return epoch;
+    }
+
+    GroupQueues queues() {
+        return queues;
+    }
+
+    @Override
+    public Optional<StartOffsets> startOffsets() {
+        return Optional.of(queues);
     }
 
     ConsumerGroupHeartbeat.Result shareHeartbeat(ShareHeartbeat heartbeat) {
@@ -189,6 +201,7 @@ final class ShareMembers implements Members {
     }
 
     private void endSessions() {
+        context.assertOwner();
         long sessionNanos = sessionNanos();
         long leastNanos = sessionNanos;
         for (ShareMember member : List.copyOf(members.values())) {
@@ -286,37 +299,33 @@ final class ShareMembers implements Members {
     public void close(BrokerException reason) {
         timer.cancel();
         memory.set(0);
+        queues.close();
     }
 
     // The requests of consumer groups get Kafka's errors.
 
     @Override
     public Optional<String> checkCommit(OffsetCommit.Request request, OffsetCommit.Partition element) {
-        throw noConsumerGroup(groupId, ErrorCode.GROUP_ID_NOT_FOUND);
+        throw type().noConsumerGroup(groupId, ErrorCode.GROUP_ID_NOT_FOUND);
     }
 
     @Override
     public ConsumerGroupHeartbeat.Result heartbeat(MemberHeartbeat heartbeat, MemberConnection from) {
-        throw noConsumerGroup(groupId, ErrorCode.GROUP_ID_NOT_FOUND);
+        throw type().noConsumerGroup(groupId, ErrorCode.GROUP_ID_NOT_FOUND);
     }
 
     @Override
     public CompletableFuture<JoinedGroup> join(JoinGroup request, MemberConnection from) {
-        throw noConsumerGroup(groupId, ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
+        throw type().noConsumerGroup(groupId, ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
     }
 
     @Override
     public CompletableFuture<SyncedGroup> sync(SyncGroup request) {
-        throw noConsumerGroup(groupId, ErrorCode.UNKNOWN_MEMBER_ID);
+        throw type().noConsumerGroup(groupId, ErrorCode.UNKNOWN_MEMBER_ID);
     }
 
     @Override
     public CompletableFuture<Void> classicHeartbeat(MemberGeneration sender, int maxWaitMs) {
-        throw noConsumerGroup(groupId, ErrorCode.UNKNOWN_MEMBER_ID);
-    }
-
-    static BrokerException noConsumerGroup(String groupId, ErrorCode code) {
-        return new BrokerException(
-                code, "group " + groupId + " is a share group; consumers need a group of another name");
+        throw type().noConsumerGroup(groupId, ErrorCode.UNKNOWN_MEMBER_ID);
     }
 }

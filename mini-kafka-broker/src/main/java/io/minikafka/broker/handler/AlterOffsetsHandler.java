@@ -2,9 +2,11 @@ package io.minikafka.broker.handler;
 
 import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.group.GroupCoordinator;
+import io.minikafka.broker.group.GroupType;
+import io.minikafka.broker.group.GroupsOfKind;
 import io.minikafka.broker.group.LeaderOffsets;
 import io.minikafka.broker.group.OffsetMove;
-import io.minikafka.broker.group.ShareGroups;
+import io.minikafka.broker.group.OffsetReset;
 import io.minikafka.broker.log.TimestampOffset;
 import io.minikafka.broker.records.OffsetLookup;
 import io.minikafka.broker.records.OffsetSearch;
@@ -94,12 +96,11 @@ public final class AlterOffsetsHandler implements Handler<AlterOffsets.Request, 
     }
 
     private CompletableFuture<List<Moved>> commit(Access access, AlterOffsets.Request request, List<OffsetMove> moves) {
-        if (request.purge) {
-            return new ShareGroups(groups).purge(access, request.groupId, request.dryRun, moves);
+        if (request.share || request.purge) {
+            OffsetReset reset = new OffsetReset(access.host(), request.dryRun, request.purge, moves);
+            return new GroupsOfKind(groups, GroupType.SHARE).alterOffsets(access, request.groupId, reset);
         }
-        return request.share
-                ? new ShareGroups(groups).alterOffsets(access, request.groupId, request.dryRun, moves)
-                : groups.alterOffsets(access, request.groupId, request.dryRun, moves);
+        return groups.alterOffsets(access, request.groupId, request.dryRun, moves);
     }
 
     private OffsetMove move(Access access, AlterOffsets.Partition asked, OffsetSearch search) {

@@ -5,7 +5,6 @@ import java.util.concurrent.CompletableFuture;
 /** The metrics of groups, which are as old as the latest sample. Threads: the one that scrapes. */
 public final class GroupMetrics implements MetricSet {
     private final Sampler sampler;
-    private QueueMetrics queues; // null until there is a share group
 
     public GroupMetrics(Sampler sampler) {
         this.sampler = sampler;
@@ -42,14 +41,6 @@ public final class GroupMetrics implements MetricSet {
                 lag.ms().ifPresent(ms -> lagSeconds.set(ms / 1000.0, id, topic));
             });
         }));
-        meters.onScrape(() -> {
-            if (queues == null && !sampler.queues().isEmpty()) {
-                queues = new QueueMetrics(meters);
-            }
-            if (queues != null) {
-                queues.set(sampler.queues());
-            }
-        });
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.minikafka.broker.metrics;
 import io.minikafka.broker.group.GroupObservation;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.api.DescribeHistory;
-import io.minikafka.common.api.DescribeQueues;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -24,13 +23,12 @@ final class History {
 
     private final Deque<DescribeHistory.Point> points = new ArrayDeque<>();
     private Totals before; // null until the first sample
-    private QueueHistory queueHistory; // null until there is a share group
 
     void add(
-            long timeMs, List<Partition> partitions, List<GroupObservation> groups, List<DescribeQueues.Group> queues) {
-        if (queueHistory == null && !queues.isEmpty()) {
-            queueHistory = new QueueHistory();
-        }
+            long timeMs,
+            List<Partition> partitions,
+            List<GroupObservation> groups,
+            List<DescribeHistory.Queue> queues) {
         Totals now = totals(partitions, groups);
         Totals last = before == null ? now : before;
         before = now;
@@ -43,7 +41,7 @@ final class History {
                 Math.max(0, now.bytes - last.bytes),
                 Math.max(0, now.committed - last.committed),
                 lags(groups),
-                queueHistory == null ? List.of() : queueHistory.next(queues)));
+                queues));
     }
 
     List<DescribeHistory.Point> points() {

@@ -15,11 +15,11 @@ import java.util.Map;
  *
  * <p>Threads: one.
  */
-final class QueueHistory {
+public final class QueueHistory {
     private Map<String, Map<TopicPartition, Progress>> before = Map.of();
 
     /** Returns what has changed since the previous call. */
-    List<DescribeHistory.Queue> next(List<DescribeQueues.Group> queues) {
+    public List<DescribeHistory.Queue> next(List<DescribeQueues.Group> queues) {
         Map<String, Map<TopicPartition, Progress>> now = new HashMap<>();
         List<DescribeHistory.Queue> changes = new ArrayList<>();
         for (DescribeQueues.Group queue : queues) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** The metrics of the share groups that this broker coordinates. Threads: the one that scrapes. */
-final class QueueMetrics {
+public final class QueueMetrics {
     private final Family queues;
     private final Family workers;
     private final Family records;
@@ -17,7 +17,7 @@ final class QueueMetrics {
     private final Family atLimit;
     private final Family deadLettersFail;
 
-    QueueMetrics(Meters meters) {
+    public QueueMetrics(Meters meters) {
         queues = meters.gauge("minikafka.queues", "", "Share groups");
         workers = meters.gauge("minikafka.queue.workers", "", "Members of the share group", "group");
         records = meters.gauge(
@@ -62,7 +62,7 @@ final class QueueMetrics {
     }
 
     /** Sets the values of one scrape. */
-    void set(List<DescribeQueues.Group> all) {
+    public void set(List<DescribeQueues.Group> all) {
         queues.set(all.size());
         for (DescribeQueues.Group queue : all) {
             if (queue.error.isPresent()) {

@@ -5,13 +5,13 @@ import io.minikafka.broker.group.GroupObservation;
 import io.minikafka.broker.health.PeriodicTasks;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.api.DescribeHistory;
-import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.netty.util.concurrent.EventExecutor;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -33,13 +33,13 @@ public final class Sampler {
     private static final Logger LOG = LoggerFactory.getLogger(Sampler.class);
 
     private final Supplier<CompletableFuture<List<GroupObservation>>> groups;
-    private final Supplier<CompletableFuture<List<DescribeQueues.Group>>> queues;
+    private final List<SampleSource> sources = new CopyOnWriteArrayList<>();
     private final Supplier<List<Partition>> partitions;
     private final TimerClock clock;
     private final EventExecutor view;
     private final History history = new History();
     private volatile List<GroupObservation> latest = List.of(); // written by view
-    private volatile List<DescribeQueues.Group> latestQueues = List.of(); // written by whoever completes a sample
+
     private CompletableFuture<Void> running; // the first sample since sampling started; null while stopped
     private final AtomicBoolean failed = new AtomicBoolean(); // sampling has ended with a failure; set by any thread
     private long wantedUntilNanos;
@@ -47,12 +47,11 @@ public final class Sampler {
 
     public Sampler(
             Supplier<CompletableFuture<List<GroupObservation>>> groups,
-            Supplier<CompletableFuture<List<DescribeQueues.Group>>> queues,
             Supplier<List<Partition>> partitions,
             TimerClock clock,
             EventExecutor view) {
         this.groups = groups;
-        this.queues = queues;
+
         this.partitions = partitions;
         this.clock = clock;
         this.view = view;
@@ -63,9 +62,10 @@ public final class Sampler {
         return latest;
     }
 
-    /** The share groups in the latest sample. */
-    List<DescribeQueues.Group> queues() {
-        return latestQueues;
+    /** Includes a feature in all further samples. Any thread may call it. */
+    public Sampler with(SampleSource source) {
+        sources.add(source);
+        return this;
     }
 
     /** Samples from now on until the broker stops. The first sample comes after an interval, to leave the start alone. */
@@ -105,12 +105,11 @@ public final class Sampler {
     }
 
     private CompletableFuture<Void> take() {
-        CompletableFuture<Void> taken = groups.get()
-                .thenCombine(queues.get(), (observed, described) -> {
-                    latestQueues = described;
-                    return observed;
-                })
-                .handleAsync(this::store, view);
+        CompletableFuture<List<GroupObservation>> read = groups.get();
+        for (SampleSource source : sources) {
+            read = read.thenCombine(source.read(), (observed, done) -> observed);
+        }
+        CompletableFuture<Void> taken = read.handleAsync(this::store, view);
         return taken.whenComplete((done, failure) -> failed.compareAndSet(false, failure != null));
     }
 
@@ -119,7 +118,13 @@ public final class Sampler {
         assert view.inEventLoop();
         if (failure == null) {
             latest = observed;
-            history.add(clock.millis(), partitions.get(), observed, latestQueues);
+            history.add(
+                    clock.millis(),
+                    partitions.get(),
+                    observed,
+                    sources.stream()
+                            .flatMap(source -> source.nextPoint().stream())
+                            .toList());
         } else {
             LOG.debug("The groups could not be read", failure);
         }

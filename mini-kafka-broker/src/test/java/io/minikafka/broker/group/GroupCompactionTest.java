@@ -59,7 +59,7 @@ final class GroupCompactionTest {
 
     /** All that is known of all groups, as text. */
     private static String groups(List<StateRecord> records, GroupTopics topics) {
-        GroupLoader loader = new GroupLoader(topics, new GroupMemory(Long.MAX_VALUE), 0);
+        GroupLoader loader = new GroupLoader(topics, new GroupMemory(Long.MAX_VALUE), List.of(), 0);
         records.forEach(record -> loader.accept(record.key(), record.value().orElse(null)));
         StringBuilder text = new StringBuilder();
         loader.groups()

@@ -78,7 +78,7 @@ final class GroupHarness {
                 new CoordinatorClock(clock, new SteadyClock(clock), ImmediateEventExecutor.INSTANCE),
                 ImmediateEventExecutor.INSTANCE,
                 () -> "made-up-" + ++madeUpIds);
-        coordinator.load(topics()).join();
+        coordinator.withKinds(List.of(ShareKind.KIND)).load(topics()).join();
     }
 
     private Fetch.Offsets logOf(TopicPartition partition) {

@@ -11,6 +11,7 @@ import io.minikafka.broker.coordinator.ShardLog;
 import io.minikafka.broker.group.classic.MemberIdentity;
 import io.minikafka.common.api.Fetch;
 import io.netty.util.concurrent.ImmediateEventExecutor;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -34,7 +35,7 @@ final class GroupShardTest {
                 ImmediateEventExecutor.INSTANCE,
                 memory,
                 () -> "made-up");
-        return new GroupShard(context, () -> topics);
+        return new GroupShard(context, List.of(), () -> topics);
     }
 
     private Group group() {

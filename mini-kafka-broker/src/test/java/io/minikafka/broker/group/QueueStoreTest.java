@@ -132,7 +132,8 @@ final class QueueStoreTest {
 
     private AlterOffsets.Moved alter(OffsetMove.How how, long value, boolean dryRun) {
         OffsetMove move = new OffsetMove(order(0), id(0).topicId, 4, 0, 100, how, value);
-        return outcome(shares().alterOffsets(Access.BROKER, GROUP, dryRun, List.of(move)))
+        OffsetReset reset = new OffsetReset(Access.BROKER.host(), dryRun, false, List.of(move));
+        return outcome(new GroupsOfKind(harness.coordinator, GroupType.SHARE).alterOffsets(Access.BROKER, GROUP, reset))
                 .get(0);
     }
 

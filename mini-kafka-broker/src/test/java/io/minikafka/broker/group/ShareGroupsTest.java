@@ -12,12 +12,12 @@ final class ShareGroupsTest {
 
     @Test
     void aPurgeMovesToTheEnd() {
-        assertThat(ShareGroups.purged(new Position(10, 40, 6, 3), END)).isEqualTo(Position.at(100, 7));
-        assertThat(ShareGroups.purged(Position.NOT_BEGUN, END)).isEqualTo(Position.at(100, 7));
+        assertThat(QueueResets.purged(new Position(10, 40, 6, 3), END)).isEqualTo(Position.at(100, 7));
+        assertThat(QueueResets.purged(Position.NOT_BEGUN, END)).isEqualTo(Position.at(100, 7));
     }
 
     @Test
     void aPurgeDoesNotRepeatWhatWorkersHaveFinishedSinceTheEndWasLookedUp() {
-        assertThat(ShareGroups.purged(new Position(10, 104, 8, 3), END)).isEqualTo(Position.at(104, 8));
+        assertThat(QueueResets.purged(new Position(10, 104, 8, 3), END)).isEqualTo(Position.at(104, 8));
     }
 }

@@ -264,7 +264,7 @@ final class ShareMembersTest {
         assertFails(ErrorCode.GROUP_ID_NOT_FOUND, () -> outcome(groups.deleteOffsets(Access.BROKER, GROUP, orders(0))));
         assertThat(harness.committed(order(0))).isEqualTo(-1);
         assertThat(outcome(groups.observe())).isEmpty();
-        assertThat(outcome(groups.shareGroupIds())).containsExactly(GROUP);
+        assertThat(outcome(groups.idsOf(GroupType.SHARE))).containsExactly(GROUP);
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.clock.TestClock;
 import io.minikafka.broker.feature.queue.api.QueueMemoryMetrics;
+import io.minikafka.broker.feature.queue.api.QueueSamples;
 import io.minikafka.common.QueueCount;
 import io.minikafka.common.QueueLimit;
 import io.minikafka.common.TopicPartition;
@@ -20,13 +21,12 @@ import org.junit.jupiter.api.Test;
 final class QueueMetricsTest {
     private final TestClock clock = TestClock.standing();
     private List<DescribeQueues.Group> queues = List.of();
+    private final QueueSamples samples = new QueueSamples(() -> completedFuture(queues));
+    private final Sampler sampler =
+            new Sampler(() -> completedFuture(List.of()), List::of, clock.clients(), ImmediateEventExecutor.INSTANCE);
     private final BrokerMetrics metrics = new BrokerMetrics(ImmediateEventExecutor.INSTANCE)
-            .with(new GroupMetrics(new Sampler(
-                    () -> completedFuture(List.of()),
-                    () -> completedFuture(queues),
-                    List::of,
-                    clock.clients(),
-                    ImmediateEventExecutor.INSTANCE)));
+            .with(new GroupMetrics(sampler.with(samples)))
+            .with(samples);
 
     @AfterEach
     void close() {

@@ -20,12 +20,8 @@ final class SamplerTest {
 
     private final TestClock clock = TestClock.standing();
     private CompletableFuture<List<GroupObservation>> groups = CompletableFuture.completedFuture(List.of(BILLING));
-    private final Sampler sampler = new Sampler(
-            () -> groups,
-            () -> CompletableFuture.completedFuture(List.of()),
-            List::of,
-            clock.clients(),
-            ImmediateEventExecutor.INSTANCE);
+    private final Sampler sampler =
+            new Sampler(() -> groups, List::of, clock.clients(), ImmediateEventExecutor.INSTANCE);
 
     @Test
     void aBrokerThatRunsForLongHasItsHistoryBeforeSomebodyLooks() {

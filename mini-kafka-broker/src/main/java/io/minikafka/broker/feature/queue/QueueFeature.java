@@ -10,10 +10,14 @@ import io.minikafka.broker.feature.queue.api.QueueMemoryMetrics;
 import io.minikafka.broker.feature.queue.api.QueueOverHttp;
 import io.minikafka.broker.feature.queue.api.QueuePeerHandlers;
 import io.minikafka.broker.feature.queue.api.QueueRouting;
+import io.minikafka.broker.feature.queue.api.QueueSamples;
 import io.minikafka.broker.feature.queue.api.ShareApis;
 import io.minikafka.broker.feature.queue.api.ShareGroupHandlers;
+import io.minikafka.broker.group.GroupKind;
+import io.minikafka.broker.group.GroupType;
 import io.minikafka.broker.group.QueueStore;
 import io.minikafka.broker.group.ShareGroups;
+import io.minikafka.broker.group.ShareKind;
 import io.minikafka.broker.http.Route;
 import io.minikafka.broker.http.RpcRoute;
 import io.minikafka.broker.kafka.KafkaApi;
@@ -24,8 +28,10 @@ import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.overload.HeapBudgets;
 import io.minikafka.broker.request.HandlerSet;
 import io.minikafka.broker.rpc.JsonRpc;
+import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.GroupSettings;
 import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.DescribeQueues;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.List;
 import java.util.Optional;
@@ -65,8 +71,16 @@ public final class QueueFeature implements Feature, Supplier<Queues> {
                         ApiMethod.DELETE_SHARE_GROUP_OFFSETS,
                         ApiMethod.LOAD_QUEUE,
                         ApiMethod.WRITE_QUEUE);
+        QueueSamples samples = new QueueSamples(this::describeAll);
+        broker.sampler().with(samples);
+        broker.metrics().with(samples);
         broker.metadata().onChange((before, after) -> startDeletionIfUsed(after));
         startDeletionIfUsed(broker.metadata().image());
+    }
+
+    @Override
+    public Optional<GroupKind<?>> groupKind() {
+        return Optional.of(ShareKind.KIND);
     }
 
     @Override
@@ -121,6 +135,16 @@ public final class QueueFeature implements Feature, Supplier<Queues> {
         return deletion.ifBuilt()
                 .map(built -> built.records.deleteNow())
                 .orElseGet(() -> CompletableFuture.completedFuture(null));
+    }
+
+    private CompletableFuture<List<DescribeQueues.Group>> describeAll() {
+        return broker.groups()
+                .idsOf(GroupType.SHARE)
+                .thenCompose(ids -> ids.isEmpty()
+                        ? CompletableFuture.completedFuture(List.of())
+                        : new ShareGroups(broker.groups())
+                                .describe(Access.BROKER, ids, broker.groupLag())
+                                .thenApply(result -> result.groups));
     }
 
     private void startDeletionIfUsed(MetadataImage image) {

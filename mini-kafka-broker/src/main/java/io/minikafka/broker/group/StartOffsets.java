@@ -1,0 +1,23 @@
+package io.minikafka.broker.group;
+
+import io.minikafka.common.TopicPartition;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The stored positions of a group that commits no offsets, as in a share group. On the coordinator's owner only. */
+public interface StartOffsets {
+
+    /** The start offsets in the existing partitions in which the group has begun to read. */
+    Map<TopicPartition, MirroredGroups.Offset> begun();
+
+    /** Stores the start offsets that a mirror has found at its source. Their memory is charged to {@code host}. */
+    void copy(List<MirroredGroups.Change> changes, String host);
+
+    void removeTopics(Set<String> names);
+
+    void removeDeletedTopics();
+
+    /** Removes all records of the group. */
+    void delete();
+}

@@ -1,0 +1,15 @@
+package io.minikafka.broker.metrics;
+
+import io.minikafka.common.api.DescribeHistory;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** State of a feature that the {@link Sampler} reads together with the groups. Threads: the one that takes the samples. */
+public interface SampleSource {
+
+    /** Reads the current state. The future may complete on any thread. If it fails, the sample is left out of the history. */
+    CompletableFuture<?> read();
+
+    /** Returns the feature's entries for the next point of the history, from the latest {@link #read}. */
+    List<DescribeHistory.Queue> nextPoint();
+}
