@@ -67,7 +67,7 @@ final class ArchitectureTest {
     /** The broker's packages, from the bottom up to the root. A package may use only those on earlier lines. */
     private static final List<List<String>> LAYERS = List.of(
             List.of("overload", "tool.training"),
-            List.of("clock", "config.kafka", "storage", "stats", "group.classic", "queue.core"),
+            List.of("clock", "config.kafka", "storage", "stats", "group.classic"),
             List.of("health"),
             List.of("log", "security"),
             List.of("connection", "tls"),
@@ -81,7 +81,8 @@ final class ArchitectureTest {
             List.of("handler", "http"),
             List.of("config"),
             List.of("kafka", "http.stream", "cluster.forward", "metrics", "tool"),
-            List.of("feature"),
+            List.of("feature", "feature.queue.core"),
+            List.of("feature.queue.group"),
             List.of("feature.queue", "feature.schema", "feature.restproxy", "feature.mirror.source"),
             List.of("feature.queue.api", "feature.schema.api", "feature.mirror"),
             List.of(""));
@@ -245,7 +246,8 @@ final class ArchitectureTest {
     void groupsAndMetadataKnowNothingOfChannels() {
         noClasses()
                 .that()
-                .resideInAnyPackage("..broker.group..", "..broker.metadata..", "..broker.topic..")
+                .resideInAnyPackage(
+                        "..broker.group..", "..broker.feature.*.group..", "..broker.metadata..", "..broker.topic..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(
@@ -257,11 +259,18 @@ final class ArchitectureTest {
     void theRulesOfQueuesKnowNoThreadFileOrClock() {
         noClasses()
                 .that()
-                .resideInAPackage("..broker.queue.core..")
+                .resideInAPackage("..broker.feature.queue.core..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(
                         "java.util.concurrent..", "java.nio.file..", "java.time..", "io.netty.util.concurrent..")
+                .check(CLASSES);
+        noClasses()
+                .that()
+                .resideInAPackage("..broker.feature.queue.core")
+                .should()
+                .dependOnClassesThat(JavaClass.Predicates.resideInAPackage("..broker..")
+                        .and(JavaClass.Predicates.resideOutsideOfPackages("..queue.core", "..broker.overload")))
                 .check(CLASSES);
     }
 

@@ -41,11 +41,8 @@ final class LazyLoadingTest {
             "org.jose4j.");
 
     private static final List<String> QUEUES = List.of(
-            "io.minikafka.broker.queue.",
             "io.minikafka.broker.feature.queue.",
-            "io.minikafka.broker.group.Share",
-            "io.minikafka.broker.group.Queue",
-            "io.minikafka.broker.group.GroupQueue",
+            "io.minikafka.broker.feature.queue.group.GroupQueue",
             "io.minikafka.broker.topic.Share");
 
     private static final List<String> SCHEMAS = List.of(
@@ -61,6 +58,8 @@ final class LazyLoadingTest {
     private static final List<String> ENTRIES = List.of(
             "io.minikafka.broker.feature.mirror.MirrorFeature",
             "io.minikafka.broker.feature.queue.QueueFeature",
+            "io.minikafka.broker.feature.queue.api.QueueSamples",
+            "io.minikafka.broker.feature.queue.group.ShareKind",
             "io.minikafka.broker.feature.restproxy.RestProxyFeature",
             "io.minikafka.broker.feature.restproxy.RestProxyApi",
             "io.minikafka.broker.feature.schema.SchemaFeature",

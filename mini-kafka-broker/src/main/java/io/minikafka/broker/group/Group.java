@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  * One group: its members and its committed offsets. If a classic or consumer group has no members, the next member that
  * joins decides its type. A group of a {@link GroupKind} keeps its type. On the coordinator's owner only.
  */
-final class Group {
+public final class Group {
     private final String id;
     private final GroupContext context;
     private final Supplier<GroupTopics> topics;
@@ -47,7 +47,7 @@ final class Group {
     static Group blank(String id, GroupContext context, Supplier<GroupTopics> topics) {
         GroupOffsets none = new GroupOffsets(id, context, topics, Map.of(), Map.of());
         Group group = new Group(id, context, topics, none, new GroupJournal(id, context, GroupMetadata.NEW, false));
-        group.members = group.serverAssigned(List.of());
+        group.members = group.consumerMembers(List.of());
         return group;
     }
 
@@ -66,25 +66,25 @@ final class Group {
                         .classicType()
                         .filter(type -> from.members().isEmpty())
                         .map(type -> ClassicMembers.empty(from.metadata().epoch(), type)));
-        group.members =
-                classic.<Members>map(group::resumed).orElseGet(() -> group.serverAssigned(List.copyOf(from.members())));
+        group.members = classic.<Members>map(group::resumed)
+                .orElseGet(() -> group.consumerMembers(List.copyOf(from.members())));
         return group;
     }
 
     /** The rebalance that follows a downgrade is not stored before it is complete, so it begins again. */
-    private LeaderAssigned resumed(ClassicMembers all) {
-        LeaderAssigned classic = new LeaderAssigned(id, context, journal, all);
+    private ClassicGroupMembers resumed(ClassicMembers all) {
+        ClassicGroupMembers classic = new ClassicGroupMembers(id, context, journal, all);
         if (!all.generation().epochs().isEmpty()) {
             classic.rebalance(Cause.loaded());
         }
         return classic;
     }
 
-    private ServerAssigned serverAssigned(List<Member> of) {
-        return new ServerAssigned(id, context, topics, journal, of, this::downgradeIfAllClassic);
+    private ConsumerGroupMembers consumerMembers(List<Member> of) {
+        return new ConsumerGroupMembers(id, context, topics, journal, of, this::downgradeIfAllClassic);
     }
 
-    String id() {
+    public String id() {
         return id;
     }
 
@@ -92,7 +92,7 @@ final class Group {
         return context;
     }
 
-    Members members() {
+    public Members members() {
         return members;
     }
 
@@ -160,7 +160,7 @@ final class Group {
     }
 
     /** Whether there is anything to remember of it: if not, the coordinator forgets it. */
-    boolean exists() {
+    public boolean exists() {
         return journal.isStored() || !members.isUnused();
     }
 
@@ -179,7 +179,7 @@ final class Group {
     ConsumerGroupHeartbeat.Result heartbeat(MemberHeartbeat heartbeat, MemberConnection from) {
         RequestChecks.heartbeat(heartbeat, context.config());
         if (heartbeat.memberEpoch() == MemberHeartbeat.JOIN && isEmptyOf(GroupType.CLASSIC)) {
-            replace(serverAssigned(List.of()));
+            replace(consumerMembers(List.of()));
         } else if (heartbeat.memberEpoch() == MemberHeartbeat.JOIN) {
             members.asConsumers(topics.get()).ifPresent(this::becomeConsumerGroup);
         }
@@ -194,7 +194,7 @@ final class Group {
         List<StateRecord> records = new ArrayList<>(List.of(GroupRecords.noClassic(id)));
         continuing.forEach(member -> records.add(GroupRecords.member(id, member)));
         journal.write(new GroupMetadata(epoch, GroupMetadata.NOT_EMPTY, Optional.empty()), records);
-        replace(serverAssigned(continuing));
+        replace(consumerMembers(continuing));
         journal.log().happened("becomes a consumer group; its " + continuing.size() + " members join again");
     }
 
@@ -202,7 +202,7 @@ final class Group {
         RequestChecks.join(request, context.config());
         if (isEmptyOf(GroupType.CONSUMER)) {
             int generation = journal.metadata().epoch();
-            replace(new LeaderAssigned(id, context, journal, ClassicMembers.empty(generation, "")));
+            replace(new ClassicGroupMembers(id, context, journal, ClassicMembers.empty(generation, "")));
         }
         members.checkJoin(request);
         members.asClassic(Optional.of(request)).ifPresent(this::becomeClassicGroup);
@@ -229,7 +229,7 @@ final class Group {
                 new GroupMetadata(
                         continuing.generation().id(), GroupMetadata.NOT_EMPTY, Optional.of(ConsumerProtocol.TYPE)),
                 records);
-        LeaderAssigned classic = new LeaderAssigned(id, context, journal, continuing);
+        ClassicGroupMembers classic = new ClassicGroupMembers(id, context, journal, continuing);
         if (downgrade.rebalances()) {
             classic.rebalance(new Cause(
                     Cause.Kind.LEFT, Optional.empty(), "the last member with the consumer group protocol left"));
@@ -366,7 +366,7 @@ final class Group {
         }
     }
 
-    void checkEmpty(String hint) {
+    public void checkEmpty(String hint) {
         if (members.size() > 0) {
             throw new BrokerException(
                     ErrorCode.NON_EMPTY_GROUP, "group " + id + " has " + members.size() + " members; " + hint);

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  * @param memory of all shards together
  * @param memberIds unique ids for members that have none
  */
-record GroupContext(
+public record GroupContext(
         GroupConfig config,
         ShardLog log,
         LogEnds logEnds,
@@ -22,12 +22,12 @@ record GroupContext(
         EventExecutor owner,
         GroupMemory memory,
         Supplier<String> memberIds) {
-    void assertOwner() {
+    public void assertOwner() {
         assert owner.inEventLoop() : "on " + Thread.currentThread() + ", not on the owner of the groups";
     }
 
     /** Writes all records of one event of one group, or on failure none. */
-    void write(List<StateRecord> records) {
+    public void write(List<StateRecord> records) {
         assertOwner();
         if (!records.isEmpty()) {
             log.append(records);

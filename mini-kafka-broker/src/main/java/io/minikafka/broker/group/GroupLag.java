@@ -66,7 +66,7 @@ public final class GroupLag {
     }
 
     /** Finds the lag behind these offsets. {@code result} gets it with the time, on the reader, because it may take long. */
-    <T> CompletableFuture<T> behind(
+    public <T> CompletableFuture<T> behind(
             List<DescribeGroups.Partition> offsets, BiFunction<Iterator<DescribeGroups.Partition>, Long, T> result) {
         return onReader(() -> withTimes(offsets.stream().map(groups::withLag).toList()))
                 .thenCompose(others::complete)

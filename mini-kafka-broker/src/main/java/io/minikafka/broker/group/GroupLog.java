@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Writes the broker's log of one group: a line for each event and for each change of owners. */
-final class GroupLog {
+public final class GroupLog {
     private static final Logger LOG = LoggerFactory.getLogger(GroupLog.class);
 
     /** A group may have thousands of topics, and a client may make thousands of groups. */
@@ -27,7 +27,7 @@ final class GroupLog {
         this.groupId = groupId;
     }
 
-    void happened(String what) {
+    public void happened(String what) {
         lastFailure = "";
         LOG.info("group {}: {}", groupId, what);
     }

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Threads: the coordinator's owner.
  */
-final class GroupMemory {
+public final class GroupMemory {
     private static final Logger LOG = LoggerFactory.getLogger(GroupMemory.class);
 
     /** One group can take this part of the limit, so that capacity is left for others. */
@@ -53,7 +53,7 @@ final class GroupMemory {
     }
 
     /** What the members or the offsets of one group take. */
-    final class Account {
+    public final class Account {
         private final String groupId;
         private ClientKey client = NO_CLIENT;
         private long bytes;
@@ -63,7 +63,7 @@ final class GroupMemory {
         }
 
         /** From now on, this memory counts for the {@link ClientKey} of {@code host}. */
-        void usedBy(String host) {
+        public void usedBy(String host) {
             ClientKey next = ClientKey.of(host);
             if (!next.equals(client)) {
                 long all = bytes;
@@ -78,12 +78,12 @@ final class GroupMemory {
          *
          * @throws BrokerException with this code if not
          */
-        void check(long newBytes, ErrorCode code) {
+        public void check(long newBytes, ErrorCode code) {
             check(newBytes, code, allowedBytes());
         }
 
         /** Whether {@link #check} would refuse any growth. */
-        boolean isFull() {
+        public boolean isFull() {
             return bytes >= limitBytes / GROUP_PART || usedBytes >= allowedBytes();
         }
 
@@ -93,7 +93,7 @@ final class GroupMemory {
         }
 
         /** As {@link #check}, for a group without members: it gets nothing of the reserve. */
-        void checkWithoutMembers(long newBytes, ErrorCode code) {
+        public void checkWithoutMembers(long newBytes, ErrorCode code) {
             check(newBytes, code, limitBytes - limitBytes / LAST_PART);
         }
 
@@ -120,7 +120,7 @@ final class GroupMemory {
             }
         }
 
-        void set(long newBytes) {
+        public void set(long newBytes) {
             usedBytes += newBytes - bytes;
             long ofClient = bytesByClient.getOrDefault(client, 0L) + newBytes - bytes;
             if (ofClient == 0) {
@@ -131,7 +131,7 @@ final class GroupMemory {
             bytes = newBytes;
         }
 
-        long bytes() {
+        public long bytes() {
             return bytes;
         }
     }
@@ -142,7 +142,7 @@ final class GroupMemory {
         return BrokerException.ofElement(code, message);
     }
 
-    Account account(String groupId) {
+    public Account account(String groupId) {
         return new Account(groupId);
     }
 
@@ -150,7 +150,7 @@ final class GroupMemory {
         return usedBytes > limitBytes;
     }
 
-    static long bytesOf(Member member) {
+    public static long bytesOf(Member member) {
         MemberSubscription subscription = member.subscription();
         return bytesOf(member.identity())
                 + bytesOf(subscription.names())
@@ -159,7 +159,7 @@ final class GroupMemory {
                 + (long) PARTITION_BYTES * member.owned().size();
     }
 
-    static long bytesOf(ClassicMembers members) {
+    public static long bytesOf(ClassicMembers members) {
         return (long) MEMBER_BYTES * members.pending().size()
                 + members.members().values().stream()
                         .mapToLong(GroupMemory::bytesOf)
@@ -178,18 +178,18 @@ final class GroupMemory {
                 .sum();
     }
 
-    static long bytesOf(CommittedOffset offset) {
+    public static long bytesOf(CommittedOffset offset) {
         return (long) OFFSET_BYTES + offset.metadata().length();
     }
 
-    static long bytesOf(MemberIdentity identity) {
+    public static long bytesOf(MemberIdentity identity) {
         return (long) MEMBER_BYTES
                 + identity.memberId().length()
                 + identity.clientId().length()
                 + identity.instanceId().map(String::length).orElse(0);
     }
 
-    static long bytesOf(SortedSet<String> names) {
+    public static long bytesOf(SortedSet<String> names) {
         long bytes = 0;
         for (String name : names) {
             bytes += STRING_BYTES + name.length();

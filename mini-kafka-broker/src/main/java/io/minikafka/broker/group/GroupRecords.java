@@ -21,16 +21,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** How groups are written. {@link GroupLoader} reads it; {@code docs/internals/file-formats.md} describes it. */
-final class GroupRecords {
+public final class GroupRecords {
     static final String OFFSET = "offset";
     static final String PENDING_OFFSET = "pendingOffset";
     static final String MEMBER = "member";
     static final String GROUP = "group";
     static final String CLASSIC = "classic";
     // The records of share groups, which their GroupKind reads and writes.
-    static final String SHARE = "share";
-    static final String QUEUE = "queue";
-    static final String QUEUE_PAGE = "queuePage";
+    public static final String SHARE = "share";
+    public static final String QUEUE = "queue";
+    public static final String QUEUE_PAGE = "queuePage";
 
     /** The topic id of records of older versions, which wrote none. No topic has it. */
     static final String NO_TOPIC_ID = "";
@@ -290,7 +290,7 @@ final class GroupRecords {
     }
 
     /** The same name always gives the same bytes, as compaction needs it. */
-    static byte[] key(String type, String groupId, Json.Writer fields) {
+    public static byte[] key(String type, String groupId, Json.Writer fields) {
         return bytes(out -> {
             out.writeStartObject();
             out.writeStringField("type", type);
@@ -300,7 +300,7 @@ final class GroupRecords {
         });
     }
 
-    static byte[] bytes(Json.Writer value) {
+    public static byte[] bytes(Json.Writer value) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(128);
         try {
             Json.write(bytes, value);

@@ -28,7 +28,7 @@ public enum GroupState {
     }
 
     /** As in JSON. */
-    String wireName() {
+    public String wireName() {
         return name().toLowerCase(Locale.ROOT);
     }
 }

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** A group as requests of both protocols, metrics and the console show it. */
-final class GroupView {
+public final class GroupView {
     private final Group group;
     private final GroupTopics topics;
     private final LogEnds logEnds;
@@ -140,7 +140,7 @@ final class GroupView {
                         .toList());
     }
 
-    static DescribeGroups.Member member(GroupDescription.Member member) {
+    public static DescribeGroups.Member member(GroupDescription.Member member) {
         return new DescribeGroups.Member(
                 member.identity().memberId(),
                 member.identity().instanceId(),

@@ -22,8 +22,8 @@ public record MemberHeartbeat(
         Optional<Set<TopicPartition>> owned,
         Client client,
         LeaveReason leaveReason) {
-    static final int JOIN = 0;
-    static final int LEAVE = -1;
+    public static final int JOIN = 0;
+    public static final int LEAVE = -1;
     static final int LEAVE_FOR_RESTART = -2;
 
     /**

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
  * The members of one group. The types of groups differ in who assigns the partitions. Members of a consumer group may
  * speak either protocol. On the coordinator's owner only.
  */
-interface Members {
+public interface Members {
     GroupType type();
 
     GroupState state();

@@ -24,7 +24,7 @@ public record OffsetMove(
     }
 
     /** @throws BrokerException if the change needs a committed offset and there is none */
-    long from(long committed) {
+    public long from(long committed) {
         if (how == How.TO) {
             return clamped(value);
         }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Checks the values of a request, whoever sends it. */
-final class RequestChecks {
+public final class RequestChecks {
     /** Ids are kept in memory and written with each change of their group. */
     static final int MAX_ID_CHARS = 1000;
 
@@ -32,7 +32,7 @@ final class RequestChecks {
     }
 
     /** Whether the client may be a member of this group. */
-    static void membership(Access access, String groupId) {
+    public static void membership(Access access, String groupId) {
         access.require(AclOperation.READ, ResourceType.GROUP, groupId);
         named(groupId);
     }

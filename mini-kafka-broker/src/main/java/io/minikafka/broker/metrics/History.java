@@ -14,9 +14,9 @@ import java.util.Map;
  *
  * <p>Threads: one.
  */
-final class History {
+public final class History {
     static final int MAX_POINTS = 180; // 15 minutes of samples
-    static final int MAX_GROUPS = 200;
+    public static final int MAX_GROUPS = 200;
 
     /** Sums over all partitions and groups at one moment. They fall when a topic or a group is deleted. */
     private record Totals(long records, long bytes, long committed) {}

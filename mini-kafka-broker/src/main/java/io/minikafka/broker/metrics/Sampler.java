@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * <p>Threads: {@code view} owns everything. Any thread may call {@link #history} and {@link #runAlways}.
  */
 public final class Sampler {
-    static final Duration INTERVAL = Duration.ofSeconds(5);
+    public static final Duration INTERVAL = Duration.ofSeconds(5);
 
     /** Unless it runs always, sampling stops this long after somebody has looked. */
     private static final Duration AFTER_LOOK = Duration.ofMinutes(5);

@@ -5,6 +5,7 @@ import ch.qos.logback.classic.Logger;
 import io.minikafka.broker.clock.TestClock;
 import io.minikafka.broker.coordinator.CoordinatorClock;
 import io.minikafka.broker.coordinator.MemoryTopic;
+import io.minikafka.broker.feature.queue.group.ShareKind;
 import io.minikafka.broker.log.SteadyClock;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.TopicPartition;
@@ -29,18 +30,18 @@ import java.util.stream.IntStream;
 import org.slf4j.LoggerFactory;
 
 /** A coordinator in line: no thread, a clock moved by hand, a store in memory; and members to play with. */
-final class GroupHarness {
-    static final String GROUP = "billing";
-    static final GroupConfig.Expiry EXPIRY = new GroupConfig.Expiry(Duration.ofDays(7), Duration.ofMinutes(10));
+public final class GroupHarness {
+    public static final String GROUP = "billing";
+    public static final GroupConfig.Expiry EXPIRY = new GroupConfig.Expiry(Duration.ofDays(7), Duration.ofMinutes(10));
 
-    final TestClock clock = TestClock.standing();
-    final MemoryTopic store = new MemoryTopic();
-    final Map<String, GroupTopic> topics = new TreeMap<>();
+    public final TestClock clock = TestClock.standing();
+    public final MemoryTopic store = new MemoryTopic();
+    public final Map<String, GroupTopic> topics = new TreeMap<>();
     final Map<TopicPartition, Long> endsAfterLoss = new TreeMap<>();
     final GroupConfig config;
-    GroupCoordinator coordinator;
+    public GroupCoordinator coordinator;
     long openTransactionFrom = Long.MAX_VALUE; // an offset in all partitions
-    long logStart; // of all partitions
+    public long logStart; // of all partitions
     private int madeUpIds;
     private int topicIds;
 
@@ -49,12 +50,12 @@ final class GroupHarness {
         ((Logger) LoggerFactory.getLogger(GroupHarness.class.getPackageName())).setLevel(Level.WARN);
     }
 
-    GroupHarness() {
+    public GroupHarness() {
         this(new GroupConfig(
                 1_000, 1_800_000, 45_000, 3_000, 100, new GroupConfig.Limits(1_000, 16, 64 << 20), EXPIRY));
     }
 
-    GroupHarness(GroupConfig config) {
+    public GroupHarness(GroupConfig config) {
         this.config = config;
         topics.put("orders", newTopic(4));
         start();
@@ -87,7 +88,7 @@ final class GroupHarness {
     }
 
     /** As after {@code kill -9}: what is not in the store is gone. */
-    void restart() {
+    public void restart() {
         clock.forgetTimers();
         start();
     }
@@ -108,30 +109,30 @@ final class GroupHarness {
     }
 
     /** Creates it, or gives it more partitions. */
-    void setTopic(String topic, int partitions) {
+    public void setTopic(String topic, int partitions) {
         topics.merge(
                 topic, newTopic(partitions), (now, other) -> new GroupTopic(now.id(), partitions, now.createdMs()));
         coordinator.topicsChanged(topics()).join();
     }
 
     /** The next start finds it. */
-    void setTopicWhileDown(String topic, int partitions) {
+    public void setTopicWhileDown(String topic, int partitions) {
         topics.put(topic, newTopic(partitions));
     }
 
     /** Deletes and creates it before the coordinator hears of either. */
-    void recreateTopic(String topic, int partitions) {
+    public void recreateTopic(String topic, int partitions) {
         setTopicWhileDown(topic, partitions);
         coordinator.topicsChanged(topics()).join();
     }
 
-    void deleteTopic(String topic) {
+    public void deleteTopic(String topic) {
         topics.remove(topic);
         coordinator.topicsChanged(topics()).join();
     }
 
     /** Puts a record of the group there that no coordinator of this version writes. */
-    void put(String key, String value) {
+    public void put(String key, String value) {
         store.put(GROUP, key, value);
     }
 
@@ -140,13 +141,13 @@ final class GroupHarness {
     }
 
     /** A member that has joined. */
-    TestMember joined(String id) {
+    public TestMember joined(String id) {
         TestMember member = member(id);
         member.join();
         return member;
     }
 
-    DescribeGroups.Group described() {
+    public DescribeGroups.Group described() {
         return coordinator
                 .describe(Access.BROKER, new DescribeGroups.Request(List.of(GROUP)))
                 .join()
@@ -161,20 +162,20 @@ final class GroupHarness {
         return owners;
     }
 
-    List<Optional<ErrorCode>> commit(String memberId, int epoch, long offset, TopicPartition... partitions) {
+    public List<Optional<ErrorCode>> commit(String memberId, int epoch, long offset, TopicPartition... partitions) {
         List<OffsetCommit.Partition> elements = Arrays.stream(partitions)
                 .map(partition -> new OffsetCommit.Partition(partition, Optional.empty(), offset, ""))
                 .toList();
         return commit(new OffsetCommit.Request(GROUP, memberId, epoch, elements));
     }
 
-    List<Optional<ErrorCode>> commit(OffsetCommit.Request request) {
+    public List<Optional<ErrorCode>> commit(OffsetCommit.Request request) {
         return outcome(coordinator.commit(Access.BROKER, request)).partitions.stream()
                 .map(element -> element.error.map(error -> error.code))
                 .toList();
     }
 
-    long committed(TopicPartition partition) {
+    public long committed(TopicPartition partition) {
         return coordinator
                 .fetch(Access.BROKER, new OffsetFetch.Request(GROUP, Optional.of(List.of(partition))))
                 .join()
@@ -183,7 +184,7 @@ final class GroupHarness {
                 .offset;
     }
 
-    Optional<ErrorCode> delete(String groupId) {
+    public Optional<ErrorCode> delete(String groupId) {
         return coordinator
                 .delete(Access.BROKER, new DeleteGroups.Request(List.of(groupId)))
                 .join()
@@ -197,7 +198,7 @@ final class GroupHarness {
         return outcome(coordinator.heartbeat(request, from));
     }
 
-    static <T> T outcome(CompletableFuture<T> future) {
+    public static <T> T outcome(CompletableFuture<T> future) {
         try {
             return future.join();
         } catch (CompletionException e) {
@@ -208,11 +209,11 @@ final class GroupHarness {
         }
     }
 
-    static TopicPartition order(int partition) {
+    public static TopicPartition order(int partition) {
         return new TopicPartition("orders", partition);
     }
 
-    static List<TopicPartition> orders(int... partitions) {
+    public static List<TopicPartition> orders(int... partitions) {
         return IntStream.of(partitions).mapToObj(GroupHarness::order).toList();
     }
 }

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A connection that remembers what it was told. */
-final class TestConnection implements MemberConnection {
+public final class TestConnection implements MemberConnection {
     final List<String> notified = new ArrayList<>();
     String host = "10.0.0.1";
     boolean open = true;

@@ -1,6 +1,6 @@
 package io.minikafka.broker.feature.queue;
 
-import io.minikafka.broker.queue.core.Acknowledgement;
+import io.minikafka.broker.feature.queue.core.Acknowledgement;
 import io.minikafka.broker.topic.Partition;
 import java.util.List;
 

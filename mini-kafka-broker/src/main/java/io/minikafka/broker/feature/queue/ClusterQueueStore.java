@@ -2,8 +2,8 @@ package io.minikafka.broker.feature.queue;
 
 import io.minikafka.broker.cluster.Peers;
 import io.minikafka.broker.coordinator.CoordinatorRuntime;
-import io.minikafka.broker.group.QueueJson;
-import io.minikafka.broker.group.QueueStore;
+import io.minikafka.broker.feature.queue.group.QueueJson;
+import io.minikafka.broker.feature.queue.group.QueueStore;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.common.TopicPartition;

@@ -1,6 +1,6 @@
 package io.minikafka.broker.feature.queue;
 
-import io.minikafka.broker.group.QueueStore;
+import io.minikafka.broker.feature.queue.group.QueueStore;
 import io.minikafka.broker.health.PeriodicTasks;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.TopicImage;

@@ -1,8 +1,8 @@
 package io.minikafka.broker.feature.queue;
 
+import io.minikafka.broker.feature.queue.core.DeadRun;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.metadata.TopicImage;
-import io.minikafka.broker.queue.core.DeadRun;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.ShareSettings;
 import io.minikafka.common.QueueHeaders;

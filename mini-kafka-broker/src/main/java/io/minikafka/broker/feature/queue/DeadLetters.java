@@ -1,9 +1,9 @@
 package io.minikafka.broker.feature.queue;
 
+import io.minikafka.broker.feature.queue.core.DeadRun;
+import io.minikafka.broker.feature.queue.core.QueuePartition;
 import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.broker.overload.FairSemaphore;
-import io.minikafka.broker.queue.core.DeadRun;
-import io.minikafka.broker.queue.core.QueuePartition;
 import io.minikafka.common.error.BrokerException;
 import java.util.List;
 import java.util.Optional;

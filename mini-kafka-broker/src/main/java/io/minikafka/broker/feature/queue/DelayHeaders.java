@@ -1,6 +1,6 @@
 package io.minikafka.broker.feature.queue;
 
-import io.minikafka.broker.queue.core.QueueSettings;
+import io.minikafka.broker.feature.queue.core.QueueSettings;
 import io.minikafka.common.QueueHeaders;
 import io.minikafka.common.record.Header;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.minikafka.broker.feature.queue;
 
+import io.minikafka.broker.feature.queue.core.Acquired.Range;
 import io.minikafka.broker.log.LogRegion;
-import io.minikafka.broker.queue.core.Acquired.Range;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.error.BrokerException;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.minikafka.broker.feature.queue;
 
-import io.minikafka.broker.queue.core.Position;
+import io.minikafka.broker.feature.queue.core.Position;
 import io.minikafka.broker.topic.QueueTopics;
 import io.minikafka.broker.topic.ShareSettings;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,6 @@
 package io.minikafka.broker.feature.queue;
 
-import io.minikafka.broker.queue.core.ReadRecord;
+import io.minikafka.broker.feature.queue.core.ReadRecord;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 

@@ -1,8 +1,8 @@
 package io.minikafka.broker.feature.queue;
 
+import io.minikafka.broker.feature.queue.core.QueueLog;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.log.TimestampOffset;
-import io.minikafka.broker.queue.core.QueueLog;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.ShareSettings;
 import io.minikafka.common.IsolationLevel;

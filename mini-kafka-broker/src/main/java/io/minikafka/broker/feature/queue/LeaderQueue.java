@@ -1,12 +1,12 @@
 package io.minikafka.broker.feature.queue;
 
-import io.minikafka.broker.group.QueueStore;
-import io.minikafka.broker.queue.core.Acknowledgement;
-import io.minikafka.broker.queue.core.Acquired;
-import io.minikafka.broker.queue.core.Claim;
-import io.minikafka.broker.queue.core.QueuePartition;
-import io.minikafka.broker.queue.core.QueueSettings;
-import io.minikafka.broker.queue.core.QueueTime;
+import io.minikafka.broker.feature.queue.core.Acknowledgement;
+import io.minikafka.broker.feature.queue.core.Acquired;
+import io.minikafka.broker.feature.queue.core.Claim;
+import io.minikafka.broker.feature.queue.core.QueuePartition;
+import io.minikafka.broker.feature.queue.core.QueueSettings;
+import io.minikafka.broker.feature.queue.core.QueueTime;
+import io.minikafka.broker.feature.queue.group.QueueStore;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.ShareSettings;

@@ -1,7 +1,7 @@
 package io.minikafka.broker.feature.queue;
 
+import io.minikafka.broker.feature.queue.core.Acquired.Range;
 import io.minikafka.broker.log.RegionBatches.Header;
-import io.minikafka.broker.queue.core.Acquired.Range;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.minikafka.broker.feature.queue;
 
 import io.minikafka.broker.clock.BrokerClock;
-import io.minikafka.broker.group.QueueStore;
+import io.minikafka.broker.feature.queue.group.QueueStore;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.security.Authorizer;

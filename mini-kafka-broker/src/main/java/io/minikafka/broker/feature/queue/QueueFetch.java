@@ -1,11 +1,11 @@
 package io.minikafka.broker.feature.queue;
 
 import io.minikafka.broker.feature.queue.Reservations.Reservation;
+import io.minikafka.broker.feature.queue.core.Acquired;
+import io.minikafka.broker.feature.queue.core.Claim;
+import io.minikafka.broker.feature.queue.core.QueueTime;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.metadata.PartitionLeaders;
-import io.minikafka.broker.queue.core.Acquired;
-import io.minikafka.broker.queue.core.Claim;
-import io.minikafka.broker.queue.core.QueueTime;
 import io.minikafka.broker.records.PartitionReader;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.security.Access;

@@ -1,7 +1,7 @@
 package io.minikafka.broker.feature.queue;
 
-import io.minikafka.broker.group.QueueStore;
-import io.minikafka.broker.queue.core.QueueCounts;
+import io.minikafka.broker.feature.queue.core.QueueCounts;
+import io.minikafka.broker.feature.queue.group.QueueStore;
 import io.minikafka.common.QueueCount;
 import io.minikafka.common.QueueLimit;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.minikafka.broker.feature.queue;
 
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.coordinator.CoordinatorClock;
+import io.minikafka.broker.feature.queue.core.QueueTime;
 import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.broker.overload.FairExecutor;
-import io.minikafka.broker.queue.core.QueueTime;
 import io.minikafka.common.error.BrokerException;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.Queue;

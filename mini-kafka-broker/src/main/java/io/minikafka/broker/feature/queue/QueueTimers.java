@@ -1,8 +1,8 @@
 package io.minikafka.broker.feature.queue;
 
 import io.minikafka.broker.coordinator.DeadlineTimer;
-import io.minikafka.broker.queue.core.QueuePartition;
-import io.minikafka.broker.queue.core.QueueTime;
+import io.minikafka.broker.feature.queue.core.QueuePartition;
+import io.minikafka.broker.feature.queue.core.QueueTime;
 import java.util.concurrent.TimeUnit;
 
 /** Wakes a queue when a lock ends, in the time of clients, or a wait, in that of the broker. On the thread of the queues. */

@@ -1,7 +1,7 @@
 package io.minikafka.broker.feature.queue;
 
-import io.minikafka.broker.group.QueueStore;
-import io.minikafka.broker.queue.core.Page;
+import io.minikafka.broker.feature.queue.core.Page;
+import io.minikafka.broker.feature.queue.group.QueueStore;
 import io.minikafka.common.error.BrokerException;
 import java.util.ArrayList;
 import java.util.Iterator;

@@ -1,8 +1,8 @@
 package io.minikafka.broker.feature.queue;
 
+import io.minikafka.broker.feature.queue.core.Acknowledgement;
 import io.minikafka.broker.metadata.GroupConfigs;
 import io.minikafka.broker.overload.ClientKey;
-import io.minikafka.broker.queue.core.Acknowledgement;
 import io.minikafka.broker.request.Client;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.acl.AclOperation;

@@ -1,12 +1,12 @@
 package io.minikafka.broker.feature.queue;
 
 import io.minikafka.broker.clock.BrokerClock;
+import io.minikafka.broker.feature.queue.core.QueuePartition;
+import io.minikafka.broker.feature.queue.core.ReadRecord;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.log.RegionTransactions;
 import io.minikafka.broker.overload.ClientKey;
 import io.minikafka.broker.overload.FairSemaphore;
-import io.minikafka.broker.queue.core.QueuePartition;
-import io.minikafka.broker.queue.core.ReadRecord;
 import io.minikafka.broker.topic.ShareSettings;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.record.RecordBatch;

@@ -1,12 +1,12 @@
 package io.minikafka.broker.feature.queue;
 
+import io.minikafka.broker.feature.queue.core.Acquired;
+import io.minikafka.broker.feature.queue.core.Batch;
+import io.minikafka.broker.feature.queue.core.Claim;
+import io.minikafka.broker.feature.queue.core.QueuePartition;
+import io.minikafka.broker.feature.queue.core.QueueTime;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.log.RegionBatches;
-import io.minikafka.broker.queue.core.Acquired;
-import io.minikafka.broker.queue.core.Batch;
-import io.minikafka.broker.queue.core.Claim;
-import io.minikafka.broker.queue.core.QueuePartition;
-import io.minikafka.broker.queue.core.QueueTime;
 import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;

@@ -1,9 +1,9 @@
 package io.minikafka.broker.feature.queue;
 
-import io.minikafka.broker.group.QueueStore;
-import io.minikafka.broker.queue.core.Head;
-import io.minikafka.broker.queue.core.Position;
-import io.minikafka.broker.queue.core.QueueWrite;
+import io.minikafka.broker.feature.queue.core.Head;
+import io.minikafka.broker.feature.queue.core.Position;
+import io.minikafka.broker.feature.queue.core.QueueWrite;
+import io.minikafka.broker.feature.queue.group.QueueStore;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.QueueLimit;

@@ -1,6 +1,6 @@
 package io.minikafka.broker.feature.queue;
 
-import io.minikafka.broker.queue.core.Claim;
+import io.minikafka.broker.feature.queue.core.Claim;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.minikafka.broker.feature.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minikafka.broker.queue.core.QueueSettings;
+import io.minikafka.broker.feature.queue.core.QueueSettings;
 import io.minikafka.common.record.Header;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

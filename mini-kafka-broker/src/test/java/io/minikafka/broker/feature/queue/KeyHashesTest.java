@@ -2,7 +2,7 @@ package io.minikafka.broker.feature.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minikafka.broker.queue.core.ReadRecord;
+import io.minikafka.broker.feature.queue.core.ReadRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

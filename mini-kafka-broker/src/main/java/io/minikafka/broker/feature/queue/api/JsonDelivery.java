@@ -1,9 +1,9 @@
 package io.minikafka.broker.feature.queue.api;
 
 import io.minikafka.broker.feature.queue.Delivery;
-import io.minikafka.broker.queue.core.AcknowledgeType;
-import io.minikafka.broker.queue.core.Acknowledgement;
-import io.minikafka.broker.queue.core.Acquired;
+import io.minikafka.broker.feature.queue.core.AcknowledgeType;
+import io.minikafka.broker.feature.queue.core.Acknowledgement;
+import io.minikafka.broker.feature.queue.core.Acquired;
 import io.minikafka.broker.records.JsonBudget;
 import io.minikafka.broker.records.JsonRecords;
 import io.minikafka.broker.request.YieldException;

@@ -2,8 +2,6 @@ package io.minikafka.broker.feature.queue.api;
 
 import io.minikafka.broker.metrics.Meters;
 import io.minikafka.broker.metrics.MetricSet;
-import io.minikafka.broker.metrics.QueueHistory;
-import io.minikafka.broker.metrics.QueueMetrics;
 import io.minikafka.broker.metrics.SampleSource;
 import io.minikafka.common.api.DescribeHistory;
 import io.minikafka.common.api.DescribeQueues;

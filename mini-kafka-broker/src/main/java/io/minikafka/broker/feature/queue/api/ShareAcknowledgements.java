@@ -2,9 +2,9 @@ package io.minikafka.broker.feature.queue.api;
 
 import io.minikafka.broker.feature.queue.Acknowledgements;
 import io.minikafka.broker.feature.queue.Queues;
+import io.minikafka.broker.feature.queue.core.AcknowledgeType;
+import io.minikafka.broker.feature.queue.core.Acknowledgement;
 import io.minikafka.broker.kafka.PartitionKey;
-import io.minikafka.broker.queue.core.AcknowledgeType;
-import io.minikafka.broker.queue.core.Acknowledgement;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;

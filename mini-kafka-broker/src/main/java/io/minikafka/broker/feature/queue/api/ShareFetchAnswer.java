@@ -1,13 +1,13 @@
 package io.minikafka.broker.feature.queue.api;
 
 import io.minikafka.broker.feature.queue.Delivery;
+import io.minikafka.broker.feature.queue.core.Acquired;
 import io.minikafka.broker.kafka.KafkaApi;
 import io.minikafka.broker.kafka.KafkaCall;
 import io.minikafka.broker.kafka.KafkaErrors;
 import io.minikafka.broker.kafka.NamedLeaders;
 import io.minikafka.broker.kafka.PartitionKey;
 import io.minikafka.broker.log.LogRegion;
-import io.minikafka.broker.queue.core.Acquired;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.CurrentLeader;
 import io.minikafka.wire.Records;

@@ -1,10 +1,10 @@
 package io.minikafka.broker.feature.queue.api;
 
+import io.minikafka.broker.feature.queue.group.ShareGroups;
+import io.minikafka.broker.feature.queue.group.ShareHeartbeat;
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.group.GroupDescription;
 import io.minikafka.broker.group.GroupType;
-import io.minikafka.broker.group.ShareGroups;
-import io.minikafka.broker.group.ShareHeartbeat;
 import io.minikafka.broker.group.classic.MemberIdentity;
 import io.minikafka.broker.kafka.AuthorizedOperations;
 import io.minikafka.broker.kafka.ConsumerGroupApi;

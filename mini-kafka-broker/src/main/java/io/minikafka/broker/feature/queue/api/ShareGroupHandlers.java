@@ -1,9 +1,9 @@
 package io.minikafka.broker.feature.queue.api;
 
+import io.minikafka.broker.feature.queue.group.QueueJson;
+import io.minikafka.broker.feature.queue.group.ShareGroups;
+import io.minikafka.broker.feature.queue.group.ShareHeartbeat;
 import io.minikafka.broker.group.GroupLag;
-import io.minikafka.broker.group.QueueJson;
-import io.minikafka.broker.group.ShareGroups;
-import io.minikafka.broker.group.ShareHeartbeat;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.HandlerSet;

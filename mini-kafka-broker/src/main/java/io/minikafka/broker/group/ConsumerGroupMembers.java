@@ -1,0 +1,443 @@
+package io.minikafka.broker.group;
+
+import io.minikafka.broker.coordinator.DeadlineTimer;
+import io.minikafka.broker.group.classic.JoinGroup;
+import io.minikafka.broker.group.classic.JoinedGroup;
+import io.minikafka.broker.group.classic.LeavingMember;
+import io.minikafka.broker.group.classic.MemberGeneration;
+import io.minikafka.broker.group.classic.SyncGroup;
+import io.minikafka.broker.group.classic.SyncedGroup;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.ConsumerGroupHeartbeat;
+import io.minikafka.common.api.OffsetCommit;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * The members of a consumer group (KIP-848): the broker assigns the partitions, also to {@link ClassicClients}. Each
+ * change is computed first and then written. Only after that it is the state. On the coordinator's owner only.
+ */
+final class ConsumerGroupMembers implements Members {
+    /** A member cannot be blamed for its silence while the broker itself stood still for so long. */
+    private static final long STANDSTILL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** When a change that could not be written is tried again. */
+    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    /**
+     * Kafka's clients learn of new assignments by heartbeats only, so they send more of them while partitions move.
+     * Classic members move at the pace of their own heartbeats, so their groups keep the configured interval.
+     */
+    private static final int KAFKA_RECONCILING_INTERVAL_MS = 100;
+
+    private final String groupId;
+    private final GroupContext context;
+    private final Supplier<GroupTopics> topics;
+    private final GroupJournal journal;
+    private final Sessions sessions;
+    private final HeartbeatRules rules;
+    private final DeadlineTimer timer;
+    private final ClassicClients classic;
+    private final GroupMemory.Account memory;
+    private final Runnable downgrade;
+    private Membership membership;
+    private boolean hasClassicMembers;
+    private GroupState state;
+    private boolean someMayHaveNewAssignment;
+
+    /**
+     * All members continue with what they own, and their sessions begin now.
+     *
+     * @param downgrade may replace this object by a classic group: see {@link #asClassic}
+     */
+    ConsumerGroupMembers(
+            String groupId,
+            GroupContext context,
+            Supplier<GroupTopics> topics,
+            GroupJournal journal,
+            Collection<Member> members,
+            Runnable downgrade) {
+        this.downgrade = downgrade;
+        this.groupId = groupId;
+        this.context = context;
+        this.topics = topics;
+        this.journal = journal;
+        this.sessions = new Sessions(context.clock());
+        this.rules = new HeartbeatRules(groupId, context, sessions);
+        this.timer = new DeadlineTimer(context.clock());
+        this.classic = new ClassicClients(context, () -> membership, sessions, this::heartbeat);
+        set(Membership.of(groupId, journal.metadata().epoch(), members, topics.get(), Cause.loaded()));
+        this.memory = context.memory().account(groupId);
+        memory.set(bytesOf(membership));
+        members.forEach(member -> sessions.resume(member.id()));
+        setTimer();
+    }
+
+    @Override
+    public GroupType type() {
+        return GroupType.CONSUMER;
+    }
+
+    @Override
+    public GroupState state() {
+        return state;
+    }
+
+    @Override
+    public int size() {
+        return membership.members().size();
+    }
+
+    @Override
+    public Optional<String> protocol() {
+        return size() == 0 ? Optional.empty() : Optional.of(membership.target().assignor());
+    }
+
+    @Override
+    public List<GroupDescription.Member> described() {
+        return membership.members().stream()
+                .map(member -> new GroupDescription.Member(
+                        member.identity(),
+                        classic.contains(member) ? GroupType.CLASSIC : GroupType.CONSUMER,
+                        member.epoch(),
+                        new GroupDescription.Subscription(
+                                member.subscription().topics(),
+                                Optional.of(member.subscription().regex().text())
+                                        .filter(text -> !text.isEmpty())),
+                        new TreeSet<>(member.owned().keySet()),
+                        membership.target().of(member.id()),
+                        Optional.empty()))
+                .toList();
+    }
+
+    @Override
+    public Map<TopicPartition, String> owners() {
+        return membership.owners();
+    }
+
+    @Override
+    public SortedSet<String> subscribedTopics() {
+        SortedSet<String> subscribed = new TreeSet<>();
+        membership
+                .members()
+                .forEach(member -> subscribed.addAll(member.subscription().topics()));
+        return subscribed;
+    }
+
+    @Override
+    public ConsumerGroupHeartbeat.Result heartbeat(MemberHeartbeat heartbeat, MemberConnection from) {
+        memory.usedBy(from.host());
+        HeartbeatRules.Outcome outcome = rules.outcome(heartbeat, from, membership, topics.get());
+        Optional<Member> before = membership.member(outcome.memberId());
+        try {
+            become(outcome.next(), outcome.cause(), outcome.news());
+            if (membership.isPaused()) {
+                become(membership.retargeted(topics.get(), Cause.requested()), Cause.requested(), "");
+            }
+        } finally { // the sender is alive, even if its change could not be written
+            if (membership.member(outcome.memberId()).isPresent()) {
+                heard(outcome.memberId(), heartbeat, from, before);
+            }
+            if (someMayHaveNewAssignment || before.isEmpty()) {
+                setTimer();
+            }
+        }
+        return answer(heartbeat, outcome.memberId(), before);
+    }
+
+    private void heard(String memberId, MemberHeartbeat heartbeat, MemberConnection from, Optional<Member> before) {
+        sessions.heard(memberId, heartbeat.client(), from);
+        if (heartbeat.memberEpoch() == MemberHeartbeat.LEAVE_FOR_RESTART) {
+            sessions.released(memberId);
+            return;
+        }
+        before.filter(member -> member.epoch() == heartbeat.memberEpoch()).ifPresent(sessions::seenUnder);
+        someMayHaveNewAssignment |=
+                before.map(member -> member.epoch() != heartbeat.memberEpoch()).orElse(false);
+    }
+
+    private ConsumerGroupHeartbeat.Result answer(MemberHeartbeat heartbeat, String memberId, Optional<Member> before) {
+        Optional<Member> member = membership.member(memberId);
+        int sessionTimeoutMs = member.map(Member::subscription)
+                .map(MemberSubscription::sessionTimeoutMs)
+                .or(heartbeat.subscription()::sessionTimeoutMs)
+                .orElse(context.config().consumerSessionTimeoutMs(groupId));
+        int epoch = heartbeat.memberEpoch() < 0
+                ? heartbeat.memberEpoch()
+                : member.map(Member::epoch).orElseThrow();
+        return new ConsumerGroupHeartbeat.Result(
+                memberId,
+                epoch,
+                intervalMs(heartbeat, sessionTimeoutMs),
+                heartbeat.knowsAssignmentOf(before, member, epoch)
+                        ? Optional.empty()
+                        : Optional.of(
+                                member.map(Member::assigned).map(List::copyOf).orElseGet(List::of)));
+    }
+
+    private int intervalMs(MemberHeartbeat heartbeat, int sessionTimeoutMs) {
+        int most = context.config().heartbeatIntervalMs(groupId, sessionTimeoutMs);
+        return heartbeat.client() == MemberHeartbeat.Client.KAFKA
+                        && state == GroupState.RECONCILING
+                        && !hasClassicMembers
+                ? Math.min(most, KAFKA_RECONCILING_INTERVAL_MS)
+                : most;
+    }
+
+    @Override
+    public Optional<String> checkCommit(OffsetCommit.Request request, OffsetCommit.Partition element) {
+        try {
+            return membership.checkCommit(request, element);
+        } catch (BrokerException e) {
+            throw forClient(request.memberId, e);
+        }
+    }
+
+    /** Clients of the classic protocol know no epochs, only generations. */
+    private BrokerException forClient(String memberId, BrokerException refusal) {
+        return refusal.code() == ErrorCode.STALE_MEMBER_EPOCH
+                        && membership.member(memberId).filter(classic::contains).isPresent()
+                ? new BrokerException(ErrorCode.ILLEGAL_GENERATION, refusal.getMessage(), refusal)
+                : refusal;
+    }
+
+    @Override
+    public void checkFetch(Optional<String> memberId, int memberEpoch) {
+        if (memberId.isPresent() || memberEpoch >= 0) {
+            try {
+                membership.checkFetch(memberId.orElse(""), memberEpoch);
+            } catch (BrokerException e) {
+                throw forClient(memberId.orElse(""), e);
+            }
+        }
+    }
+
+    @Override
+    public CompletableFuture<JoinedGroup> join(JoinGroup request, MemberConnection from) {
+        memory.usedBy(from.host());
+        return CompletableFuture.completedFuture(classic.join(request, from));
+    }
+
+    @Override
+    public void checkJoin(JoinGroup request) {
+        ClassicUpgrade.checkJoin(request, membership, context.config().migration());
+    }
+
+    @Override
+    public Optional<ClassicDowngrade> asClassic(Optional<JoinGroup> joining) {
+        if (!context.config().migration().allowsDowngrade()) {
+            return Optional.empty();
+        }
+        if (joining.isPresent()) {
+            return ClassicDowngrade.before(joining.get(), membership);
+        }
+        return hasClassicMembers ? ClassicDowngrade.of(membership) : Optional.empty();
+    }
+
+    @Override
+    public CompletableFuture<SyncedGroup> sync(SyncGroup request) {
+        return CompletableFuture.completedFuture(classic.sync(request));
+    }
+
+    @Override
+    public CompletableFuture<Void> classicHeartbeat(MemberGeneration sender, int maxWaitMs) {
+        return classic.heartbeat(sender, maxWaitMs);
+    }
+
+    @Override
+    public void endClassicHeartbeat(String memberId) {
+        classic.endHeartbeat(memberId);
+    }
+
+    /** An administrator removes members, or a client that knows the classic protocol only. */
+    @Override
+    public List<LeavingMember.Result> leave(List<LeavingMember> leaving) {
+        List<LeavingMember.Result> results = new ArrayList<>();
+        List<String> left = new ArrayList<>();
+        for (LeavingMember each : leaving) {
+            Optional<Member> member = each.memberId().isEmpty()
+                    ? each.instanceId().flatMap(membership::memberOfInstance)
+                    : membership.member(each.memberId());
+            member.ifPresent(found -> left.add(found.id()));
+            results.add(new LeavingMember.Result(
+                    each.memberId(),
+                    each.instanceId(),
+                    member.isPresent() ? Optional.empty() : Optional.of(ErrorCode.UNKNOWN_MEMBER_ID)));
+        }
+        remove(left, Cause.Kind.LEFT, String.join(", ", left) + " left");
+        notifyMembers();
+        return results;
+    }
+
+    @Override
+    public List<String> regexes() {
+        return membership.members().stream()
+                .map(member -> member.subscription().regex().text())
+                .filter(regex -> !regex.isEmpty())
+                .distinct()
+                .toList();
+    }
+
+    @Override
+    public void topicsChanged() {
+        Membership now = membership;
+        for (Member member : membership.members()) {
+            MemberSubscription subscription = member.subscription();
+            if (!subscription.regex().text().isEmpty()) {
+                TopicRegex regex =
+                        TopicRegex.of(subscription.regex().text(), topics.get(), sessions.access(member.id()));
+                now = now.with(member.with(member.identity(), subscription.with(regex)));
+            }
+        }
+        SortedMap<String, GroupTopic> before = membership.target().topics();
+        SortedMap<String, GroupTopic> after = TargetAssignment.topics(now.members(), topics.get());
+        if (!after.equals(before)) {
+            Cause cause = TopicChange.cause(before, after);
+            become(now.retargeted(topics.get(), cause), cause, cause.detail());
+        }
+    }
+
+    @Override
+    public void rebalance() {
+        become(
+                membership.paused(Cause.requested()),
+                Cause.requested(),
+                Cause.requested().detail());
+    }
+
+    @Override
+    public void notifyMembers() {
+        if (someMayHaveNewAssignment) {
+            someMayHaveNewAssignment = false;
+            for (Member member : membership.members()) {
+                if (membership.hasNewAssignment(member)) {
+                    sessions.notify(groupId, member.id());
+                }
+            }
+            classic.notifyMembers();
+        }
+        downgrade.run();
+    }
+
+    @Override
+    public void close(BrokerException reason) {
+        timer.cancel();
+        memory.set(0);
+        classic.close(reason);
+    }
+
+    private void become(Membership next, Cause cause, String news) {
+        if (next.isSameAs(membership)) {
+            return;
+        }
+        Membership before = membership;
+        long bytes = bytesOf(next);
+        memory.check(bytes, ErrorCode.GROUP_MAX_SIZE_REACHED);
+        journal.write(metadata(next), GroupRecords.difference(groupId, before, next));
+        memory.set(bytes);
+        set(next);
+        someMayHaveNewAssignment = true;
+        sessions.retain(next.memberIds());
+        if (!news.isEmpty()) {
+            journal.log().happened(news);
+        }
+        // A member that revokes or takes a partition does so because of what changed the target.
+        Cause reason = cause.kind() == Cause.Kind.REVOKED ? next.target().cause() : cause;
+        journal.rebalanced(
+                before.owners(),
+                next.owners(),
+                next.epoch(),
+                reason,
+                id -> next.member(id)
+                        .or(() -> before.member(id))
+                        .map(Member::name)
+                        .orElse(id));
+    }
+
+    private void set(Membership next) {
+        membership = next;
+        state = next.state();
+        hasClassicMembers = next.members().stream()
+                .anyMatch(member -> !member.subscription().protocols().isEmpty());
+    }
+
+    private static long bytesOf(Membership membership) {
+        return membership.members().stream().mapToLong(GroupMemory::bytesOf).sum();
+    }
+
+    private GroupMetadata metadata(Membership next) {
+        long emptySinceMs = GroupMetadata.NOT_EMPTY;
+        if (next.members().isEmpty()) {
+            emptySinceMs = size() == 0
+                    ? journal.metadata().emptySinceMs()
+                    : context.clock().epochMillis();
+        }
+        return new GroupMetadata(next.epoch(), emptySinceMs, Optional.empty());
+    }
+
+    private void setTimer() {
+        sessions.nextDeadlineNanos(membership.members()).ifPresentOrElse(this::setTimer, timer::cancel);
+    }
+
+    private void setTimer(long atNanos) {
+        timer.setNoLaterThan(atNanos, () -> onTimer(atNanos));
+    }
+
+    private void onTimer(long setForNanos) {
+        long lateNanos = context.clock().lateNanos(setForNanos);
+        if (lateNanos > STANDSTILL_NANOS) {
+            journal.log().brokerStoodStill(lateNanos);
+            sessions.beginAnew();
+        }
+        try {
+            List<Member> silent = sessions.missing(membership.members());
+            remove(ids(silent), Cause.Kind.SESSION_EXPIRED, details(silent, this::missedSession));
+            List<Member> slow = sessions.notRevokedInTime(membership.members());
+            remove(ids(slow), Cause.Kind.REBALANCE_TIMEOUT, details(slow, ConsumerGroupMembers::missedRebalance));
+            setTimer();
+        } catch (BrokerException e) {
+            journal.log().couldNotWrite("the end of a membership", e);
+            setTimer(context.clock().nanos() + RETRY_NANOS);
+        }
+        notifyMembers();
+    }
+
+    private static List<String> ids(List<Member> members) {
+        return members.stream().map(Member::id).toList();
+    }
+
+    private static String details(List<Member> members, Function<Member, String> detail) {
+        return members.stream().map(detail).collect(Collectors.joining("; "));
+    }
+
+    private void remove(List<String> ids, Cause.Kind kind, String detail) {
+        if (!ids.isEmpty()) {
+            Cause cause = new Cause(kind, ids.size() == 1 ? Optional.of(ids.get(0)) : Optional.empty(), detail);
+            become(rules.without(ids, membership).retargeted(topics.get(), cause), cause, "member " + detail);
+        }
+    }
+
+    private String missedSession(Member member) {
+        int timeoutMs = member.subscription().sessionTimeoutMs();
+        long lateMs = TimeUnit.NANOSECONDS.toMillis(sessions.silentNanos(member)) - timeoutMs;
+        return member.name() + " missed its session of " + timeoutMs + " ms by " + lateMs + " ms";
+    }
+
+    private static String missedRebalance(Member member) {
+        return member.name() + " did not revoke its partitions within its rebalance timeout of "
+                + member.subscription().rebalanceTimeoutMs() + " ms";
+    }
+}

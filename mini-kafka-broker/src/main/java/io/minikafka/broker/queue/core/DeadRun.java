@@ -1,4 +1,0 @@
-package io.minikafka.broker.queue.core;
-
-/** Dead records from {@code first} to {@code last}, both included, that are not yet in the dead-letter topic. */
-public record DeadRun(long first, long last, int deliveryCount, String reason) {}
