@@ -19,6 +19,7 @@ import io.minikafka.common.rpc.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -170,5 +171,16 @@ public record Brokers(
         public void none() {
             answer.completeExceptionally(new BrokerException(ErrorCode.NETWORK_EXCEPTION, "the client has gone"));
         }
+    }
+
+    public Map<String, String> topicNamesById() {
+        Map<String, String> names = new HashMap<>();
+        metadata.image().topics().forEach((name, topic) -> names.put(topic.topicId(), name));
+        return names;
+    }
+
+    /** Whether a broker of the cluster does not support this metadata format yet. */
+    public boolean isAnyOlderThan(int format) {
+        return metadata.image().brokers().values().stream().anyMatch(broker -> broker.format() < format);
     }
 }

@@ -86,8 +86,7 @@ public final class QueueRouting {
 
     /** Sends each leader its receipts. A leader that fails does not concern the receipts of the others. */
     private Optional<Forwarded> acknowledge(JsonObject params) {
-        Map<String, String> topics = new HashMap<>(); // by id
-        brokers.metadata().image().topics().forEach((name, topic) -> topics.put(topic.topicId(), name));
+        Map<String, String> topics = brokers.topicNamesById();
         Acknowledge.Request request = (Acknowledge.Request) ApiMethod.ACKNOWLEDGE.readRequest(params);
         Map<Integer, Map<Acknowledge.Type, List<String>>> byLeader = new TreeMap<>();
         request.receipts.forEach((type, texts) -> texts.forEach(text -> {

@@ -44,9 +44,7 @@ public record SchemaRouting(PartitionLeaders leaders, Brokers brokers, ApiMethod
     /** A leader of an older release would ignore these params. */
     private boolean isNewerThanSomeBrokers() {
         boolean isNew = params.bool(method == ApiMethod.ALTER_SUBJECTS ? "normalize" : "resolved", false);
-        return isNew
-                && brokers.metadata().image().brokers().values().stream()
-                        .anyMatch(broker -> broker.format() < MetadataFormat.REGISTRY_FIELDS);
+        return isNew && brokers.isAnyOlderThan(MetadataFormat.REGISTRY_FIELDS);
     }
 
     private void ask(Client client, long deadlineNanos, CompletableFuture<JsonResult> result) {
