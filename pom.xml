@@ -27,6 +27,7 @@
         <module>mini-kafka-cli</module>
         <module>mini-kafka-distribution</module>
         <module>mini-kafka-integration-tests</module>
+        <module>.mvn/result</module>
     </modules>
 
     <profiles>
