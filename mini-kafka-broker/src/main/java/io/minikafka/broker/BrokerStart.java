@@ -170,7 +170,6 @@ final class BrokerStart {
             createInitialTopics(state.topics(), metadata);
         }
         MessageSizeCheck.warning(config, metadata.image(), defaults).ifPresent(LOG::warn);
-
         Broker broker = serve(identity, folder, metadata, state, security);
         if (cluster != null) {
             context.teardown.onClose("clean stop in the cluster", cluster::leave);
@@ -244,7 +243,6 @@ final class BrokerStart {
                 new TransactionStart.Leaders(
                         registry, leaders(metadata), groups, new ProducerIds(metadata), routing, folder));
         TransactionCoordinator coordinator = transactions.run();
-
         writer = new BatchWriter(
                 config.network().maxRequestBytes(),
                 context.clock,
@@ -252,9 +250,7 @@ final class BrokerStart {
                 context.threads.start("mini-kafka-compressor"),
                 port.memory().forOffloadedRequests());
         writer.withSchemas(features.schemas);
-
         GroupChanges groupChanges = new GroupChanges(metadata, config.settings(), features.queues::topicsOf);
-
         return new BrokerState(
                 topics,
                 registry,
@@ -343,7 +339,6 @@ final class BrokerStart {
     }
 
     private void serveRecords(BrokerState state) {
-
         RecordHandlers records = new RecordHandlers(
                 state.topics(),
                 state.registry(),
@@ -367,7 +362,7 @@ final class BrokerStart {
             throws IOException {
         TopicRegistry registry = state.registry();
         serveRecords(state);
-
+        context.beforeServing.forEach(Runnable::run);
         CoordinatorFinder coordinators = new CoordinatorFinder(
                 leaders(metadata),
                 addresses(metadata),
@@ -411,7 +406,6 @@ final class BrokerStart {
         }
         context.teardown.onClose("requests under way", server::drain);
         context.teardown.onClose("features", context.beforeDrain);
-
         context.teardown.onClose("watchdog", watchdog);
         context.onWatch(() -> watchdog.start(BrokerThreads.WATCHDOG_INTERVAL, server::ensureOpen));
         context.gate.open();

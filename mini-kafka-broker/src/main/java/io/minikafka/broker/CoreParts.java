@@ -184,6 +184,11 @@ final class CoreParts implements FeatureContext {
     }
 
     @Override
+    public void beforeServing(Runnable step) {
+        context.beforeServing.add(step);
+    }
+
+    @Override
     public void beforeDrain(String name, AutoCloseable step) {
         context.beforeDrain.onClose(name, step);
     }

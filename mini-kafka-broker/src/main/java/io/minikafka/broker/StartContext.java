@@ -38,6 +38,9 @@ final class StartContext {
 
     final Teardown teardown;
 
+    /** The steps of features that come just before clients are admitted. */
+    final List<Runnable> beforeServing = new ArrayList<>();
+
     /** The steps of the stop that come before the requests in flight are drained. */
     final Teardown beforeDrain = new Teardown();
 

@@ -12,6 +12,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.minikafka.broker.cluster.forward.Brokers;
 import io.minikafka.broker.config.CommandLineOptions;
 import io.minikafka.broker.connection.Peer;
 import io.minikafka.broker.feature.Feature;
@@ -21,6 +22,7 @@ import io.minikafka.broker.feature.schema.SchemaLeader;
 import io.minikafka.broker.feature.schema.Schemas;
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.group.GroupLag;
+import io.minikafka.broker.group.GroupsOfKind;
 import io.minikafka.broker.group.MemberConnection;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.overload.HeapBudgets;
@@ -37,6 +39,7 @@ import io.minikafka.broker.transaction.TransactionalOffsets;
 import io.minikafka.common.error.BrokerException;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -347,6 +350,22 @@ final class ArchitectureTest {
                 .should()
                 .accessTargetWhere(DescribedPredicate.describe(
                         "a door to data is asked without an Access", call -> asksWithoutAccess(call)))
+                .check(CLASSES);
+    }
+
+    @Test
+    void handlersUseNoMethodThatLeavesThePermissionsToItsCaller() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(PROTOCOLS)
+                .should()
+                .callMethod(GroupsOfKind.class, "change", Access.class, String.class, int.class, Function.class)
+                .check(CLASSES);
+        noClasses()
+                .that()
+                .haveSimpleNameNotEndingWith("Routing")
+                .should()
+                .callMethod(Brokers.class, "topicNamesById")
                 .check(CLASSES);
     }
 

@@ -40,10 +40,8 @@ final class LazyLoadingTest {
             "io.netty.handler.ssl.Ssl",
             "org.jose4j.");
 
-    private static final List<String> QUEUES = List.of(
-            "io.minikafka.broker.feature.queue.",
-            "io.minikafka.broker.feature.queue.group.GroupQueue",
-            "io.minikafka.broker.topic.Share");
+    private static final List<String> QUEUES =
+            List.of("io.minikafka.broker.feature.queue.", "io.minikafka.broker.topic.Share");
 
     private static final List<String> SCHEMAS = List.of(
             "io.minikafka.broker.feature.schema.", "io.minikafka.common.schema.", "io.minikafka.common.formats.");
@@ -94,7 +92,8 @@ final class LazyLoadingTest {
     private Stream<String> loadedOf(List<String> feature) throws IOException {
         return loaded().lines()
                 .filter(line -> feature.stream().anyMatch(line::contains))
-                .filter(line -> ENTRIES.stream().noneMatch(line::contains));
+                .filter(line ->
+                        ENTRIES.stream().noneMatch(name -> line.contains(name + " ") || line.contains(name + "$")));
     }
 
     private String loaded() throws IOException {

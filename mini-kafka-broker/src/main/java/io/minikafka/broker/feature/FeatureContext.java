@@ -25,7 +25,7 @@ import java.util.Optional;
 /**
  * The components of the core that features may use. Add an accessor when a feature needs it.
  *
- * <p>Threads: any, except that {@link #thread}, {@link #beforeDrain} and {@link #onStop} may be called only during {@link Feature#start}.
+ * <p>Threads: any, except that {@link #thread} and the methods that register a step may be called only during {@link Feature#start}.
  */
 public interface FeatureContext {
 
@@ -85,6 +85,12 @@ public interface FeatureContext {
 
     /** As {@link #newPeers}, but on a thread where large messages do not delay the broker's heartbeats. */
     Optional<Peers> newBulkPeers();
+
+    /**
+     * Runs {@code step} on the starting thread just before clients are admitted, when the start can no longer wait or fail. Whatever
+     * writes or delivers records has to begin there.
+     */
+    void beforeServing(Runnable step);
 
     /** Runs {@code step} when the broker stops, before it waits for the requests in flight. */
     void beforeDrain(String name, AutoCloseable step);

@@ -340,7 +340,7 @@ public final class Group {
         checkEmpty("it can be deleted when all of them have left");
         offsets.requireNonePending();
         if (!members.commitsOffsets()) {
-            members.startOffsets().orElseThrow().delete();
+            members.delete();
             end("deleted with all that it had stored");
             return;
         }
@@ -378,7 +378,7 @@ public final class Group {
      * empty gets the current time.
      */
     void removeObsolete() {
-        members.startOffsets().ifPresent(StartOffsets::removeDeletedTopics);
+        members.removeDeletedTopics();
         offsets.remove(offsets.ofDeletedTopics(), List.of());
         if (isEmptySinceUnknown()) {
             journal.write(journal.metadata().emptySince(context.clock().epochMillis()), List.of());

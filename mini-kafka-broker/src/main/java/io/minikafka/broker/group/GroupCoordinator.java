@@ -125,10 +125,6 @@ public final class GroupCoordinator {
         return runtime.unload(partition);
     }
 
-    GroupTopics topics() {
-        return topics;
-    }
-
     /** Whether the groups are loaded and not closed. */
     public boolean isReady() {
         return ready && !runtime.hasFailedLoad();

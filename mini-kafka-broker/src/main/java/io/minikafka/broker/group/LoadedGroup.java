@@ -31,7 +31,6 @@ final class LoadedGroup {
     private final Map<GroupKind<?>, GroupKind.Replay<?>> replays = new LinkedHashMap<>();
     private Optional<ClassicMembers> classic = Optional.empty();
     private Optional<GroupMetadata> metadata = Optional.empty();
-
     private boolean tooLarge;
 
     LoadedGroup(String id, GroupMemory memory) {

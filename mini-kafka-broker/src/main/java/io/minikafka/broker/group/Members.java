@@ -83,6 +83,12 @@ public interface Members {
 
     default void topicsChanged() {}
 
+    /** Removes what a {@link GroupKind} has stored for topics that no longer exist. */
+    default void removeDeletedTopics() {}
+
+    /** Removes all records that a {@link GroupKind} has stored for the group. */
+    default void delete() {}
+
     /** The regular expressions to which they subscribe. */
     default List<String> regexes() {
         return List.of();

@@ -15,9 +15,4 @@ public interface StartOffsets {
     void copy(List<MirroredGroups.Change> changes, String host);
 
     void removeTopics(Set<String> names);
-
-    void removeDeletedTopics();
-
-    /** Removes all records of the group. */
-    void delete();
 }

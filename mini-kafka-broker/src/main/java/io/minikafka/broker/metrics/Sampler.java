@@ -39,7 +39,6 @@ public final class Sampler {
     private final EventExecutor view;
     private final History history = new History();
     private volatile List<GroupObservation> latest = List.of(); // written by view
-
     private CompletableFuture<Void> running; // the first sample since sampling started; null while stopped
     private final AtomicBoolean failed = new AtomicBoolean(); // sampling has ended with a failure; set by any thread
     private long wantedUntilNanos;
@@ -51,7 +50,6 @@ public final class Sampler {
             TimerClock clock,
             EventExecutor view) {
         this.groups = groups;
-
         this.partitions = partitions;
         this.clock = clock;
         this.view = view;

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import io.minikafka.admin.MiniKafkaAdmin;
 import io.minikafka.broker.Broker;
+import io.minikafka.broker.TestCluster;
 import io.minikafka.broker.feature.mirror.SchemaCopy;
 import io.minikafka.broker.metadata.MirrorHistory;
 import io.minikafka.broker.metadata.MirrorImage;
@@ -24,6 +25,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,6 +87,32 @@ final class SchemaCopyTest {
                         List.of("orders"),
                         true)
                 .join();
+    }
+
+    @Test
+    @Tag("slow")
+    void eachBrokerOfAClusterCopiesThroughTheLeaderOfTheRegistry() throws IOException {
+        try (TestCluster cluster = TestCluster.start(folder.resolve("cluster"), 3)) {
+            for (int id = 1; id <= 3; id++) {
+                copy.close();
+                copy = new SchemaCopy(cluster.broker(id).state().schemas().leader());
+                here.run("""
+                        PUT /config/NAME {compatibility:'NONE'} => {}
+                        POST /subjects/NAME/versions {$INT} => {id:1}
+                        POST /subjects/NAME/versions {$LONG} => {id:2}
+                        DELETE /subjects/NAME/versions/1 => 1
+                        """.replace("NAME", "s" + id));
+
+                assertThat(copyAll("http://" + TestBroker.addressOf(target), Map.of()))
+                        .isEmpty();
+
+                new RegistryScript(cluster.broker(id).address()).run("""
+                        GET /subjects/NAME/versions => [2]
+                        GET /subjects/NAME/versions/2 => {id:2}
+                        GET /config/NAME => {compatibilityLevel:'NONE'}
+                        """.replace("NAME", "s" + id));
+            }
+        }
     }
 
     @Test

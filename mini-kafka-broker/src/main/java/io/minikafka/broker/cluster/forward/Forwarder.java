@@ -86,26 +86,23 @@ public final class Forwarder implements Forwarding {
             return Optional.empty();
         }
         OptionalInt named = origin.broker().isPresent() ? origin.broker() : JsonRequest.broker(params);
-
         if (routers.containsKey(method)) {
-            return routeByMethod(method, params, named);
+            return routers.get(method).route(method, params, named);
         }
         if (named.isPresent()) {
-
             return to(named, method, params);
         }
         boolean hasRecords = method == ApiMethod.PRODUCE || method == ApiMethod.FETCH;
         return hasRecords || origin.isHttp() || JsonRequest.mayBeForwarded(params)
-                ? routeByMethod(method, params, named)
+                ? routeByMethod(method, params)
                 : Optional.empty();
     }
 
     /** Has no default, so a new method does not compile until it is decided which broker serves it. */
-    private Optional<Forwarded> routeByMethod(ApiMethod method, JsonObject params, OptionalInt named) {
+    private Optional<Forwarded> routeByMethod(ApiMethod method, JsonObject params) {
         return switch (method) {
             case PRODUCE -> produce(params);
             case FETCH -> fetch(params);
-
             case LIST_OFFSETS, DELETE_RECORDS, DESCRIBE_PRODUCERS -> split(byLeader(method, params));
             case DESCRIBE_GROUPS, DESCRIBE_QUEUES, DELETE_GROUPS ->
                 split(byCoordinator(method, params, GROUPS, TopicNames.CONSUMER_OFFSETS));
@@ -137,7 +134,7 @@ public final class Forwarder implements Forwarding {
                     LIST_SCHEMAS,
                     DELETE_SCHEMAS,
                     DESCRIBE_SUBJECTS,
-                    ALTER_SUBJECTS -> routers.get(method).route(method, params, named);
+                    ALTER_SUBJECTS -> throw new IllegalStateException("no feature has added a router for " + method);
             // The broker that was asked serves these.
             case API_VERSIONS,
                     METADATA,

@@ -43,6 +43,10 @@ public final class MirrorFeature implements Feature {
         broker = context;
         metadata = context.metadata();
         broker.onStop("mirrors", () -> parts.close().ifPresent(Parts::close));
+        broker.beforeServing(this::serve);
+    }
+
+    private void serve() {
         broker.dispatcher()
                 .withOnDemand(
                         () -> this::addHandlers,

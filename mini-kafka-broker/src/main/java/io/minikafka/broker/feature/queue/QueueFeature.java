@@ -58,12 +58,8 @@ public final class QueueFeature implements Feature, Supplier<Queues> {
         broker = context;
         owner = broker.thread("mini-kafka-queues");
         broker.beforeDrain("queues", () -> leader.ifBuilt().ifPresent(built -> built.queues.stop()));
+        broker.beforeServing(this::serveWorkers);
         broker.dispatcher()
-                .withOnDemand(
-                        () -> new QueueHandlers(broker.registry(), get(), broker.recordLimits()),
-                        ApiMethod.RECEIVE,
-                        ApiMethod.ACKNOWLEDGE)
-                .withOnDemand(() -> new Links().peerHandlers(), ApiMethod.RESERVE_WORKER, ApiMethod.WRITE_DEAD_LETTER)
                 .withOnDemand(
                         () -> new ShareGroupHandlers(new ShareGroups(broker.groups()), broker.groupLag()),
                         ApiMethod.SHARE_GROUP_HEARTBEAT,
@@ -135,6 +131,15 @@ public final class QueueFeature implements Feature, Supplier<Queues> {
         return deletion.ifBuilt()
                 .map(built -> built.records.deleteNow())
                 .orElseGet(() -> CompletableFuture.completedFuture(null));
+    }
+
+    private void serveWorkers() {
+        broker.dispatcher()
+                .withOnDemand(
+                        () -> new QueueHandlers(broker.registry(), get(), broker.recordLimits()),
+                        ApiMethod.RECEIVE,
+                        ApiMethod.ACKNOWLEDGE)
+                .withOnDemand(() -> new Links().peerHandlers(), ApiMethod.RESERVE_WORKER, ApiMethod.WRITE_DEAD_LETTER);
     }
 
     private CompletableFuture<List<DescribeQueues.Group>> describeAll() {

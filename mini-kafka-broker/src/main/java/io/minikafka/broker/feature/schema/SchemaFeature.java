@@ -62,13 +62,17 @@ public final class SchemaFeature implements Feature, Supplier<SchemaLookup> {
         broker.onStop(
                 "schemas",
                 () -> parts.ifBuilt().ifPresent(built -> built.schemas.close().join()));
+        broker.beforeServing(this::serve);
+        if (broker.metadata().isCluster()) {
+            broker.metadataThread().execute(() -> broker.registry().onLeadership(new Elections()));
+        }
+    }
+
+    private void serve() {
         Supplier<HandlerSet> handlers = () -> parts.get().handlers();
         broker.dispatcher()
                 .withOnDemand(handlers, LEADER_METHODS)
                 .withOnDemand(handlers, ApiMethod.DECODE_RECORDS, ApiMethod.ENCODE_RECORDS);
-        if (broker.metadata().isCluster()) {
-            broker.metadataThread().execute(() -> broker.registry().onLeadership(new Elections()));
-        }
     }
 
     @Override

@@ -254,13 +254,11 @@ final class GroupQueues implements StartOffsets {
         remove(queue -> names.contains(queue.topic), List.of());
     }
 
-    @Override
-    public void removeDeletedTopics() {
+    void removeDeletedTopics() {
         remove(queue -> !queue.existsIn(topics.get()), List.of());
     }
 
-    @Override
-    public void delete() {
+    void delete() {
         remove(queue -> true, List.of(QueueRecords.noGroup(groupId)));
     }
 

@@ -262,6 +262,16 @@ final class ShareMembers implements Members {
     }
 
     @Override
+    public void removeDeletedTopics() {
+        queues.removeDeletedTopics();
+    }
+
+    @Override
+    public void delete() {
+        queues.delete();
+    }
+
+    @Override
     public GroupType type() {
         return GroupType.SHARE;
     }
