@@ -19,13 +19,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.DescribeConfigsResponseData;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData;
 import org.apache.kafka.common.message.ListGroupsResponseData;
+import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -136,6 +139,34 @@ final class MirrorOfOtherBrokersTest {
                     .until(() -> here.describeMirrors().get().get(0).state == MirrorState.PROMOTED);
             assertThat(raw.call("metadata", "{}").result().findValuesAsText("name"))
                     .contains("orders", "secrets");
+        }
+    }
+
+    /** The relay acts as if the permission were granted just after the last sync before a promotion has listed the topics. */
+    @Test
+    @Tag("slow")
+    void aTopicThatBecomesVisibleDuringASyncHoldsUpAPromotion(@TempDir Path folder) throws Exception {
+        AtomicBoolean probed = new AtomicBoolean();
+        try (Broker source = TestBroker.start(folder.resolve("source"), "offsets.topic.num.partitions=1");
+                Broker target = TestBroker.start(folder.resolve("target"), "offsets.topic.num.partitions=1");
+                EditingRelay relay = new EditingRelay(source.address(), (header, response) -> {
+                    actAsKafka40(response);
+                    if (response instanceof MetadataResponseData metadata
+                            && !probed.getAndSet(metadata.topics().find("-mini-kafka-permission-check") != null)) {
+                        metadata.topics().removeIf(topic -> topic.name().equals("late"));
+                    }
+                });
+                RawClient there = new RawClient(source.address());
+                MiniKafkaAdmin here = new MiniKafkaAdmin(Map.of("bootstrap.servers", TestBroker.addressOf(target)))) {
+            there.call("createTopics", "{topics:[{name:'late',partitions:1}]}").result();
+            here.createMirror(new NewMirror("move", relay.address())).get();
+
+            here.alterMirror("move", new MirrorChange(MirrorChange.Action.PROMOTE))
+                    .get();
+
+            await().atMost(Duration.ofSeconds(40))
+                    .untilAsserted(() -> assertThat(here.describeMirrors().get().get(0).waitingFor)
+                            .contains("the source lists further topics"));
         }
     }
 

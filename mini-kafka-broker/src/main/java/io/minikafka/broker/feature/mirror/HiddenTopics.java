@@ -4,7 +4,11 @@ import io.minikafka.broker.feature.mirror.source.Source;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.PatternType;
 import io.minikafka.common.acl.ResourceType;
+import io.minikafka.common.error.BrokerException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -17,7 +21,7 @@ import java.util.regex.Pattern;
  * Finds out whether a source older than Kafka 4.1 could be hiding topics that a mirror should copy. Such a source lists only the
  * topics that the user may describe. However, it refuses a request for a forbidden name whether or not the topic exists, and its
  * decision depends only on the ACLs that match the name. So one name for each resource pattern of the ACLs, and one that matches none
- * of them, represent all names.
+ * of them, represent all names. That holds for authorizers whose rules DescribeAcls shows.
  *
  * <p>Threads: the mirror thread.
  */
@@ -30,40 +34,82 @@ final class HiddenTopics {
     private static final Pattern SIMPLE =
             Pattern.compile("(?:\\\\[.\\-dw]|\\[\\^?+[\\w.\\-]+]|\\((?!\\?)|[^\\\\\\[(])++");
 
-    private static final Pattern INNERMOST_GROUP = Pattern.compile("\\([^()]*\\)");
+    private static final Pattern INNERMOST_GROUP = Pattern.compile("\\(([^()]*)\\)([*+?{]?)");
     private static final Pattern LITERAL_PREFIX =
             Pattern.compile("\\^?((?:(?:[\\w\\-]|\\\\[.\\-])(?![*?{]))*+)(.*?)\\$?", Pattern.DOTALL);
 
+    /** The pattern that the manual recommends for a mirror that copies only schemas. */
+    private static final String NO_TOPICS = "none";
+
+    /** Beyond this number of alternatives, a group is treated as if it matched anything. */
+    private static final int MAX_ALTERNATIVES = 1_000;
+
     private HiddenTopics() {}
 
-    /** Adds an obstacle unless the mirror's user may describe every topic that {@code topicPattern} can match. */
+    /**
+     * Adds an obstacle unless the mirror's user may describe every topic that {@code topicPattern} can match.
+     *
+     * @param listed the topics that the source has listed before this call
+     */
     static CompletableFuture<Void> check(
             Source source,
             String topicPattern,
+            Collection<String> listed,
             Source.Configured configured,
             Source.Groups groups,
-            SyncProblems findings) {
+            SyncProblems problems) {
         if (configured.listing() == Source.Listing.LISTED
                 || configured.listing() == Source.Listing.DENIED
                 || !groups.listsAll()) {
             // Either the list is complete, or a missing permission on the cluster is an obstacle already.
             return CompletableFuture.completedFuture(null);
         }
-        return findings.attempt(
+        if (topicPattern.equals(NO_TOPICS)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return problems.attempt(
                 "topics may be missing",
-                source.acls()
-                        .thenCompose(acls -> source.deniedTopics(probes(topicPattern, acls.acls())))
-                        .thenAccept(denied -> {
-                            if (!denied.isEmpty()) {
-                                List<String> names = denied.stream()
-                                        .map(name -> "'" + ShortLists.shown(name.replace(PROBE, "*")) + "'")
-                                        .sorted()
-                                        .toList();
-                                findings.obstacle(
-                                        "topics may be missing, because the source hides those that the mirror's user may not describe",
-                                        "allow it DESCRIBE on the topics " + ShortLists.some(names) + " there");
+                acls(source, topicPattern, problems)
+                        .thenCompose(acls -> source.deniedTopics(probes(topicPattern, acls)))
+                        .thenAccept(denied -> noteDenied(denied, problems))
+                        .thenCompose(probed -> source.metadata())
+                        .thenAccept(now -> {
+                            // The permission may have been granted between the first list and the probes.
+                            if (!Set.copyOf(listed).containsAll(TopicCopy.matching(topicPattern, now))) {
+                                problems.delays.add("the source lists further topics, which are not copied yet");
                             }
                         }));
+    }
+
+    /** A pattern that only enumerates names needs no ACLs. */
+    private static CompletableFuture<List<Acl>> acls(Source source, String topicPattern, SyncProblems problems) {
+        if (probes(topicPattern, List.of()).stream().noneMatch(name -> name.endsWith(PROBE))) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+        return source.acls().thenApply(Source.Acls::acls).exceptionally(failure -> {
+            BrokerException error = BrokerException.of(failure);
+            if (error.retriable()) {
+                throw error;
+            }
+            problems.obstacle(
+                    "topics may be missing, because the source shows neither all its topics nor its ACLs ("
+                            + error.code() + ")",
+                    "compare the lists of topics and promote with --force, or use a mirror whose --topics names each topic");
+            return List.of();
+        });
+    }
+
+    private static void noteDenied(Set<String> denied, SyncProblems problems) {
+        if (!denied.isEmpty()) {
+            List<String> names = denied.stream()
+                    .map(name -> "'" + ShortLists.shown(name.replace(PROBE, "*")) + "'")
+                    .sorted()
+                    .toList();
+            problems.obstacle(
+                    "topics may be missing, because the source hides those that the mirror's user may not describe",
+                    "allow it DESCRIBE on the topics " + ShortLists.some(names)
+                            + " there, and remove any ACL that denies it");
+        }
     }
 
     /** Returns topic names. A user who may describe all of them may describe every topic that {@code topicPattern} matches. */
@@ -95,10 +141,21 @@ final class HiddenTopics {
 
     /** Returns expressions without groups and bars, which together match at least the names that {@code topicPattern} matches. */
     private static List<String> alternatives(String topicPattern) {
-        String flat = SIMPLE.matcher(topicPattern).matches() ? topicPattern : ".*";
-        while (INNERMOST_GROUP.matcher(flat).find()) {
-            flat = INNERMOST_GROUP.matcher(flat).replaceAll(".*");
+        List<String> flat = new ArrayList<>();
+        Deque<String> open =
+                new ArrayDeque<>(List.of(SIMPLE.matcher(topicPattern).matches() ? topicPattern : ".*"));
+        while (!open.isEmpty()) {
+            String pattern = open.pop();
+            Matcher group = INNERMOST_GROUP.matcher(pattern);
+            if (!group.find()) {
+                flat.addAll(List.of(pattern.split("\\|", -1)));
+                continue;
+            }
+            boolean expands = group.group(2).isEmpty() && flat.size() + open.size() < MAX_ALTERNATIVES;
+            for (String choice : (expands ? group.group(1) : ".*").split("\\|", -1)) {
+                open.push(pattern.substring(0, group.start()) + choice + pattern.substring(group.start(2)));
+            }
         }
-        return List.of(flat.split("\\|", -1));
+        return flat;
     }
 }

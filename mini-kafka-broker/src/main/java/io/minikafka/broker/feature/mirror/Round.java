@@ -108,7 +108,7 @@ final class Round {
                     .thenCompose(groups -> {
                         findings.delays.addAll(groups.missing());
                         SourceCheck.noteHidden(groups, configured, findings);
-                        return HiddenTopics.check(source, mirror.topics(), configured, groups, findings)
+                        return HiddenTopics.check(source, mirror.topics(), sourceTopics, configured, groups, findings)
                                 .thenCompose(checked -> ends())
                                 .thenCompose(ends -> findings.attempt(
                                                 "the configs of groups are not copied",

@@ -141,7 +141,7 @@ record SourceCheck(String clusterId, List<String> topics, List<String> skipped, 
                                             copied.stream()
                                                     .map(theirs.topics()::get)
                                                     .toList()),
-                                    checkHidden(source, mirror, copied, findings),
+                                    checkHidden(source, mirror, matching, copied, findings),
                                     mirror.schemasFrom.isEmpty()
                                             ? noteUncopiedSchemas(parts.cluster(), source, theirs, findings)
                                             : CompletableFuture.completedFuture(null),
@@ -155,11 +155,11 @@ record SourceCheck(String clusterId, List<String> topics, List<String> skipped, 
     }
 
     private static CompletableFuture<Void> checkHidden(
-            Source source, NewMirror mirror, Set<String> copied, SyncProblems findings) {
+            Source source, NewMirror mirror, List<String> matching, Set<String> copied, SyncProblems findings) {
         return source.groups(copied, List.of(), false)
                 .thenCompose(groups -> source.configured().thenCompose(configured -> {
                     noteHidden(groups, configured, findings);
-                    return HiddenTopics.check(source, mirror.topicPattern, configured, groups, findings);
+                    return HiddenTopics.check(source, mirror.topicPattern, matching, configured, groups, findings);
                 }));
     }
 

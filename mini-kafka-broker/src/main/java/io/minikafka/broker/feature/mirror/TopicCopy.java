@@ -73,7 +73,6 @@ public final class TopicCopy {
     static Set<String> wanted(
             MirrorImage mirror, MetadataImage image, Source.Configured configured, Source.Cluster theirs) {
         Set<String> names = new TreeSet<>(matching(mirror.topics(), theirs));
-
         configured.topics().stream() // those that the user may not see, or that have just been deleted
                 .filter(name -> !theirs.topics().containsKey(name))
                 .filter(isWanted(mirror.topics()))

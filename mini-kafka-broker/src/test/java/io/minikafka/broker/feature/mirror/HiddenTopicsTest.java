@@ -32,6 +32,8 @@ final class HiddenTopicsTest {
             "\\.",
             "|",
             "(a|b)",
+            "(a|)",
+            "((a|b)|b)+",
             "(a(b|a))?",
             "[ab]",
             "[|(]?",
@@ -72,7 +74,7 @@ final class HiddenTopicsTest {
                 acl(AclPermission.DENY, "orders2*"));
 
         assertThat(HiddenTopics.probes("^orders$|shop\\.(eu|us)-[0-9]+", acls))
-                .hasSize(2)
+                .hasSize(3)
                 .allMatch(allowedBy(acls));
     }
 

@@ -137,7 +137,6 @@ public final class StoredQueue {
 
     /** As {@link #reset} to {@code end}, but keeps the dead records, which still have to be copied to the dead-letter topic. */
     public Change purge(Position end) {
-
         List<Page> kept = pages.values().stream()
                 .map(page -> new Page(page.slot(), List.of(), page.dead()))
                 .toList();
