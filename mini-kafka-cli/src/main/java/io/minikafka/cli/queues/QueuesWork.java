@@ -97,8 +97,8 @@ public final class QueuesWork implements Callable<Integer> {
 
     @Option(
             names = "--inherit-stderr",
-            description = "Gives the program the worker's standard error instead of a pipe, and keeps its last line "
-                    + "out of dead letters.")
+            description = "Gives the program the worker's standard error instead of a pipe. Dead letters then "
+                    + "lack the last line of its error output.")
     private boolean inheritStderr;
 
     @Option(

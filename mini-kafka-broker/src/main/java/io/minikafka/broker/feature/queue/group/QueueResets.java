@@ -43,16 +43,23 @@ final class QueueResets {
         Optional<GroupQueue> queue = queues.find(new TopicIdPartition(end.partition(), end.topicId()));
         if (queue.isPresent() && !queue.get().state.canPurge(end.logEnd(), end.leaderEpoch())) {
             throw BrokerException.ofElement(
-                    ErrorCode.INVALID_RECORD_STATE,
-                    end.partition()
-                            + (queue.get().state.isDamaged()
-                                    ? " has a damaged queue state, from which dead records may be missing."
-                                    : " has a new leader, which has not yet compared the queue with its log.")
-                            + " Purge again"
-                            + " after a worker has asked for jobs of this topic. If no job may run, stop the workers and drop all"
-                            + " records, including dead ones, with queues reset --to latest");
+                    ErrorCode.INVALID_RECORD_STATE, end.partition() + whyNoPurge(queue.get().state, end));
         }
         return purged(old, end);
+    }
+
+    private static String whyNoPurge(StoredQueue queue, OffsetMove end) {
+        if (end.leaderEpoch() < queue.head().leaderEpoch()) {
+            return " has just got a new leader. Purge again";
+        }
+        String reason = queue.isDamaged()
+                ? " has a damaged queue state, so the broker cannot tell which records are dead. All records from offset "
+                        + queue.head().position().start()
+                        + " become ordinary jobs again when a worker asks, and get dead letters only if they fail again."
+                : " has a new leader or coordinator, which has not yet compared the queue with its log. Purge again"
+                        + " after a worker has asked for jobs of this topic.";
+        return reason + " If no job may run, stop the workers and drop all records, including dead ones, with"
+                + " queues reset GROUP --topic " + end.partition().topic() + " --to latest";
     }
 
     /** Workers may have finished further records since the end was looked up. Those must not be delivered again. */
