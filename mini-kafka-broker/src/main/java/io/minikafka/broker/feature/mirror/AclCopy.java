@@ -41,14 +41,14 @@ public record AclCopy(boolean hasAcls, TargetCluster cluster) {
     }
 
     /** Writes only what differs. */
-    CompletableFuture<?> copy(MirrorImage mirror, Source.Acls fromSource, SyncProblems findings) {
+    CompletableFuture<?> copy(MirrorImage mirror, Source.Acls fromSource, SyncProblems problems) {
         if (!hasAcls) {
-            findings.obstacle(
+            problems.obstacle(
                     "ACLs are not copied while this broker has authorization=off", "start it with authorization=acl");
             return CompletableFuture.completedFuture(null);
         }
         Set<Acl> ours = cluster.metadata().image().security().acls();
-        Set<Acl> wanted = wanted(fromSource, ours, findings);
+        Set<Acl> wanted = wanted(fromSource, ours, problems);
         Fingerprints fingerprints = new Fingerprints(cluster, mirror, MirrorHistory.Kind.ACLS);
         Set<Long> copied = fingerprints.stored();
         Set<Long> ofOtherSources = cluster.metadata().image().mirrors().values().stream()
@@ -60,11 +60,11 @@ public record AclCopy(boolean hasAcls, TargetCluster cluster) {
         List<Acl> onlyHere = those(
                 ours, acl -> isCopied(acl) && !wanted.contains(acl) && !ofOtherSources.contains(fingerprint(acl)));
         name(
-                findings.warnings::add,
+                problems.warnings::add,
                 "ACLs of the source that were removed here; acls add restores them",
                 those(onlyThere, wasCopied));
         name(
-                findings.warnings::add,
+                problems.warnings::add,
                 "ACLs that the source lacks; if it has revoked them, acls remove does so here",
                 those(onlyHere, wasCopied.negate()));
         List<Acl> missing = those(onlyThere, wasCopied.negate());
@@ -79,7 +79,7 @@ public record AclCopy(boolean hasAcls, TargetCluster cluster) {
     }
 
     /** Those of the source's ACLs that are copied. Names the others. */
-    private static Set<Acl> wanted(Source.Acls fromSource, Set<Acl> ours, SyncProblems findings) {
+    private static Set<Acl> wanted(Source.Acls fromSource, Set<Acl> ours, SyncProblems problems) {
         Set<Acl> valid = new HashSet<>();
         List<Acl> invalid = new ArrayList<>();
         for (Acl acl : fromSource.acls()) {
@@ -89,15 +89,15 @@ public record AclCopy(boolean hasAcls, TargetCluster cluster) {
                 invalid.add(acl);
             }
         }
-        fromSource.unknown().forEach(acl -> findings.warnings.add("an ACL is not copied: " + acl));
+        fromSource.unknown().forEach(acl -> problems.warnings.add("an ACL is not copied: " + acl));
         String unmatchable = " that are not copied, because only User:NAME and IP addresses can match here";
-        name(findings.warnings::add, "ACLs" + unmatchable, those(invalid, acl -> !isDenial(acl)));
+        name(problems.warnings::add, "ACLs" + unmatchable, those(invalid, acl -> !isDenial(acl)));
         name(
-                fact -> findings.obstacle(fact, "replace them at the source"),
+                fact -> problems.obstacle(fact, "replace them at the source"),
                 "denials" + unmatchable,
                 those(invalid, AclCopy::isDenial));
         name(
-                findings.warnings::add,
+                problems.warnings::add,
                 "ACLs on the cluster are not copied; acls add grants them",
                 those(valid, acl -> !isCopied(acl) && !ours.contains(acl)));
         valid.removeIf(acl -> !isCopied(acl));
@@ -136,11 +136,11 @@ public record AclCopy(boolean hasAcls, TargetCluster cluster) {
         return acl.type != ResourceType.CLUSTER || acl.operation == AclOperation.IDEMPOTENT_WRITE;
     }
 
-    private static void name(Consumer<String> finding, String what, Collection<Acl> acls) {
+    private static void name(Consumer<String> report, String what, Collection<Acl> acls) {
         if (!acls.isEmpty()) {
             List<String> named =
                     acls.stream().map(Acl::toString).sorted().limit(MAX_NAMED).toList();
-            finding.accept(what + ": " + String.join(", ", named)
+            report.accept(what + ": " + String.join(", ", named)
                     + (acls.size() > MAX_NAMED ? " and " + (acls.size() - MAX_NAMED) + " more" : ""));
         }
     }

@@ -49,9 +49,9 @@ final class Bookkeeping {
     }
 
     /** Logs and stores what a mirror that has ended leaves behind. */
-    static CompletableFuture<?> leave(MetadataStore metadata, MirrorImage mirror, List<String> sentences) {
-        sentences.forEach(sentence -> LOG.warn("Mirror {} ends: {}", mirror.name(), ShortLists.oneLine(sentence)));
-        return storeIfPossible(metadata, new MirrorCommand.Leave(mirror.name(), mirror.createdMs(), sentences));
+    static CompletableFuture<?> leave(MetadataStore metadata, MirrorImage mirror, List<String> messages) {
+        messages.forEach(message -> LOG.warn("Mirror {} ends: {}", mirror.name(), ShortLists.oneLine(message)));
+        return storeIfPossible(metadata, new MirrorCommand.Leave(mirror.name(), mirror.createdMs(), messages));
     }
 
     void run(Collection<PartitionCopy> copies) {
@@ -103,9 +103,9 @@ final class Bookkeeping {
 
     /** Comes before the markers, so that the list is complete after a crash, too. */
     private CompletableFuture<?> storeAborts(List<PartitionCopy> aborting) {
-        List<String> sentences = Leftovers.aborted(
+        List<String> messages = Leftovers.aborted(
                 aborting.stream().map(copy -> copy.partition.id()).toList());
-        return leave(metadata, aborting.get(0).mirror, sentences)
+        return leave(metadata, aborting.get(0).mirror, messages)
                 .thenRunAsync(() -> aborting.forEach(copy -> copy.isAbortStored = true), loop);
     }
 

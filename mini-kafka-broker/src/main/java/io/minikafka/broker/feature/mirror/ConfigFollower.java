@@ -28,7 +28,7 @@ final class ConfigFollower {
     private final Function<String, Map<String, String>> here;
     private final Alteration alteration;
     private final Fingerprints fingerprints;
-    private final SyncProblems findings;
+    private final SyncProblems problems;
     private final Set<String> followed = new HashSet<>();
 
     /**
@@ -42,12 +42,12 @@ final class ConfigFollower {
             Function<String, Map<String, String>> here,
             Alteration alteration,
             Fingerprints fingerprints,
-            SyncProblems findings) {
+            SyncProblems problems) {
         this.noun = noun;
         this.here = here;
         this.alteration = alteration;
         this.fingerprints = fingerprints;
-        this.findings = findings;
+        this.problems = problems;
         Set<Long> stored = fingerprints.stored();
         names.stream()
                 .filter(name -> !stored.isEmpty() && stored.contains(fingerprint(name)))
@@ -72,7 +72,7 @@ final class ConfigFollower {
         } else {
             for (String config : ours.keySet()) {
                 if (set.remove(config) != null) {
-                    findings.obstacle(
+                    problems.obstacle(
                             noun + " " + name + " has " + config + "=" + ours.get(config) + " here and "
                                     + wanted.get(config) + " at the source",
                             "give it the same value on both sides");
@@ -91,7 +91,7 @@ final class ConfigFollower {
         for (String config :
                 set.keySet().stream().sorted(Comparator.reverseOrder()).toList()) {
             done = done.thenCompose(before ->
-                    findings.attempt(notCopied(name), alter(name, Map.of(config, set.get(config)), Set.of())));
+                    problems.attempt(notCopied(name), alter(name, Map.of(config, set.get(config)), Set.of())));
         }
         return done;
     }

@@ -26,7 +26,7 @@ public record GroupConfigCopy(TargetCluster cluster, GroupChanges changes, Group
             Source source,
             Source.Configured configured,
             Source.Groups groups,
-            SyncProblems findings) {
+            SyncProblems problems) {
         if (configured.listing() == Source.Listing.NO_GROUP_CONFIGS) {
             return CompletableFuture.completedFuture(null);
         }
@@ -36,18 +36,18 @@ public record GroupConfigCopy(TargetCluster cluster, GroupChanges changes, Group
                 id -> cluster.metadata().image().groupConfigs().of(id),
                 (id, set, unset) -> changes.alterConfigs(Access.BROKER, id, set, unset, TopicChanges.Mode.APPLY),
                 new Fingerprints(cluster, mirror, MirrorHistory.Kind.GROUP_CONFIGS),
-                findings);
+                problems);
         Set<String> keepingRecords = cluster.metadata().image().topicsOf(mirror.name()).stream()
                 .flatMap(topic -> QueueTopics.consumedBy(topic).stream())
                 .collect(Collectors.toSet());
-        findings.beginAtFirstRecord.addAll(keepingRecords);
+        problems.beginAtFirstRecord.addAll(keepingRecords);
         Set<String> ids = concerned(configured, groups);
         ids.addAll(keepingRecords);
         ids.addAll(follower.followed());
         return source.groupConfigs(ids)
                 .thenCompose(all -> cluster.forEach(
                         List.copyOf(ids),
-                        id -> findings.attempt(
+                        id -> problems.attempt(
                                 follower.notCopied(id),
                                 CompletableFuture.completedFuture(all.get(id)).thenCompose(theirs -> {
                                     Map<String, String> wanted = wanted(
@@ -55,7 +55,7 @@ public record GroupConfigCopy(TargetCluster cluster, GroupChanges changes, Group
                                             groups.byId().containsKey(id)
                                                     && groups.byId().get(id).isShare());
                                     if ("earliest".equals(wanted.get("share.auto.offset.reset"))) {
-                                        findings.beginAtFirstRecord.add(id);
+                                        problems.beginAtFirstRecord.add(id);
                                     }
                                     return follow(mirror, follower, id, wanted);
                                 }))))

@@ -20,8 +20,8 @@ final class GroupProgress {
      *
      * @param now has the ends of all partitions
      */
-    Optional<GroupSnapshot> covered(GroupSnapshot now, Map<TopicPartition, CopyStatus> logs, SyncProblems findings) {
-        noteCommits(now, findings);
+    Optional<GroupSnapshot> covered(GroupSnapshot now, Map<TopicPartition, CopyStatus> logs, SyncProblems problems) {
+        noteCommits(now, problems);
         if (now.behind(now, logs, CopyStatus::stableOffset).isEmpty()) {
             waiting = null;
             return Optional.of(now);
@@ -33,20 +33,20 @@ final class GroupProgress {
             return Optional.ofNullable(earlier);
         }
         if (now.timeMs() - earlier.timeMs() > PATIENCE_MS) {
-            findings.warnings.add(
+            problems.warnings.add(
                     "the offsets of groups wait until the copy of " + ShortLists.some(behind) + " has caught up");
         }
         return Optional.empty();
     }
 
     /** A consumer that assigns its partitions itself is no member, and shows only by its commits. */
-    private void noteCommits(GroupSnapshot now, SyncProblems findings) {
+    private void noteCommits(GroupSnapshot now, SyncProblems problems) {
         if (previous != null) {
             now.groups().byId().forEach((id, group) -> {
                 if (group.offsets().entrySet().stream()
                         .anyMatch(
                                 one -> hasMoved(id, one.getKey(), one.getValue().offset()))) {
-                    findings.groupWaits.add("group " + ShortLists.shown(id) + " still commits offsets at the source");
+                    problems.groupWaits.add("group " + ShortLists.shown(id) + " still commits offsets at the source");
                 }
             });
         }

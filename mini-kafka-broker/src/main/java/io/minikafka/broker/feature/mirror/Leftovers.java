@@ -14,26 +14,26 @@ import java.util.stream.Stream;
 /**
  * What stays behind if a mirror ends now, without waiting for its source. The sentences are still true afterwards, and give no advice.
  *
- * @param sentences about everything but transactions
+ * @param messages about everything but transactions
  * @param withOpenTransactions the partitions in which one would be aborted
  */
-record Leftovers(List<String> sentences, List<TopicPartition> withOpenTransactions) {
-    private static final int MAX_SENTENCES = 100;
+record Leftovers(List<String> messages, List<TopicPartition> withOpenTransactions) {
+    private static final int MAX_MESSAGES = 100;
     private static final String TORN = "; if the source commits it, other partitions may show the rest of it here";
 
     /**
      * @param lags of the topics, in records; -1 if one is not known
-     * @param steering what {@link MirrorController#report} says; empty if the broker that steers has not answered
+     * @param controllerReport what {@link MirrorController#report} says; empty if the broker that steers has not answered
      */
     static Leftovers of(
             MirrorImage mirror,
             List<TopicImage> topics,
             Map<String, Long> lags,
             List<CopyStatus> logs,
-            JsonObject steering) {
+            JsonObject controllerReport) {
         List<String> all = new ArrayList<>();
         all.add("records and offsets may be missing that the source has got since it was last reached");
-        long offsetsMs = steering.int64("offsetsCopiedMs", -1, Long.MAX_VALUE, -1);
+        long offsetsMs = controllerReport.int64("offsetsCopiedMs", -1, Long.MAX_VALUE, -1);
         all.add(
                 offsetsMs < 0
                         ? "it is not known how old the offsets of groups are, and groups may be missing"
@@ -42,11 +42,11 @@ record Leftovers(List<String> sentences, List<TopicPartition> withOpenTransactio
         if (!mirror.schemasFrom().isEmpty() || mirror.acls()) {
             all.add("the latest changes of schemas or ACLs at the source may be missing");
         }
-        if (!steering.bool("hasLooked", false)) {
+        if (!controllerReport.bool("hasLooked", false)) {
             all.add(
                     "this list may be incomplete, because the mirror has not examined the source since a broker here started");
         }
-        all.addAll(steering.stringsOrEmpty("facts"));
+        all.addAll(controllerReport.stringsOrEmpty("facts"));
         topics.forEach(topic -> topic.mirror()
                 .orElseThrow()
                 .stopped()
@@ -63,7 +63,7 @@ record Leftovers(List<String> sentences, List<TopicPartition> withOpenTransactio
             }
         });
         return new Leftovers(
-                ShortLists.limited(all.stream().distinct().toList(), MAX_SENTENCES),
+                ShortLists.limited(all.stream().distinct().toList(), MAX_MESSAGES),
                 logs.stream()
                         .filter(CopyStatus::hasOpenTransaction)
                         .map(CopyStatus::partition)
@@ -82,8 +82,8 @@ record Leftovers(List<String> sentences, List<TopicPartition> withOpenTransactio
     /** For somebody who decides whether the mirror ends. */
     List<String> preview() {
         List<String> aborts = ShortLists.limited(
-                naming("an open transaction will be aborted in ", withOpenTransactions), MAX_SENTENCES);
-        return Stream.concat(sentences.stream(), aborts.stream()).toList();
+                naming("an open transaction will be aborted in ", withOpenTransactions), MAX_MESSAGES);
+        return Stream.concat(messages.stream(), aborts.stream()).toList();
     }
 
     private static List<String> naming(String start, Collection<TopicPartition> partitions) {

@@ -42,7 +42,7 @@ record LocalGroups(TargetCluster cluster) {
     }
 
     /** The groups that have offsets in the mirror's topics. Notes a delay if some coordinator has not said. */
-    CompletableFuture<Set<String>> list(MirrorImage mirror, SyncProblems findings) {
+    CompletableFuture<Set<String>> list(MirrorImage mirror, SyncProblems problems) {
         Set<String> groups = new HashSet<>();
         Set<Integer> loaded = new HashSet<>();
         List<Integer> upgraded = cluster.brokers().stream()
@@ -60,7 +60,7 @@ record LocalGroups(TargetCluster cluster) {
                 .thenApply(done -> {
                     if (cluster.outdated().isEmpty()
                             && loaded.size() < cluster.leaders().partitionCount(TopicNames.CONSUMER_OFFSETS)) {
-                        findings.delays.add("some groups here have no coordinator now");
+                        problems.delays.add("some groups here have no coordinator now");
                     }
                     return groups;
                 });
@@ -190,7 +190,7 @@ record LocalGroups(TargetCluster cluster) {
     /** What an earlier round or another broker has read at the source may be older than what is here. */
     private void requireCurrent(JsonObject in) {
         MirrorImage mirror = cluster.metadata().image().existingMirror(in.string("mirror"));
-        if (mirror.changedMs() != in.int64("changedMs") || !cluster.steers(in.int32("brokerId"))) {
+        if (mirror.changedMs() != in.int64("changedMs") || !cluster.isMirrorController(in.int32("brokerId"))) {
             throw BrokerException.ofElement(
                     ErrorCode.NOT_CONTROLLER,
                     "mirror " + mirror.name() + " has changed meanwhile, or another broker steers it");

@@ -37,7 +37,7 @@ final class MirrorController {
     private final GroupProgress groups = new GroupProgress();
     private Run run; // null before the first image, and after close
     private SyncProblems last = new SyncProblems();
-    private boolean hasLooked;
+    private boolean hasSynced;
     private SyncProblems ofSchemas = new SyncProblems();
     private String waitingFor = "";
     private String lastError = "";
@@ -76,10 +76,10 @@ final class MirrorController {
                 .with("warnings", both(SyncProblems::all))
                 .with("obstacles", both(SyncProblems::obstacleTexts))
                 .with("facts", both(SyncProblems::facts))
-                .with("hasLooked", hasLooked)
+                .with("hasLooked", hasSynced)
                 .with("deleted", last.deleted)
-                .with("groupCount", hasLooked ? last.groups.count() : -1)
-                .with("groups", hasLooked ? last.groups.listed() : List.of())
+                .with("groupCount", hasSynced ? last.groups.count() : -1)
+                .with("groups", hasSynced ? last.groups.listed() : List.of())
                 .with("lastContactMs", lastContactMs)
                 .with("offsetsCopiedMs", groups.copiedMs());
     }
@@ -94,16 +94,16 @@ final class MirrorController {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
-    /** @param problems null after a failure */
-    private static SyncProblems schemaFindings(List<String> problems, Throwable failure) {
-        SyncProblems findings = new SyncProblems();
+    /** @param messages null after a failure */
+    private static SyncProblems schemaProblems(List<String> messages, Throwable failure) {
+        SyncProblems problems = new SyncProblems();
         if (failure != null) {
-            findings.delays.add(
+            problems.delays.add(
                     "schemas are not copied: " + BrokerException.of(failure).getMessage());
         } else {
-            problems.forEach(problem -> SchemaImport.note(problem, findings));
+            messages.forEach(message -> SchemaImport.note(message, problems));
         }
-        return findings;
+        return problems;
     }
 
     /** The rounds for one version of the mirror. */
@@ -125,7 +125,7 @@ final class MirrorController {
                 return;
             }
             CompletableFuture.completedFuture(mirror.state())
-                    .thenCompose(state -> state.copies() ? look() : finish())
+                    .thenCompose(state -> state.copies() ? sync() : finish())
                     .whenCompleteAsync((done, failure) -> ended(failure), cluster.loop());
         }
 
@@ -150,25 +150,25 @@ final class MirrorController {
                     "steering of a mirror", this::round, cluster.loop(), TimeUnit.MILLISECONDS.toNanos(delayMs));
         }
 
-        private CompletableFuture<Void> look() {
+        private CompletableFuture<Void> sync() {
             if (source == null) {
                 source = SourceCheck.open(mirror.source(), mirror.sourceConfig(), cluster.loop());
             }
             Round round = new Round(parts, mirror, source, groups);
             return round.run(reports, () -> lastContactMs = parts.clock().millis())
-                    .thenCompose(done -> round.findings.attempt("ACLs are not copied", copyAcls(round.findings)))
+                    .thenCompose(done -> round.problems.attempt("ACLs are not copied", copyAcls(round.problems)))
                     .whenComplete((done, failure) -> {
-                        if (run == this && (failure == null || !hasLooked)) { // a part must not replace the whole
-                            last = round.findings;
-                            hasLooked = failure == null;
+                        if (run == this && (failure == null || !hasSynced)) { // a part must not replace the whole
+                            last = round.problems;
+                            hasSynced = failure == null;
                         }
                     })
                     .thenCompose(done -> run == this && isPromoting ? promote(round) : copyNewSchemas(round));
         }
 
-        private CompletableFuture<?> copyAcls(SyncProblems findings) {
+        private CompletableFuture<?> copyAcls(SyncProblems problems) {
             return mirror.acls()
-                    ? source.acls().thenCompose(theirs -> parts.acls().copy(mirror, theirs, findings))
+                    ? source.acls().thenCompose(theirs -> parts.acls().copy(mirror, theirs, problems))
                     : CompletableFuture.completedFuture(null);
         }
 
@@ -177,18 +177,18 @@ final class MirrorController {
             if (run == this && !mirror.schemasFrom().isEmpty() && !copiesSchemas) {
                 copiesSchemas = true;
                 cluster.onLoop(parts.schemas().copy(mirror, round.sourceTopics, false))
-                        .whenComplete((problems, failure) -> {
+                        .whenComplete((messages, failure) -> {
                             copiesSchemas = false;
-                            ofSchemas = schemaFindings(problems, failure);
+                            ofSchemas = schemaProblems(messages, failure);
                         });
             }
             return CompletableFuture.completedFuture(null);
         }
 
         private CompletableFuture<Void> promote(Round round) {
-            SyncProblems findings = round.findings;
+            SyncProblems problems = round.problems;
             if (!cluster.outdated().isEmpty()) {
-                findings.obstacle(
+                problems.obstacle(
                         "the brokers " + cluster.outdated()
                                 + " are of an earlier release, which cannot tell all that would stay behind",
                         "finish the upgrade first");
@@ -199,14 +199,14 @@ final class MirrorController {
                 if (run != this) {
                     return CompletableFuture.completedFuture(null);
                 }
-                promotion = promotion.next(new PromoteRules.Look(
-                        round.logs, findings.holdUps(), findings.groupWaits, ends, askedMs, nowMs(), epochMs));
+                promotion = promotion.next(new PromoteRules.SyncResult(
+                        round.logs, problems.holdUps(), problems.groupWaits, ends, askedMs, nowMs(), epochMs));
                 if (!promotion.waitingFor().isEmpty()) {
                     waitingFor = promotion.waitingFor();
                     return copyNewSchemas(round);
                 }
                 return mirror.schemasFrom().isEmpty() || schemasComparedMs >= promotion.sinceMs()
-                        ? seal(findings)
+                        ? seal(problems)
                         : compareSchemas(round);
             });
         }
@@ -216,8 +216,8 @@ final class MirrorController {
             long beginMs = nowMs();
             waitingFor = "the last comparison of the schemas";
             return cluster.onLoop(parts.schemas().copy(mirror, round.sourceTopics, true))
-                    .handle((problems, failure) -> {
-                        ofSchemas = schemaFindings(problems, failure);
+                    .handle((messages, failure) -> {
+                        ofSchemas = schemaProblems(messages, failure);
                         if (ofSchemas.holdUps().isEmpty()) {
                             schemasComparedMs = beginMs;
                         } else if (run == this) {
@@ -227,16 +227,16 @@ final class MirrorController {
                     });
         }
 
-        private CompletableFuture<Void> seal(SyncProblems findings) {
+        private CompletableFuture<Void> seal(SyncProblems problems) {
             return cluster.submit(new MirrorCommand.ChangeState(
                             mirror,
                             MirrorState.SEALING,
                             false,
                             false,
                             parts.clock().millis()))
-                    .thenCompose(image -> findings.repeats.isEmpty()
+                    .thenCompose(image -> problems.repeats.isEmpty()
                             ? CompletableFuture.completedFuture(null)
-                            : Bookkeeping.leave(cluster.metadata(), mirror, findings.repeats)
+                            : Bookkeeping.leave(cluster.metadata(), mirror, problems.repeats)
                                     .thenAccept(stored -> {}));
         }
 

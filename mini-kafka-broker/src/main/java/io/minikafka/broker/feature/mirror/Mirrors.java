@@ -41,7 +41,7 @@ public final class Mirrors implements AutoCloseable {
     private final MirrorParts parts;
     private final TargetCluster cluster;
     private final String clusterId;
-    private final Map<Key, MirrorController> steered = new HashMap<>();
+    private final Map<Key, MirrorController> controllers = new HashMap<>();
 
     /** A mirror that is deleted and created again begins anew. */
     private record Key(String name, long createdMs) {}
@@ -56,22 +56,23 @@ public final class Mirrors implements AutoCloseable {
     public void apply(MetadataImage image) {
         parts.copier().apply(image);
         cluster.loop().execute(() -> {
-            steer(
-                    cluster.steers(cluster.brokerId())
+            updateControllers(
+                    cluster.isMirrorController(cluster.brokerId())
                             ? cluster.metadata().image().mirrors().values()
                             : List.of());
         });
     }
 
-    private void steer(Collection<MirrorImage> mirrors) {
-        Map<Key, MirrorController> before = new HashMap<>(steered);
+    private void updateControllers(Collection<MirrorImage> mirrors) {
+        Map<Key, MirrorController> before = new HashMap<>(controllers);
         for (MirrorImage mirror : mirrors) {
             Key key = new Key(mirror.name(), mirror.createdMs());
             before.remove(key);
-            steered.computeIfAbsent(key, none -> new MirrorController(parts, this::reports))
+            controllers
+                    .computeIfAbsent(key, none -> new MirrorController(parts, this::reports))
                     .follow(mirror);
         }
-        before.keySet().forEach(gone -> steered.remove(gone).close());
+        before.keySet().forEach(gone -> controllers.remove(gone).close());
     }
 
     public CompletableFuture<CreateMirror.Result> create(NewMirror mirror) {
@@ -159,7 +160,7 @@ public final class Mirrors implements AutoCloseable {
                 .thenApplyAsync(
                         logs -> Reports.part(
                                 logs,
-                                steered.values().stream()
+                                controllers.values().stream()
                                         .map(MirrorController::report)
                                         .toList()),
                         cluster.loop());
@@ -195,7 +196,7 @@ public final class Mirrors implements AutoCloseable {
     private CompletableFuture<AlterMirror.Result> endNow(MirrorImage mirror, MirrorChange change, Leftovers left) {
         return cluster.metadata()
                 .decide(image -> order(image.existingMirror(mirror.name()), change))
-                .thenCompose(image -> Bookkeeping.leave(cluster.metadata(), mirror, left.sentences())
+                .thenCompose(image -> Bookkeeping.leave(cluster.metadata(), mirror, left.messages())
                         .exceptionally(failure -> null)) // the mirror has ended, and the response has the list
                 .thenApply(stored -> new AlterMirror.Result(left.preview()));
     }
@@ -231,7 +232,7 @@ public final class Mirrors implements AutoCloseable {
     /** The caller then stops the loop. */
     @Override
     public void close() {
-        cluster.loop().execute(() -> steer(List.of()));
+        cluster.loop().execute(() -> updateControllers(List.of()));
         parts.copier().close();
         parts.schemas().close();
     }

@@ -38,7 +38,7 @@ record OffsetCopy(
         Map<TopicPartition, CopyStatus> logs,
         GroupSnapshot now,
         Optional<GroupSnapshot> covered,
-        SyncProblems findings) {
+        SyncProblems problems) {
     private static final OffsetAndMetadata FIRST = new OffsetAndMetadata(0);
     private static final Set<Verdict> WITHOUT_CONFLICT = Set.of(Verdict.KEEP, Verdict.WRITE, Verdict.REMOVE);
 
@@ -68,7 +68,7 @@ record OffsetCopy(
         Source.Group theirs = now.groups().byId().get(id);
         int partitions = theirs.offsets().size() + theirs.notBegun().size();
         if (partitions > 0) {
-            findings.groups.note(id, theirs.isShare(), partitions, state);
+            problems.groups.note(id, theirs.isShare(), partitions, state);
         }
     }
 
@@ -76,9 +76,9 @@ record OffsetCopy(
         note(id, CopiedGroup.State.NOT_COPIED);
         String what = "the offsets of group " + ShortLists.shown(id) + " are not copied";
         if (failure.code() == ErrorCode.INVALID_GROUP_ID) {
-            findings.obstacle(what + ": " + failure.getMessage(), "delete the group at the source");
+            problems.obstacle(what + ": " + failure.getMessage(), "delete the group at the source");
         } else {
-            findings.failed(what, failure);
+            problems.failed(what, failure);
         }
     }
 
@@ -106,7 +106,7 @@ record OffsetCopy(
             }
             if (!decision.isComplete()) {
                 note(id, CopiedGroup.State.BEHIND);
-                findings.groupWaits.add("the offsets of group " + id + " wait for records that are not copied yet");
+                problems.groupWaits.add("the offsets of group " + id + " wait for records that are not copied yet");
             }
         });
         for (TopicPartition partition : new TreeSet<>(ours.offsets().keySet())) {
@@ -159,9 +159,9 @@ record OffsetCopy(
         String fact = "group " + id + " is a share group only " + (theirs.isShare() ? "at the source" : "here")
                 + ", so its offsets are not copied";
         if (isBeingRemoved) {
-            findings.delays.add(fact);
+            problems.delays.add(fact);
         } else {
-            findings.obstacle(fact, "delete the group here to have it copied");
+            problems.obstacle(fact, "delete the group here to have it copied");
         }
     }
 
@@ -172,22 +172,22 @@ record OffsetCopy(
         String choice = "delete the group here to have it follow the source, or let it commit here to keep its offsets";
         switch (verdict) {
             case AHEAD ->
-                findings.obstacle(
+                problems.obstacle(
                         "group " + id + " is further here than at the source, and skips records of " + partition
                                 + " that it has not read there",
                         remedy);
             case BEHIND ->
-                findings.obstacle(
+                problems.obstacle(
                         "group " + id + (ours.isInUse() ? " has members here" : " has its own offsets here")
                                 + ", so it lacks the progress that it has made at the source in " + partition,
                         remedy);
             case UNCLEAR ->
-                findings.obstacle(
+                problems.obstacle(
                         "group " + id + " is further here than at the source in " + partition
                                 + ", and an earlier release has not stored whether the mirror wrote that offset",
                         choice);
             case UNCONFIRMED ->
-                findings.obstacle(
+                problems.obstacle(
                         "group " + id + " has had members here, and the source no longer has its offset in "
                                 + partition,
                         choice);
@@ -208,7 +208,7 @@ record OffsetCopy(
             }
         }
         if (finished > 0) {
-            findings.repeats.add("queue " + id + " repeats jobs that were finished at the source: up to " + finished);
+            problems.repeats.add("queue " + id + " repeats jobs that were finished at the source: up to " + finished);
         }
     }
 
@@ -218,7 +218,7 @@ record OffsetCopy(
         read.stream()
                 .filter(log -> log.startsLater() && wanted.get(log.partition()).offset() < log.startOffset())
                 .findFirst()
-                .ifPresent(log -> findings.obstacle(
+                .ifPresent(log -> problems.obstacle(
                         "group " + id + " has not read the records of " + log.partition()
                                 + " that --since has left out",
                         "let it read up to offset " + log.startOffset() + " at the source, or delete it there"));
@@ -229,15 +229,15 @@ record OffsetCopy(
                 .map(CopyStatus::partition)
                 .toList();
         if (theirs.hasMembers() && !unread.isEmpty()) {
-            findings.groupWaits.add(
+            problems.groupWaits.add(
                     "group " + id + " still has members at the source, which have records to read there");
         }
         unread.stream()
                 .filter(partition ->
-                        !theirs.offsets().containsKey(partition) && !findings.beginAtFirstRecord.contains(id))
+                        !theirs.offsets().containsKey(partition) && !problems.beginAtFirstRecord.contains(id))
                 .findFirst()
                 .ifPresent(
-                        partition -> findings.obstacle(
+                        partition -> problems.obstacle(
                                 "the source does not say where share group " + id + " is in " + partition
                                         + ", so all records there are delivered here",
                                 "reset its offsets in that topic at the source, or give it share.auto.offset.reset=earliest there"));

@@ -29,7 +29,7 @@ record PromoteRules(Map<TopicPartition, Long> ends, long sinceMs, String waiting
      * @param answeredMs after they came, by the same clock
      * @param epochMs {@code askedMs} in milliseconds since the epoch
      */
-    record Look(
+    record SyncResult(
             Map<TopicPartition, CopyStatus> logs,
             List<String> holdUps,
             List<String> groupWaits,
@@ -38,30 +38,30 @@ record PromoteRules(Map<TopicPartition, Long> ends, long sinceMs, String waiting
             long answeredMs,
             long epochMs) {}
 
-    PromoteRules next(Look look) {
-        boolean isSame = sinceMs != Long.MAX_VALUE && ends.equals(look.ends());
-        long since = isSame ? sinceMs : look.answeredMs();
-        return new PromoteRules(look.ends(), since, waitingFor(look, look.askedMs() - since));
+    PromoteRules next(SyncResult sync) {
+        boolean isSame = sinceMs != Long.MAX_VALUE && ends.equals(sync.ends());
+        long since = isSame ? sinceMs : sync.answeredMs();
+        return new PromoteRules(sync.ends(), since, waitingFor(sync, sync.askedMs() - since));
     }
 
-    private String waitingFor(Look look, long quietMs) {
-        if (!look.holdUps().isEmpty()) {
-            return look.holdUps().get(0);
+    private String waitingFor(SyncResult sync, long quietMs) {
+        if (!sync.holdUps().isEmpty()) {
+            return sync.holdUps().get(0);
         }
         List<String> written = topics(
                 ends.keySet(),
-                partition -> !ends.get(partition).equals(look.ends().get(partition)));
+                partition -> !ends.get(partition).equals(sync.ends().get(partition)));
         if (!written.isEmpty()) {
             return "the source still gets records in " + ShortLists.some(written) + "; stop the producers there";
         }
         List<String> behind = topics(
-                look.ends().keySet(),
-                partition -> !hasAll(look.logs().get(partition), look.ends().get(partition)));
+                sync.ends().keySet(),
+                partition -> !hasAll(sync.logs().get(partition), sync.ends().get(partition)));
         if (!behind.isEmpty()) {
             return "records of " + ShortLists.some(behind) + " are not copied yet";
         }
         List<CopyStatus> logs =
-                look.ends().keySet().stream().sorted().map(look.logs()::get).toList();
+                sync.ends().keySet().stream().sorted().map(sync.logs()::get).toList();
         List<String> open = logs.stream()
                 .filter(CopyStatus::hasOpenTransaction)
                 .map(log -> log.partition().toString())
@@ -70,11 +70,11 @@ record PromoteRules(Map<TopicPartition, Long> ends, long sinceMs, String waiting
             return "a transaction is open at the source in " + ShortLists.some(open)
                     + "; its producer or its timeout ends it";
         }
-        if (!look.groupWaits().isEmpty()) {
-            return look.groupWaits().get(0);
+        if (!sync.groupWaits().isEmpty()) {
+            return sync.groupWaits().get(0);
         }
         for (Map.Entry<String, WriteTimes> topic : writesByTopic(logs).entrySet()) {
-            long leftMs = topic.getValue().expectedForMs(look.epochMs(), quietMs);
+            long leftMs = topic.getValue().expectedForMs(sync.epochMs(), quietMs);
             if (leftMs > 0) {
                 return "topic " + topic.getKey() + " got records with pauses of up to "
                         + topic.getValue().longestPauseSeconds()

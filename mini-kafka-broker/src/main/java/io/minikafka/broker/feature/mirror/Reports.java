@@ -29,14 +29,14 @@ import java.util.stream.Stream;
  * What the brokers know of the mirrors, put together. Each gives its part with {@code describeMirrors} and {@code own}.
  *
  * @param logs as their leaders report them; a partition is missing if its leader does not
- * @param steered by mirror, what {@link MirrorController#report} says
+ * @param controllerReports by mirror, what {@link MirrorController#report} says
  */
-record Reports(Map<TopicPartition, CopyStatus> logs, Map<String, JsonObject> steered) {
+record Reports(Map<TopicPartition, CopyStatus> logs, Map<String, JsonObject> controllerReports) {
     /** The part of one broker. */
-    static DescribeMirrors.Result part(List<CopyStatus> logs, List<JsonObject> steered) {
+    static DescribeMirrors.Result part(List<CopyStatus> logs, List<JsonObject> controllerReports) {
         return new DescribeMirrors.Result(JsonObject.EMPTY
                 .with("logs", logs.stream().map(Reports::json).toList())
-                .with("steered", steered));
+                .with("steered", controllerReports));
     }
 
     /** Leaves out a broker that does not respond. */
@@ -55,7 +55,7 @@ record Reports(Map<TopicPartition, CopyStatus> logs, Map<String, JsonObject> ste
         part.listOrEmpty("logs", Reports::status).stream()
                 .filter(log -> leaders.of(log.partition()).equals(OptionalInt.of(broker)))
                 .forEach(log -> logs.put(log.partition(), log));
-        part.listOrEmpty("steered", Function.identity()).forEach(one -> steered.put(one.string("name"), one));
+        part.listOrEmpty("steered", Function.identity()).forEach(one -> controllerReports.put(one.string("name"), one));
     }
 
     private static JsonObject json(CopyStatus log) {
@@ -118,7 +118,7 @@ record Reports(Map<TopicPartition, CopyStatus> logs, Map<String, JsonObject> ste
             lags.put(topic.name(), describe(mirror.state(), topic, known, false).int64("lagRecords"));
             all.addAll(known);
         }
-        return Leftovers.of(mirror, topics, lags, all, steered.getOrDefault(mirror.name(), JsonObject.EMPTY));
+        return Leftovers.of(mirror, topics, lags, all, controllerReports.getOrDefault(mirror.name(), JsonObject.EMPTY));
     }
 
     MirrorTopics offsets(List<TopicImage> topics) {
@@ -152,10 +152,10 @@ record Reports(Map<TopicPartition, CopyStatus> logs, Map<String, JsonObject> ste
     /** The fields of a {@code MirrorDescription}. A mirror that has ended has no warnings: their advice would only destroy records. */
     JsonObject describe(MirrorImage mirror, List<TopicImage> topics) {
         boolean hasEnded = mirror.state().hasEnded();
-        JsonObject steering = steered.getOrDefault(mirror.name(), JsonObject.EMPTY);
+        JsonObject controllerReport = controllerReports.getOrDefault(mirror.name(), JsonObject.EMPTY);
         List<String> warnings = new ArrayList<>();
-        Set<String> deleted = Set.copyOf(steering.stringsOrEmpty("deleted"));
-        long lastContactMs = steering.int64("lastContactMs", -1, Long.MAX_VALUE, -1);
+        Set<String> deleted = Set.copyOf(controllerReport.stringsOrEmpty("deleted"));
+        long lastContactMs = controllerReport.int64("lastContactMs", -1, Long.MAX_VALUE, -1);
         List<JsonObject> described = new ArrayList<>();
         for (TopicImage topic : topics) {
             List<CopyStatus> known = logsOf(topic);
@@ -167,7 +167,7 @@ record Reports(Map<TopicPartition, CopyStatus> logs, Map<String, JsonObject> ste
                         + " before they were copied");
             }
         }
-        warnings.addAll(steering.stringsOrEmpty("warnings"));
+        warnings.addAll(controllerReport.stringsOrEmpty("warnings"));
         boolean waits = mirror.state() == MirrorState.PROMOTING || mirror.state() == MirrorState.SEALING;
         JsonObject description = JsonObject.EMPTY
                 .with("name", mirror.name())
@@ -176,10 +176,14 @@ record Reports(Map<TopicPartition, CopyStatus> logs, Map<String, JsonObject> ste
                 .with("bytesPerSecond", mirror.bytesPerSecond())
                 .with("state", mirror.state().name())
                 .with("forced", mirror.forced())
-                .with("waitingFor", waits ? steering.string("waitingFor", "the broker that steers the mirrors") : "")
-                .with("lastError", steering.string("lastError", ""))
+                .with(
+                        "waitingFor",
+                        waits ? controllerReport.string("waitingFor", "the broker that steers the mirrors") : "")
+                .with("lastError", controllerReport.string("lastError", ""))
                 .with("warnings", hasEnded ? List.of() : ShortLists.limited(warnings))
-                .with("obstacles", hasEnded ? List.of() : ShortLists.limited(steering.stringsOrEmpty("obstacles")))
+                .with(
+                        "obstacles",
+                        hasEnded ? List.of() : ShortLists.limited(controllerReport.stringsOrEmpty("obstacles")))
                 .with(
                         "missing",
                         hasEnded
@@ -187,18 +191,18 @@ record Reports(Map<TopicPartition, CopyStatus> logs, Map<String, JsonObject> ste
                                 : leftovers(mirror, topics).preview())
                 .with("resetsProducers", mirror.sharesProducerIds())
                 .with("lastContactMs", lastContactMs)
-                .with("offsetsCopiedMs", steering.int64("offsetsCopiedMs", -1, Long.MAX_VALUE, -1))
+                .with("offsetsCopiedMs", controllerReport.int64("offsetsCopiedMs", -1, Long.MAX_VALUE, -1))
                 .with("topics", described);
         return mirror.state() == MirrorState.PROMOTED
                 ? withCopied(description, mirror.history().topics(), JsonObject.EMPTY)
-                : withCopied(description, offsets(topics), steering);
+                : withCopied(description, offsets(topics), controllerReport);
     }
 
     /** A broker of an earlier release that steers does not report the groups. */
-    private static JsonObject withCopied(JsonObject description, MirrorTopics topics, JsonObject steering) {
+    private static JsonObject withCopied(JsonObject description, MirrorTopics topics, JsonObject controllerReport) {
         return topics.addTo(description)
-                .with("groupCount", steering.int64("groupCount", -1, Long.MAX_VALUE, -1))
-                .with("groups", steering.listOrEmpty("groups", Function.identity()));
+                .with("groupCount", controllerReport.int64("groupCount", -1, Long.MAX_VALUE, -1))
+                .with("groups", controllerReport.listOrEmpty("groups", Function.identity()));
     }
 
     private static JsonObject describe(

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 
 /** One look at a source, which brings topics, their configs and the groups up to date. On the mirror thread. */
 final class Round {
-    final SyncProblems findings = new SyncProblems();
+    final SyncProblems problems = new SyncProblems();
     /** Those that are being copied. */
     final List<TopicPartition> partitions = new ArrayList<>();
     /** As the leaders have reported them, before the groups were read. */
@@ -49,7 +49,7 @@ final class Round {
                     onContact.run();
                     sourceTopics = List.copyOf(theirs.topics().keySet());
                     return parts.topics()
-                            .copy(mirror, source, configured, theirs, findings)
+                            .copy(mirror, source, configured, theirs, problems)
                             .thenCompose(copied -> {
                                 // Before the reports, so that none of them is about an earlier topic of the same name.
                                 cluster.metadata()
@@ -65,7 +65,7 @@ final class Round {
                                         topic -> examine(topic, theirs.topics().get(topic.name())));
                             })
                             .thenCompose(examined -> mirror.schemasFrom().isEmpty()
-                                    ? SourceCheck.noteUncopiedSchemas(cluster, source, theirs, findings)
+                                    ? SourceCheck.noteUncopiedSchemas(cluster, source, theirs, problems)
                                     : CompletableFuture.completedFuture(null))
                             .thenCompose(noted -> copyGroups(configured));
                 }));
@@ -75,24 +75,24 @@ final class Round {
     private CompletableFuture<?> examine(TopicImage topic, Source.Topic original) {
         TopicMirror copy = topic.mirror().orElseThrow();
         if (!copy.confirmed()) {
-            findings.delays.add("the leaders of topic " + topic.name() + " have not checked yet that it is empty");
-            return findings.attempt("topic " + topic.name(), parts.topics().settle(mirror.name(), topic, logs));
+            problems.delays.add("the leaders of topic " + topic.name() + " have not checked yet that it is empty");
+            return problems.attempt("topic " + topic.name(), parts.topics().settle(mirror.name(), topic, logs));
         }
         copy.stopped()
                 .forEach((number, reason) ->
-                        findings.obstacle(Leftovers.stopped(new TopicPartition(topic.name(), number)), reason));
+                        problems.obstacle(Leftovers.stopped(new TopicPartition(topic.name(), number)), reason));
         if (original != null && TopicCopy.isSameTopic(copy, original)) {
             topic.partitions().stream()
                     .filter(one -> !copy.stopped().containsKey(one.partition()))
                     .forEach(partitions::add);
         } else if (original != null && copy.stopped().isEmpty()) {
-            findings.delays.add("topic " + topic.name() + " was created again at the source");
+            problems.delays.add("topic " + topic.name() + " was created again at the source");
         }
         if (mirror.sinceMs() >= 0
-                && findings.compacted.contains(topic.name())
+                && problems.compacted.contains(topic.name())
                 && topic.partitions().stream()
                         .anyMatch(one -> logs.containsKey(one) && logs.get(one).startsLater())) {
-            findings.obstacle(
+            problems.obstacle(
                     "topic " + topic.name() + " is compacted, and lacks the keys that were last written before --since",
                     "delete it here to have it copied whole");
         }
@@ -101,18 +101,18 @@ final class Round {
 
     private CompletableFuture<Void> copyGroups(Source.Configured configured) {
         LocalGroups here = new LocalGroups(cluster);
-        return here.list(mirror, findings).thenCompose(expected -> {
+        return here.list(mirror, problems).thenCompose(expected -> {
             long timeMs = parts.clock().millis();
             List<String> names = PromoteRules.topics(partitions, any -> true);
             return source.groups(names, expected, mirror.state() == MirrorState.PROMOTING)
                     .thenCompose(groups -> {
-                        findings.delays.addAll(groups.missing());
-                        SourceCheck.noteHidden(groups, configured, findings);
-                        return HiddenTopics.check(source, mirror.topics(), sourceTopics, configured, groups, findings)
+                        problems.delays.addAll(groups.missing());
+                        SourceCheck.noteHidden(groups, configured, problems);
+                        return HiddenTopics.check(source, mirror.topics(), sourceTopics, configured, groups, problems)
                                 .thenCompose(checked -> ends())
-                                .thenCompose(ends -> findings.attempt(
+                                .thenCompose(ends -> problems.attempt(
                                                 "the configs of groups are not copied",
-                                                parts.groupConfigs().copy(mirror, source, configured, groups, findings))
+                                                parts.groupConfigs().copy(mirror, source, configured, groups, problems))
                                         .thenCompose(copied -> copyOffsets(here, expected, groups, ends, timeMs)));
                     });
         });
@@ -126,16 +126,16 @@ final class Round {
                 .removeIf(log -> !ends.containsKey(log.partition()) || log.sourceEndOffset() == CopyStatus.UNKNOWN);
         GroupSnapshot now = GroupSnapshot.of(groups, known, ends, timeMs);
         boolean hasAllEnds = ends.size() == partitions.size();
-        Optional<GroupSnapshot> covered = hasAllEnds ? progress.covered(now, known, findings) : Optional.empty();
+        Optional<GroupSnapshot> covered = hasAllEnds ? progress.covered(now, known, problems) : Optional.empty();
         if (known.size() < partitions.size()) {
-            findings.groupWaits.add("the offsets of groups wait for partitions that have not heard from the source");
+            problems.groupWaits.add("the offsets of groups wait for partitions that have not heard from the source");
         }
-        int delays = findings.delays.size();
-        return new OffsetCopy(mirror, topics, known, now, covered, findings)
+        int delays = problems.delays.size();
+        return new OffsetCopy(mirror, topics, known, now, covered, problems)
                 .copy(here, expected)
                 .thenRun(() -> {
                     if (known.size() == partitions.size()
-                            && findings.delays.size() == delays
+                            && problems.delays.size() == delays
                             && now.groups().missing().isEmpty()) {
                         covered.ifPresent(progress::copied);
                     }
@@ -148,7 +148,7 @@ final class Round {
             Map<TopicPartition, Long> ends = new HashMap<>();
             found.forEach((partition, end) -> end.error()
                     .ifPresentOrElse(
-                            error -> findings.delays.add(
+                            error -> problems.delays.add(
                                     "the end of " + partition + " is not known: " + error.getMessage()),
                             () -> ends.put(partition, end.offset())));
             return ends;

@@ -85,7 +85,7 @@ final class SchemaImport {
         try {
             copyAll();
             boolean hasList = copyConfigsWithoutVersions(topics);
-            return Stream.concat(problems.sentences().stream(), hasList ? Stream.of() : Stream.of(CANNOT_LIST))
+            return Stream.concat(problems.messages().stream(), hasList ? Stream.of() : Stream.of(CANNOT_LIST))
                     .toList();
         } finally {
             source = null; // it has the password
@@ -93,11 +93,11 @@ final class SchemaImport {
     }
 
     /** Adds a sentence of {@link #run} to the findings. Nearly all are about something that a promotion would leave behind. */
-    static void note(String sentence, SyncProblems findings) {
-        if (sentence.startsWith(UNKNOWN_SETTING) || sentence.equals(CANNOT_LIST)) {
-            findings.warnings.add(sentence);
+    static void note(String message, SyncProblems problems) {
+        if (message.startsWith(UNKNOWN_SETTING) || message.equals(CANNOT_LIST)) {
+            problems.warnings.add(message);
         } else {
-            findings.obstacle(sentence, sentence.contains(CLASHES) ? CLASH_REMEDY : "");
+            problems.obstacle(message, message.contains(CLASHES) ? CLASH_REMEDY : "");
         }
     }
 

@@ -13,13 +13,13 @@ import org.slf4j.LoggerFactory;
  */
 final class SchemaProblems {
     private static final Logger LOG = LoggerFactory.getLogger(SchemaProblems.class);
-    private static final int MAX_SENTENCES = 20;
+    private static final int MAX_MESSAGES = 20;
     private static final int MAX_LISTS_OF_NAMES = 20;
 
     private final String mirror;
     private final Set<String> seen = new HashSet<>();
     private final Set<String> loggedBefore;
-    private final List<String> sentences = new ArrayList<>();
+    private final List<String> messages = new ArrayList<>();
     private final List<String> furtherVersions = new ArrayList<>();
     private int versionCount;
 
@@ -39,35 +39,35 @@ final class SchemaProblems {
 
     /** @param reason may be empty */
     void add(String fact, String reason) {
-        String sentence = reason.isEmpty() ? fact : fact + ": " + reason;
+        String message = reason.isEmpty() ? fact : fact + ": " + reason;
         if (!seen.add(fact)) {
             return;
         }
         if (!loggedBefore.contains(fact)) {
-            LOG.warn("Mirror {}: {}", mirror, ShortLists.oneLine(sentence));
+            LOG.warn("Mirror {}: {}", mirror, ShortLists.oneLine(message));
         }
-        if (sentences.size() < MAX_SENTENCES) {
-            sentences.add(sentence);
+        if (messages.size() < MAX_MESSAGES) {
+            messages.add(message);
         }
     }
 
     void addVersion(String subject, int number, String reason) {
         versionCount++;
-        if (sentences.size() == MAX_SENTENCES) {
+        if (messages.size() == MAX_MESSAGES) {
             furtherVersions.add(ShortLists.shown(subject) + ":" + number);
         }
         add("schema " + subject + ":" + number + " is not copied", reason);
     }
 
     /** The total comes first, so that no limit on the number of warnings hides it. */
-    List<String> sentences() {
+    List<String> messages() {
         List<String> all = new ArrayList<>();
-        if (seen.size() > sentences.size()) {
+        if (seen.size() > messages.size()) {
             all.add(
                     "there are " + seen.size() + " problems with schemas, among them " + versionCount
                             + " versions that are not copied; the log of the broker that steers the mirror has each with its reason");
         }
-        all.addAll(sentences);
+        all.addAll(messages);
         ShortLists.inParts(furtherVersions).stream()
                 .limit(MAX_LISTS_OF_NAMES)
                 .forEach(names -> all.add("these schemas are not copied either: " + names));

@@ -49,9 +49,9 @@ record SourceCheck(String clusterId, List<String> topics, List<String> skipped, 
     }
 
     /** Notes the groups that the mirror's user may not see, and whether there may be more of them. */
-    static void noteHidden(Source.Groups groups, Source.Configured configured, SyncProblems findings) {
+    static void noteHidden(Source.Groups groups, Source.Configured configured, SyncProblems problems) {
         if (!groups.denied().isEmpty()) {
-            findings.obstacle(
+            problems.obstacle(
                     "the offsets of the groups "
                             + ShortLists.some(groups.denied().stream()
                                     .map(ShortLists::shown)
@@ -59,12 +59,12 @@ record SourceCheck(String clusterId, List<String> topics, List<String> skipped, 
                     "allow DESCRIBE on them at the source");
         }
         if (!groups.listsAll()) {
-            findings.obstacle(
+            problems.obstacle(
                     "groups may be missing, because the source hides those that the mirror's user may not describe",
                     "allow it DESCRIBE on the cluster there");
         }
         if (configured.listing() == Source.Listing.DENIED) {
-            findings.obstacle(
+            problems.obstacle(
                     "configs of groups may be missing, because the source does not tell the mirror's user which groups have some",
                     "allow it DESCRIBE_CONFIGS on the cluster there");
         }
@@ -72,7 +72,7 @@ record SourceCheck(String clusterId, List<String> topics, List<String> skipped, 
 
     /** For a mirror that copies no schemas. Ours would give the ids in the copied records to other schemas. */
     static CompletableFuture<Void> noteUncopiedSchemas(
-            TargetCluster cluster, Source source, Source.Cluster theirs, SyncProblems findings) {
+            TargetCluster cluster, Source source, Source.Cluster theirs, SyncProblems problems) {
         Source.Topic registry = theirs.topics().get(TopicNames.SCHEMAS);
         boolean isCopied = cluster.metadata().image().mirrors().values().stream()
                 .anyMatch(other -> other.sourceClusterId().equals(theirs.id())
@@ -83,7 +83,7 @@ record SourceCheck(String clusterId, List<String> topics, List<String> skipped, 
         TopicPartition partition = new TopicPartition(TopicNames.SCHEMAS, 0);
         return source.offsets(List.of(partition), Source.LATEST).thenAccept(ends -> {
             if (ends.get(partition).offset() != 0) {
-                findings.obstacle(
+                problems.obstacle(
                         "the schemas in the source's registry are not copied",
                         "copy them with a further mirror of this source that has --schemas-from URL --topics none");
             }
@@ -100,23 +100,23 @@ record SourceCheck(String clusterId, List<String> topics, List<String> skipped, 
                 source -> source.metadata().thenAccept(theirs -> requireSameCluster(mirror, theirs)));
     }
 
-    static CompletableFuture<SourceCheck> of(MirrorParts parts, NewMirror mirror, String ownClusterId) {
+    static CompletableFuture<SourceCheck> of(MirrorParts parts, NewMirror mirror, String targetClusterId) {
         return using(
                 parts,
                 mirror.source,
                 mirror.sourceConfig,
                 mirror.schemasFrom,
                 source -> source.metadata().thenCompose(theirs -> {
-                    if (theirs.id().equals(ownClusterId)) {
+                    if (theirs.id().equals(targetClusterId)) {
                         throw new BrokerException(
                                 ErrorCode.INVALID_CONFIG,
-                                mirror.source + " is this cluster itself (" + ownClusterId
+                                mirror.source + " is this cluster itself (" + targetClusterId
                                         + "); allowed: another cluster");
                     }
-                    SyncProblems findings = new SyncProblems();
+                    SyncProblems problems = new SyncProblems();
                     List<String> matching = TopicCopy.matching(mirror.topicPattern, theirs);
                     if (matching.isEmpty()) {
-                        findings.warnings.add("the source has no topic "
+                        problems.warnings.add("the source has no topic "
                                 + (mirror.topicPattern.isEmpty()
                                         ? ""
                                         : "whose whole name matches " + mirror.topicPattern + " and ")
@@ -126,51 +126,51 @@ record SourceCheck(String clusterId, List<String> topics, List<String> skipped, 
                     return parts.cluster()
                             .forEach(
                                     matching,
-                                    name -> findings.attempt(
+                                    name -> problems.attempt(
                                             "topic " + name,
                                             parts.topics()
                                                     .isSkipped(
                                                             theirs.id(),
                                                             theirs.topics().get(name),
-                                                            findings)
+                                                            problems)
                                                     .thenApply(skipped -> skipped || copied.add(name))))
                             .thenCompose(sorted -> CompletableFuture.allOf(
-                                    source.configs(copied).thenAccept(all -> checkConfigs(mirror, all, findings)),
+                                    source.configs(copied).thenAccept(all -> checkConfigs(mirror, all, problems)),
                                     tryReading(
                                             source,
                                             copied.stream()
                                                     .map(theirs.topics()::get)
                                                     .toList()),
-                                    checkHidden(source, mirror, matching, copied, findings),
+                                    checkHidden(source, mirror, matching, copied, problems),
                                     mirror.schemasFrom.isEmpty()
-                                            ? noteUncopiedSchemas(parts.cluster(), source, theirs, findings)
+                                            ? noteUncopiedSchemas(parts.cluster(), source, theirs, problems)
                                             : CompletableFuture.completedFuture(null),
                                     mirror.acls ? source.acls() : CompletableFuture.completedFuture(null)))
                             .thenApply(tried -> new SourceCheck(
                                     theirs.id(),
                                     List.copyOf(copied),
-                                    List.copyOf(findings.skipped),
-                                    ShortLists.limited(findings.all())));
+                                    List.copyOf(problems.skipped),
+                                    ShortLists.limited(problems.all())));
                 }));
     }
 
     private static CompletableFuture<Void> checkHidden(
-            Source source, NewMirror mirror, List<String> matching, Set<String> copied, SyncProblems findings) {
+            Source source, NewMirror mirror, List<String> matching, Set<String> copied, SyncProblems problems) {
         return source.groups(copied, List.of(), false)
                 .thenCompose(groups -> source.configured().thenCompose(configured -> {
-                    noteHidden(groups, configured, findings);
-                    return HiddenTopics.check(source, mirror.topicPattern, matching, configured, groups, findings);
+                    noteHidden(groups, configured, problems);
+                    return HiddenTopics.check(source, mirror.topicPattern, matching, configured, groups, problems);
                 }));
     }
 
-    private static void checkConfigs(NewMirror mirror, Map<String, Source.Configs> byTopic, SyncProblems findings) {
+    private static void checkConfigs(NewMirror mirror, Map<String, Source.Configs> byTopic, SyncProblems problems) {
         byTopic.values().forEach(configs -> requireAllowed(configs.error()));
         List<String> compacted = byTopic.keySet().stream()
                 .filter(name -> byTopic.get(name).isCompacted())
                 .sorted()
                 .toList();
         if (mirror.sinceMs >= 0 && !compacted.isEmpty()) {
-            findings.warnings.add(
+            problems.warnings.add(
                     "--since does not apply to compacted topics, whose old records are still their state: "
                             + ShortLists.some(compacted));
         }

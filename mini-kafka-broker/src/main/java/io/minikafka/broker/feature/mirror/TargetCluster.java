@@ -73,7 +73,7 @@ public record TargetCluster(
     }
 
     /** The running broker with the lowest id steers all mirrors. */
-    boolean steers(int broker) {
+    boolean isMirrorController(int broker) {
         return brokers().indexOf(broker) == 0;
     }
 

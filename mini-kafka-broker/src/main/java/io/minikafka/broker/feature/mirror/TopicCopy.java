@@ -87,12 +87,12 @@ public final class TopicCopy {
             Source source,
             Source.Configured configured,
             Source.Cluster theirs,
-            SyncProblems findings) {
+            SyncProblems problems) {
         Set<String> names = wanted(mirror, cluster.metadata().image(), configured, theirs);
         return source.configs(names)
                 .thenCompose(configs -> cluster.forEach(
                                 List.copyOf(names),
-                                name -> findings.attempt(
+                                name -> problems.attempt(
                                         "topic " + name + " is not copied",
                                         CompletableFuture.completedFuture(configs.get(name))
                                                 .thenCompose(found -> copy(
@@ -100,15 +100,15 @@ public final class TopicCopy {
                                                         name,
                                                         theirs.topics().get(name),
                                                         found,
-                                                        findings))))
-                        .thenCompose(copied -> findings.attempt(
+                                                        problems))))
+                        .thenCompose(copied -> problems.attempt(
                                 "the topic configs of queues are not copied",
-                                copyQueueConfigs(mirror, configs, findings))));
+                                copyQueueConfigs(mirror, configs, problems))));
     }
 
     /** Apache Kafka has none of these, so an operator may set them here. */
     private CompletableFuture<?> copyQueueConfigs(
-            MirrorImage mirror, Map<String, Source.Configs> theirs, SyncProblems findings) {
+            MirrorImage mirror, Map<String, Source.Configs> theirs, SyncProblems problems) {
         List<String> names = cluster.metadata().image().topicsOf(mirror.name()).stream()
                 .filter(topic -> topic.mirror().orElseThrow().confirmed())
                 .map(TopicImage::name)
@@ -119,7 +119,7 @@ public final class TopicCopy {
                 this::queueConfigs,
                 (name, set, unset) -> changes.alterConfigs(Access.BROKER, name, set, unset, TopicChanges.Mode.APPLY),
                 new Fingerprints(cluster, mirror, MirrorHistory.Kind.QUEUE_TOPICS),
-                findings);
+                problems);
         List<String> described = names.stream()
                 .filter(name ->
                         theirs.containsKey(name) && theirs.get(name).error().isEmpty())
@@ -132,7 +132,7 @@ public final class TopicCopy {
                         }
                     });
                     return follower.followed().contains(name)
-                            ? keepQueuesUsedHere(mirror, name, wanted, findings)
+                            ? keepQueuesUsedHere(mirror, name, wanted, problems)
                                     .thenCompose(kept -> follower.follow(name, wanted))
                             : follower.follow(name, wanted);
                 })
@@ -141,7 +141,7 @@ public final class TopicCopy {
 
     /** Adds those queues to {@code wanted} that the source has stopped keeping records for, and that are used here. */
     private CompletableFuture<Void> keepQueuesUsedHere(
-            MirrorImage mirror, String topic, Map<String, String> wanted, SyncProblems findings) {
+            MirrorImage mirror, String topic, Map<String, String> wanted, SyncProblems problems) {
         List<String> theirs = QueueTopics.consumedBy(wanted);
         List<String> dropped = QueueTopics.consumedBy(queueConfigs(topic)).stream()
                 .filter(queue -> !theirs.contains(queue))
@@ -155,7 +155,7 @@ public final class TopicCopy {
                 .thenRun(() -> kept.forEach(queue -> {
                     wanted.merge(TopicImage.CONSUMED_BY, queue, (others, one) -> others + "," + one);
                     if (!theirs.isEmpty()) {
-                        findings.obstacle(
+                        problems.obstacle(
                                 "queue " + queue + " is used here, but the source deletes the records of topic " + topic
                                         + " without waiting for it, perhaps before they are copied",
                                 "add it to " + TopicImage.CONSUMED_BY + " at the source, or delete it here");
@@ -172,7 +172,7 @@ public final class TopicCopy {
 
     /** @param theirs null if the source does not list it */
     private CompletableFuture<?> copy(
-            MirrorImage image, String name, Source.Topic theirs, Source.Configs configs, SyncProblems findings) {
+            MirrorImage image, String name, Source.Topic theirs, Source.Configs configs, SyncProblems problems) {
         String mirror = image.name();
         TopicImage ours = cluster.metadata().image().topic(name).orElse(null);
         if (theirs == null
@@ -180,8 +180,8 @@ public final class TopicCopy {
                         .filter(error -> error.code() == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION)
                         .isPresent()) {
             if (ours != null) {
-                findings.deleted.add(name);
-                findings.warnings.add("topic " + name + " was deleted at the source; it stays here");
+                problems.deleted.add(name);
+                problems.warnings.add("topic " + name + " was deleted at the source; it stays here");
             }
             return CompletableFuture.completedFuture(null);
         }
@@ -192,12 +192,12 @@ public final class TopicCopy {
             throw new BrokerException(ErrorCode.LEADER_NOT_AVAILABLE, "the source does not serve it yet");
         }
         if (configs.isCompacted()) {
-            findings.compacted.add(name);
+            problems.compacted.add(name);
         }
         int partitions = theirs.leaders().size();
         if (ours == null && !TopicNames.isInternal(name)) {
             return cluster.onLoop(topics.createMirrored(
-                    new Topics.Spec(name, partitions, -1, followed(name, configs, Map.of(), findings)),
+                    new Topics.Spec(name, partitions, -1, followed(name, configs, Map.of(), problems)),
                     new TopicMirror(mirror, theirs.id(), true, Map.of())));
         }
         TopicMirror copy = Optional.ofNullable(ours)
@@ -205,12 +205,12 @@ public final class TopicCopy {
                 .filter(owner -> owner.mirror().equals(mirror))
                 .orElse(null);
         if (copy == null) {
-            return isSkipped(image.sourceClusterId(), theirs, findings)
+            return isSkipped(image.sourceClusterId(), theirs, problems)
                     .thenCompose(skipped -> skipped
                             ? CompletableFuture.completedFuture(null)
                             : cluster.submit(new MirrorCommand.Mark(mirror, name, ours.topicId(), theirs.id())));
         }
-        Map<String, String> followed = followed(name, configs, ours.configs(), findings);
+        Map<String, String> followed = followed(name, configs, ours.configs(), problems);
         boolean differs = partitions > ours.partitionCount() || !followed.equals(TopicMirror.followed(ours.configs()));
         return differs && copy.confirmed() && copy.stopped().size() < ours.partitionCount() && isSameTopic(copy, theirs)
                 ? cluster.onLoop(
@@ -226,27 +226,27 @@ public final class TopicCopy {
     }
 
     /** Whether a topic here is in the way of the source's, which the findings then say. */
-    CompletableFuture<Boolean> isSkipped(String sourceClusterId, Source.Topic theirs, SyncProblems findings) {
+    CompletableFuture<Boolean> isSkipped(String sourceClusterId, Source.Topic theirs, SyncProblems problems) {
         MetadataImage image = cluster.metadata().image();
         TopicImage ours = image.topic(theirs.name()).orElse(null);
         String skipped = "topic " + theirs.name() + " is not copied: ";
         String remedy = remedy(image, sourceClusterId, theirs.name());
         if (TopicNames.isInternal(theirs.name())) {
-            findings.skip(theirs.name(), skipped + "its name is that of an internal topic here", "");
+            problems.skip(theirs.name(), skipped + "its name is that of an internal topic here", "");
         } else if (ours == null) {
             return CompletableFuture.completedFuture(false);
         } else if (ours.mirror().isPresent()) {
             MirrorImage owner = image.existingMirror(ours.mirror().get().mirror());
             if (owner.sourceClusterId().equals(sourceClusterId)) {
-                findings.warnings.add(skipped + "it belongs to mirror " + owner.name());
+                problems.warnings.add(skipped + "it belongs to mirror " + owner.name());
             } else {
-                findings.skip(
+                problems.skip(
                         theirs.name(),
                         skipped + "it belongs to mirror " + owner.name() + ", which has another source",
                         "");
             }
         } else if (ours.partitionCount() > theirs.leaders().size()) {
-            findings.skip(
+            problems.skip(
                     theirs.name(),
                     skipped + "it has " + ours.partitionCount() + " partitions here and "
                             + theirs.leaders().size() + " at the source",
@@ -254,7 +254,7 @@ public final class TopicCopy {
         } else {
             return cluster.hadRecords(ours).thenApply(had -> {
                 if (had) {
-                    findings.skip(theirs.name(), skipped + "it has had records here", remedy);
+                    problems.skip(theirs.name(), skipped + "it has had records here", remedy);
                 }
                 return had;
             });
@@ -291,13 +291,13 @@ public final class TopicCopy {
 
     /** What is set at the source, and its defaults where ours differ. */
     private Map<String, String> followed(
-            String topic, Source.Configs configs, Map<String, String> stored, SyncProblems findings) {
+            String topic, Source.Configs configs, Map<String, String> stored, SyncProblems problems) {
         Map<String, String> ours = defaults.with(cluster.metadata().image().brokerConfigs());
         Map<String, String> followed = new TreeMap<>();
         new TreeMap<>(configs.values()).forEach((name, config) -> {
             if (!TopicMirror.FOLLOWED_CONFIGS.contains(name)) {
                 if (config.origin() == Source.Origin.OWN && !QUEUE_CONFIGS.contains(name)) {
-                    findings.warnings.add("config " + name + " is not copied; set it here on the topics that need it");
+                    problems.warnings.add("config " + name + " is not copied; set it here on the topics that need it");
                 }
             } else if (config.origin() != Source.Origin.DEFAULT
                     || !config.value().equals(ours.get(name))) {
@@ -309,9 +309,9 @@ public final class TopicCopy {
                 } catch (BrokerException e) {
                     followed.remove(name);
                     if (name.startsWith("segment.") || name.startsWith("compression.")) {
-                        findings.warnings.add("a config is not copied: " + e.getMessage());
+                        problems.warnings.add("a config is not copied: " + e.getMessage());
                     } else { // with our default, the topic would keep or take other records
-                        findings.obstacle("a config is not copied: " + e.getMessage(), "change it at the source");
+                        problems.obstacle("a config is not copied: " + e.getMessage(), "change it at the source");
                     }
                 }
             }

@@ -44,16 +44,16 @@ final class PromoteSimulationTest {
     void aPromotionSaysWhatItWaitsFor() {
         Log log = new Log(0);
         log.isChecked = true;
-        PromoteRules first = PromoteRules.START.next(look(log, 5, 0));
+        PromoteRules first = PromoteRules.START.next(sync(log, 5, 0));
         assertThat(first.waitingFor()).isEqualTo("records of orders are not copied yet");
         log.end = 6;
         log.highWatermark = 6;
 
-        PromoteRules second = first.next(look(log, 6, 2_000));
+        PromoteRules second = first.next(sync(log, 6, 2_000));
 
         assertThat(second.waitingFor()).startsWith("the source still gets records in orders");
-        assertThat(second.next(look(log, 6, 2_999)).waitingFor()).startsWith("a second without");
-        assertThat(second.next(look(log, 6, 3_000)).waitingFor()).isEmpty();
+        assertThat(second.next(sync(log, 6, 2_999)).waitingFor()).startsWith("a second without");
+        assertThat(second.next(sync(log, 6, 3_000)).waitingFor()).isEmpty();
     }
 
     @Test
@@ -64,17 +64,17 @@ final class PromoteSimulationTest {
         log.highWatermark = 6;
         log.openFrom = 5;
         log.writes = WriteTimes.NONE.with(1_000).with(5_000);
-        PromoteRules rules = PromoteRules.START.next(look(log, 6, 6_000));
+        PromoteRules rules = PromoteRules.START.next(sync(log, 6, 6_000));
 
-        assertThat(rules.next(look(log, 6, 60_000)).waitingFor())
+        assertThat(rules.next(sync(log, 6, 60_000)).waitingFor())
                 .startsWith("a transaction is open at the source in orders-0");
         log.openFrom = Long.MAX_VALUE;
-        assertThat(rules.next(look(log, 6, 10_000)).waitingFor()).contains("pauses of up to 4 s", "3 s more");
-        assertThat(rules.next(look(log, 6, 13_000)).waitingFor()).isEmpty();
+        assertThat(rules.next(sync(log, 6, 10_000)).waitingFor()).contains("pauses of up to 4 s", "3 s more");
+        assertThat(rules.next(sync(log, 6, 13_000)).waitingFor()).isEmpty();
     }
 
-    private static PromoteRules.Look look(Log log, long sourceEnd, long nowMs) {
-        return new PromoteRules.Look(
+    private static PromoteRules.SyncResult sync(Log log, long sourceEnd, long nowMs) {
+        return new PromoteRules.SyncResult(
                 Map.of(log.id, log.status()), List.of(), List.of(), Map.of(log.id, sourceEnd), nowMs, nowMs, nowMs);
     }
 
@@ -124,7 +124,7 @@ final class PromoteSimulationTest {
     private static final class World {
         final Random random;
         final List<Log> logs = List.of(new Log(0), new Log(1));
-        final List<Steerer> steerers = new ArrayList<>(List.of(new Steerer(), new Steerer()));
+        final List<Controller> controllers = new ArrayList<>(List.of(new Controller(), new Controller()));
         MirrorState state = MirrorState.RUNNING;
         int version;
         long nowMs;
@@ -166,7 +166,7 @@ final class PromoteSimulationTest {
                             logs.stream().map(each -> each.sourceEnd).toList());
                 }
                 case 4 -> isInTransaction = !isInTransaction;
-                case 5 -> steerers.set(random.nextInt(2), new Steerer());
+                case 5 -> controllers.set(random.nextInt(2), new Controller());
                 case 6 -> { // a new leader
                     log.end = random.nextLong(log.highWatermark, log.end + 1);
                     log.isChecked = false;
@@ -189,7 +189,7 @@ final class PromoteSimulationTest {
                     log.isSealed = state == MirrorState.SEALING && log.highWatermark == log.end;
                 }
                 case 1 -> log.highWatermark = log.end;
-                default -> steerers.get(random.nextInt(2)).step();
+                default -> controllers.get(random.nextInt(2)).step();
             }
             if (log.offset != null && log.offset.offset() > 0) {
                 assertThat(log.endsAtCommit.tailMap(log.offset.offset()).values())
@@ -200,11 +200,11 @@ final class PromoteSimulationTest {
         }
 
         /** The steps of a round of {@link MirrorController}. */
-        private final class Steerer {
+        private final class Controller {
             final GroupProgress progress = new GroupProgress();
             final Map<TopicPartition, CopyStatus> reports = new HashMap<>();
             Map<TopicPartition, OffsetAndMetadata> theirs;
-            SyncProblems findings;
+            SyncProblems problems;
             PromoteRules rules = PromoteRules.START;
             int seenVersion = -1;
             int next;
@@ -246,14 +246,14 @@ final class PromoteSimulationTest {
             }
 
             void copyOffsets() {
-                findings = new SyncProblems();
+                problems = new SyncProblems();
                 Source.Group group = new Source.Group(false, false, theirs, Map.of(), Set.of(), false, true);
                 GroupSnapshot now = new GroupSnapshot(
                         new Source.Groups(Map.of("g", group), List.of(), Set.of(), true), ends(), nowMs);
-                Optional<GroupSnapshot> covered = progress.covered(now, reports, findings);
+                Optional<GroupSnapshot> covered = progress.covered(now, reports, problems);
                 for (Log log : logs) {
                     if (reports.containsKey(log.id)
-                            && steerers.get(0) == this) { // the coordinator refuses the other one
+                            && controllers.get(0) == this) { // the coordinator refuses the other one
                         State ours = new State(
                                 true, false, false, false, log.offset == null ? Map.of() : Map.of(log.id, log.offset));
                         OffsetRules.Decision decision = OffsetRules.follow(
@@ -266,14 +266,14 @@ final class PromoteSimulationTest {
                             continue;
                         }
                     }
-                    findings.groupWaits.add("the group");
+                    problems.groupWaits.add("the group");
                 }
             }
 
             void decide() {
                 List<String> holdUps = wasStable ? List.of() : List.of("a transaction");
-                rules = rules.next(
-                        new PromoteRules.Look(reports, holdUps, findings.groupWaits, ends(), nowMs, nowMs, nowMs));
+                rules = rules.next(new PromoteRules.SyncResult(
+                        reports, holdUps, problems.groupWaits, ends(), nowMs, nowMs, nowMs));
                 if (rules.waitingFor().isEmpty() && state == MirrorState.PROMOTING && seenVersion == version) {
                     assertThat(wasStable).isTrue();
                     for (Log log : logs) {
