@@ -174,22 +174,26 @@ public final class Mirrors implements AutoCloseable {
                     "action " + change.action + " with " + (reconfigures ? "sourceConfig or bytesPerSecond" : "force")
                             + "; allowed: force with PROMOTE, sourceConfig and bytesPerSecond with RESUME");
         }
-        return cluster.onLoop(cluster.metadata()
-                        .check(image -> order(image.existingMirror(name), change))
-                        .thenApply(image -> cluster.metadata().image()))
-                .thenCompose(image -> {
-                    MirrorImage mirror = image.existingMirror(name);
-                    if ((change.force || change.action == Action.DELETE)
-                            && !mirror.state().hasEnded()) {
-                        return reports()
-                                .thenCompose(
-                                        all -> endNow(mirror, change, all.leftovers(mirror, image.topicsOf(name))));
-                    }
-                    return (reconfigures ? reconfigure(mirror, change) : CompletableFuture.completedFuture(null))
-                            .thenCompose(
-                                    done -> cluster.metadata().decide(now -> order(now.existingMirror(name), change)))
-                            .thenApply(done -> new AlterMirror.Result(List.of()));
-                });
+        return cluster.metadata()
+                .check(image -> order(image.existingMirror(name), change))
+                .thenApply(image -> cluster.metadata().image())
+                .thenComposeAsync(
+                        image -> {
+                            MirrorImage mirror = image.existingMirror(name);
+                            if ((change.force || change.action == Action.DELETE)
+                                    && !mirror.state().hasEnded()) {
+                                return reports()
+                                        .thenCompose(all ->
+                                                endNow(mirror, change, all.leftovers(mirror, image.topicsOf(name))));
+                            }
+                            return (reconfigures
+                                            ? reconfigure(mirror, change)
+                                            : CompletableFuture.completedFuture(null))
+                                    .thenCompose(done ->
+                                            cluster.metadata().decide(now -> order(now.existingMirror(name), change)))
+                                    .thenApply(done -> new AlterMirror.Result(List.of()));
+                        },
+                        cluster.loop());
     }
 
     /** The leaders add the transactions that they abort to the list. */
