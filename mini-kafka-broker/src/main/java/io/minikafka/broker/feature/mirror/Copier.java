@@ -136,6 +136,7 @@ public final class Copier implements AutoCloseable {
 
     /** Gives each fetcher its partitions. */
     private void arrange() {
+        assert loop.inEventLoop();
         Map<Settings, List<PartitionCopy>> active = new HashMap<>();
         for (PartitionCopy copy : copies.values()) {
             if (copy.isActive() && !isClosed) {
@@ -164,6 +165,7 @@ public final class Copier implements AutoCloseable {
     }
 
     private void finish() {
+        assert loop.inEventLoop();
         if (!isClosed) {
             bookkeeping.run(copies.values());
         }

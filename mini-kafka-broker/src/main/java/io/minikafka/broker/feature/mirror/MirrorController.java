@@ -69,6 +69,7 @@ final class MirrorController {
     }
 
     JsonObject report() {
+        assert cluster.loop().inEventLoop();
         return JsonObject.EMPTY
                 .with("name", run.mirror.name())
                 .with("waitingFor", waitingFor)
@@ -121,6 +122,7 @@ final class MirrorController {
         }
 
         void round() {
+            assert cluster.loop().inEventLoop();
             if (run != this || mirror.state() == MirrorState.PAUSED || mirror.state() == MirrorState.PROMOTED) {
                 return;
             }

@@ -64,6 +64,7 @@ public final class Mirrors implements AutoCloseable {
     }
 
     private void updateControllers(Collection<MirrorImage> mirrors) {
+        assert cluster.loop().inEventLoop();
         Map<Key, MirrorController> before = new HashMap<>(controllers);
         for (MirrorImage mirror : mirrors) {
             Key key = new Key(mirror.name(), mirror.createdMs());

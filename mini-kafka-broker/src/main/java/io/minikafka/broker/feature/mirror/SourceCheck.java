@@ -30,6 +30,7 @@ import java.util.function.Function;
 record SourceCheck(String clusterId, List<String> topics, List<String> skipped, List<String> warnings) {
     /** @throws BrokerException INVALID_CONFIG */
     static Source open(String servers, Map<String, String> config, EventLoop loop) {
+        assert loop.inEventLoop();
         try {
             return Source.open(SourceConfig.of(servers, config), loop);
         } catch (ConfigException e) {

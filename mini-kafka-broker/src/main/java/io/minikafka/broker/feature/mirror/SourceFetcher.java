@@ -81,6 +81,7 @@ final class SourceFetcher implements AutoCloseable {
 
     /** Begins all that is due. */
     private void step() {
+        assert loop.inEventLoop();
         long now = nowMs();
         boolean needsRoutes = !copies.isEmpty() && now - routedMs >= METADATA_MAX_AGE_MS;
         List<Asked> unlisted = new ArrayList<>();

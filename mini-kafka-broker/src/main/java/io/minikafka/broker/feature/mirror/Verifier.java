@@ -79,6 +79,7 @@ public final class Verifier implements AutoCloseable {
     }
 
     private CompletableFuture<JsonObject> serve(VerifyMirror.Request request, MirrorImage mirror, MetadataImage image) {
+        assert thread.loop().inEventLoop();
         Login login = new Login(mirror.source(), mirror.sourceConfig());
         Link link = links.computeIfAbsent(login, this::open);
         link.users++;
@@ -152,6 +153,7 @@ public final class Verifier implements AutoCloseable {
         PeriodicTasks.once(
                 "closing the connections of a verification",
                 () -> {
+                    assert thread.loop().inEventLoop();
                     if (link.users > 0 || System.nanoTime() - link.usedNanos < IDLE_NANOS) {
                         closeWhenIdle(login, link);
                     } else {
