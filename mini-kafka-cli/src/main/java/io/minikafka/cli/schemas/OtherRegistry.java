@@ -1,5 +1,9 @@
 package io.minikafka.cli.schemas;
 
+import static io.minikafka.common.formats.RegistryHttpClient.BASIC;
+import static io.minikafka.common.formats.RegistryHttpClient.BEARER;
+import static io.minikafka.common.formats.RegistryHttpClient.encoded;
+
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
@@ -9,25 +13,20 @@ import io.minikafka.common.api.RegistryReferences;
 import io.minikafka.common.config.References;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.formats.OtherRegistries;
-import io.minikafka.common.rpc.Json;
+import io.minikafka.common.formats.RegistryHttpClient;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.schema.SchemaMode;
 import io.minikafka.common.schema.SchemaVersion;
 import io.minikafka.common.schema.SubjectSettings;
 import io.minikafka.common.text.UserText;
 import io.minikafka.common.tls.TrustStore;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintStream;
 import java.net.HttpURLConnection;
-import java.net.URI;
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -39,14 +38,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
-import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
 import picocli.CommandLine.Option;
 
-/** The options that name a registry with Confluent's REST API, and a client that only reads it. It follows no redirect. */
+/** The options that name a registry with Confluent's REST API, and the export of its schemas and settings. */
 final class OtherRegistry {
-    private static final String BASIC = "basic.auth.user.info";
-    private static final String BEARER = "bearer.auth.token";
     private static final String TRUSTED = "ssl.truststore.location";
 
     @Option(
@@ -71,8 +68,7 @@ final class OtherRegistry {
     private final Map<String, String> config = new HashMap<>();
     private final List<String> leftOut = new ArrayList<>(); // the configs that this registry does not have
     private String unseen = ""; // says which settings that registry could not list
-    private SSLContext tls; // null for the certificates that Java trusts
-    private int timeoutMs;
+    private RegistryHttpClient http; // set by read
     private String policy; // of the last response, or null
 
     boolean isNamed() {
@@ -88,16 +84,17 @@ final class OtherRegistry {
     /** @param topics their subjects are asked for if that registry cannot list the subjects that have only settings */
     Export read(CommonOptions common, PrintStream err, Supplier<List<String>> topics)
             throws IOException, GeneralSecurityException {
-        if (!url.matches(
-                "(?i)https?://[\\w.:\\[\\]-]+(/[\\w.~%/-]*)?")) { // the text is not shown, since it may have a password
+        if (!RegistryHttpClient.isAddress(url)) { // the text is not shown, since it may have a password
             throw CliException.usage(
                     "--from is not http://HOST:PORT or https://HOST:PORT, with or without a path",
                     "user and password belong in the file of --from-config");
         }
-        timeoutMs = (int) Math.min(common.timeoutMs(), Integer.MAX_VALUE);
         if (configFile != null) {
             configure();
         }
+        int timeoutMs = (int) Math.min(common.timeoutMs(), Integer.MAX_VALUE);
+        http = new RegistryHttpClient(
+                url, config, tls(), timeoutMs, Math.max(timeoutMs, RegistryHttpClient.TIMEOUT_MS));
         Export export = new Export(new ArrayList<>(), new TreeMap<>());
         try {
             List<String> subjects = get("/subjects?deleted=true", OtherRegistry::isNotFound)
@@ -177,7 +174,7 @@ final class OtherRegistry {
         }
     }
 
-    private void configure() throws IOException, GeneralSecurityException {
+    private void configure() throws IOException {
         Properties read = UserText.readSettings(configFile);
         for (String name : read.stringPropertyNames()) {
             if (!List.of(BASIC, BEARER, TRUSTED).contains(name)) {
@@ -191,15 +188,16 @@ final class OtherRegistry {
         if (!config.getOrDefault(BEARER, "").matches("\\p{Graph}*")) {
             throw CliException.usage("--from-config: " + BEARER + " has a character that is not visible ASCII", "");
         }
-        if (config.containsKey(TRUSTED)) {
-            tls = SSLContext.getInstance("TLS");
-            tls.init(
-                    null,
-                    new TrustStore(Path.of(config.get(TRUSTED)), TrustStore.PEM, "")
-                            .trustManagers()
-                            .getTrustManagers(),
-                    null);
+    }
+
+    private Optional<SSLSocketFactory> tls() throws IOException, GeneralSecurityException {
+        if (!config.containsKey(TRUSTED)) {
+            return Optional.empty();
         }
+        TrustStore trusted = new TrustStore(Path.of(config.get(TRUSTED)), TrustStore.PEM, "");
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(null, trusted.trustManagers().getTrustManagers(), null);
+        return Optional.of(context.getSocketFactory());
     }
 
     private void addVersions(String subject, List<String> subjects, Export export) {
@@ -248,10 +246,6 @@ final class OtherRegistry {
         return status == HttpURLConnection.HTTP_NOT_FOUND;
     }
 
-    private static String encoded(String subject) {
-        return URLEncoder.encode(subject, StandardCharsets.UTF_8).replace("+", "%20");
-    }
-
     private JsonObject require(String path) {
         return get(path, OtherRegistry::isNotFound)
                 .orElseThrow(() -> failure(path, "it answers 404, although it has listed this"));
@@ -260,51 +254,25 @@ final class OtherRegistry {
     /** Returns the answer, which may be an array, as the field {@code body}; empty for a status that {@code isAbsent} accepts. */
     private Optional<JsonObject> get(String path, IntPredicate isAbsent) {
         try {
-            HttpURLConnection http = open(path);
-            int status = http.getResponseCode();
-            policy = http.getHeaderField(OtherRegistries.POLICY_HEADER);
-            try (InputStream in =
-                    status < HttpURLConnection.HTTP_BAD_REQUEST ? http.getInputStream() : http.getErrorStream()) {
-                if (isAbsent.test(status)) {
-                    return Optional.empty();
-                }
-                if (status != HttpURLConnection.HTTP_OK) {
-                    boolean wantsLogin =
-                            status == HttpURLConnection.HTTP_UNAUTHORIZED || status == HttpURLConnection.HTTP_FORBIDDEN;
-                    throw failure(
-                            path,
-                            "it answers " + status + (wantsLogin ? "; --from-config names a file with a login" : ""));
-                }
-                byte[] wrapped =
-                        ("{\"body\":" + UserText.read("the answer", in) + "}").getBytes(StandardCharsets.UTF_8);
-                return Optional.of(Json.readTrustedObject(path, new ByteArrayInputStream(wrapped)));
+            Optional<RegistryHttpClient.Response> response = http.get(path, isAbsent);
+            if (response.isEmpty()) {
+                return Optional.empty();
             }
+            policy = response.get().policy;
+            String text = UserText.decode("the answer", response.get().body); // removes a byte order mark
+            return Optional.of(RegistryHttpClient.parse(path, text.getBytes(StandardCharsets.UTF_8)));
+        } catch (RegistryHttpClient.ResponseException e) {
+            if (e.status < 0) {
+                throw unreachable(path, "Invalid Http response", e);
+            }
+            throw failure(path, e.getMessage() + (e.needsLogin() ? "; --from-config names a file with a login" : ""));
         } catch (IOException e) {
-            throw new CliException(
-                    ExitCode.UNREACHABLE, "cannot read " + path + " of " + url + ": " + e.getMessage(), "", e);
+            throw unreachable(path, e.getMessage(), e);
         }
     }
 
-    private HttpURLConnection open(String path) throws IOException {
-        HttpURLConnection http = (HttpURLConnection)
-                URI.create(url.replaceFirst("/+$", "") + path).toURL().openConnection();
-        http.setInstanceFollowRedirects(false);
-        http.setConnectTimeout(timeoutMs);
-        http.setReadTimeout(timeoutMs);
-        http.setRequestProperty("Accept", "application/vnd.schemaregistry.v1+json, application/json");
-        if (config.containsKey(BASIC)) {
-            http.setRequestProperty(
-                    "Authorization",
-                    "Basic "
-                            + Base64.getEncoder()
-                                    .encodeToString(config.get(BASIC).getBytes(StandardCharsets.UTF_8)));
-        } else if (config.containsKey(BEARER)) {
-            http.setRequestProperty("Authorization", "Bearer " + config.get(BEARER));
-        }
-        if (tls != null && http instanceof HttpsURLConnection https) {
-            https.setSSLSocketFactory(tls.getSocketFactory());
-        }
-        return http;
+    private CliException unreachable(String path, String reason, Exception cause) {
+        return new CliException(ExitCode.UNREACHABLE, "cannot read " + path + " of " + url + ": " + reason, "", cause);
     }
 
     private CliException failure(String path, String reason) {

@@ -332,4 +332,31 @@ final class SchemasImportTest extends CliTestBase {
             other.stop(0);
         }
     }
+
+    @Test
+    void aResponseMayHaveAByteOrderMarkButNotMoreThanFourMebibytes() throws IOException {
+        Map<String, String> bodies =
+                Map.of("/marked/subjects", "\uFEFF[]", "/long/subjects", "[]" + " ".repeat(4 << 20));
+        HttpServer other = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        other.createContext("/", exchange -> {
+            try (exchange) {
+                String body = bodies.get(exchange.getRequestURI().getPath());
+                exchange.sendResponseHeaders(body == null ? 404 : 200, 0);
+                exchange.getResponseBody().write(String.valueOf(body).getBytes(UTF_8));
+            }
+        });
+        other.start();
+        try {
+            String url = "http://127.0.0.1:" + other.getAddress().getPort();
+
+            Ran marked = run("schemas", "import", "--from", url + "/marked");
+            Ran tooLong = run("schemas", "import", "--from", url + "/long", "--timeout", "40s");
+
+            assertThat(marked.status()).as(marked.err()).isZero();
+            assertThat(tooLong.err()).contains("allowed: 4194304 bytes in 40000 ms");
+            assertThat(tooLong.status()).isOne();
+        } finally {
+            other.stop(0);
+        }
+    }
 }

@@ -42,11 +42,6 @@ public final class SchemaCopy implements AutoCloseable {
         threads.allowCoreThreadTimeOut(true);
     }
 
-    /** Whether this can be the address of a registry. Only then may it be shown, since it has no password. */
-    public static boolean isAddress(String url) {
-        return url.length() <= 1000 && url.matches("(?i)https?://[\\w.:\\[\\]-]+(/[\\w.~%/-]*)?");
-    }
-
     /** Tries address, certificate and login. The message of a failure names cause and remedy. */
     public CompletableFuture<Void> check(String url, Map<String, String> sourceConfig) {
         return CompletableFuture.runAsync(() -> new SourceRegistry(url, sourceConfig).subjects(), threads);

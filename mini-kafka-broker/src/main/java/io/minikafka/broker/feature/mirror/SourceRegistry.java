@@ -1,52 +1,45 @@
 package io.minikafka.broker.feature.mirror;
 
+import static io.minikafka.common.formats.RegistryHttpClient.BASIC;
+import static io.minikafka.common.formats.RegistryHttpClient.BEARER;
+import static io.minikafka.common.formats.RegistryHttpClient.encoded;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.formats.OtherRegistries;
-import io.minikafka.common.rpc.Json;
+import io.minikafka.common.formats.RegistryHttpClient;
 import io.minikafka.common.rpc.JsonObject;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.HttpURLConnection;
-import java.net.URI;
-import java.net.URLEncoder;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
-import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * Reads a registry with Confluent's REST API. It follows no redirect, and no message repeats what the server has sent, since the
- * address may be that of any server that the broker can reach.
+ * Reads the schema registry of a mirror's source, with the settings in the source config. No message repeats what the server has
+ * sent, since the address may be that of any server that the broker can reach.
  *
  * <p>Threads: one, which waits for the network.
  */
 final class SourceRegistry {
-    static final int MAX_RESPONSE_BYTES = 4 << 20;
 
-    private static final int TIMEOUT_MS = 10_000;
     private static final String PREFIX = "schema.registry.";
-    private static final String BASIC = "basic.auth.user.info";
-    private static final String BEARER = "bearer.auth.token";
     private static final String TRUSTED = "ssl.truststore.certificates";
 
-    /** The others say again what these three and the address say. */
+    /** Only the first three settings are used. The others are accepted because they repeat what those and the address imply. */
     private static final List<String> KNOWN = List.of(
             BASIC,
             BEARER,
@@ -58,12 +51,12 @@ final class SourceRegistry {
 
     private final String url;
     private final Map<String, String> config = new TreeMap<>(); // without the prefix
-    private final Optional<SSLSocketFactory> tls;
+    private final RegistryHttpClient http;
     private String policy; // of the last response, or null
 
     /** @throws BrokerException if the address or a setting is wrong */
     SourceRegistry(String url, Map<String, String> sourceConfig) {
-        if (!SchemaCopy.isAddress(url)) { // it is not shown, since it may have a password
+        if (!RegistryHttpClient.isAddress(url)) { // it is not shown, since it may have a password
             throw wrong(
                     "the schema registry's address is not http://HOST:PORT or https://HOST:PORT, with or without a path;"
                             + " user and password belong in the source config, as " + BASIC);
@@ -77,7 +70,9 @@ final class SourceRegistry {
         if (!config.getOrDefault(BEARER, "").matches("\\p{Graph}*")) {
             throw wrong(PREFIX + BEARER + " has a character that is not visible ASCII");
         }
-        tls = Optional.ofNullable(config.get(TRUSTED)).map(SourceRegistry::trusting);
+        Optional<SSLSocketFactory> tls =
+                Optional.ofNullable(config.get(TRUSTED)).map(SourceRegistry::trusting);
+        http = new RegistryHttpClient(url, config, tls, RegistryHttpClient.TIMEOUT_MS, RegistryHttpClient.TIMEOUT_MS);
     }
 
     /** The names of the settings that have no effect. */
@@ -85,7 +80,7 @@ final class SourceRegistry {
         return config.keySet().stream().filter(name -> !KNOWN.contains(name)).toList();
     }
 
-    /** With the soft-deleted ones. */
+    /** Lists all subjects, including the soft-deleted ones. */
     List<String> subjects() {
         return get("/subjects?deleted=true", answer -> answer.strings("body"))
                 .orElseThrow(() -> failure("/subjects", "it answers 404, so it is no schema registry"));
@@ -98,7 +93,7 @@ final class SourceRegistry {
                 .orElse(List.of());
     }
 
-    /** It has {@code declaredIndexes}, whatever the registry is. */
+    /** Reads one version, and adds the field {@code declaredIndexes} if the registry does not send it. */
     Optional<JsonObject> version(String subject, int number) {
         return get(
                         "/subjects/" + encoded(subject) + "/versions/" + number + "?deleted=true",
@@ -140,17 +135,14 @@ final class SourceRegistry {
     private <T> Optional<T> get(String path, IntPredicate isAbsent, Function<JsonObject, T> reader) {
         byte[] json;
         try {
-            HttpURLConnection http = open(path);
-            int status = http.getResponseCode();
-            policy = http.getHeaderField(OtherRegistries.POLICY_HEADER);
-            if (status != HttpURLConnection.HTTP_OK) {
-                http.disconnect();
-                if (isAbsent.test(status)) {
-                    return Optional.empty();
-                }
-                throw failure(path, "it answers " + status + remedy(status));
+            Optional<RegistryHttpClient.Response> response = http.get(path, isAbsent);
+            if (response.isEmpty()) {
+                return Optional.empty();
             }
-            json = body(path, http);
+            policy = response.get().policy;
+            json = response.get().body;
+        } catch (RegistryHttpClient.ResponseException e) {
+            throw failure(path, e.getMessage() + remedy(e));
         } catch (SSLHandshakeException e) {
             throw failure(
                     path,
@@ -161,58 +153,18 @@ final class SourceRegistry {
             throw failure(path, e + "; check the address, and whether it begins with http or https");
         }
         try {
-            return Optional.of(reader.apply(Json.readObject(path, new ByteArrayInputStream(json))));
+            return Optional.of(reader.apply(RegistryHttpClient.parse(path, json)));
         } catch (BrokerException e) {
             throw failure(path, "the response is not that of a schema registry");
         }
     }
 
-    private static String remedy(int status) {
-        if (status == HttpURLConnection.HTTP_UNAUTHORIZED || status == HttpURLConnection.HTTP_FORBIDDEN) {
+    private static String remedy(RegistryHttpClient.ResponseException failure) {
+        if (failure.needsLogin()) {
             return "; the source config needs a login that may read it: " + BASIC + "=USER:PASSWORD, or " + PREFIX
                     + BEARER;
         }
-        return status / 100 == 3 ? "; redirects are not followed, so name the registry's own address" : "";
-    }
-
-    private HttpURLConnection open(String path) throws IOException {
-        HttpURLConnection http =
-                (HttpURLConnection) URI.create(url + path).toURL().openConnection();
-        http.setInstanceFollowRedirects(false);
-        http.setConnectTimeout(TIMEOUT_MS);
-        http.setReadTimeout(TIMEOUT_MS);
-        http.setRequestProperty("Accept", "application/vnd.schemaregistry.v1+json, application/json");
-        if (config.containsKey(BASIC)) {
-            byte[] login = config.get(BASIC).getBytes(UTF_8);
-            http.setRequestProperty(
-                    "Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
-        } else if (config.containsKey(BEARER)) {
-            http.setRequestProperty("Authorization", "Bearer " + config.get(BEARER));
-        }
-        if (http instanceof HttpsURLConnection https) {
-            tls.ifPresent(https::setSSLSocketFactory);
-        }
-        return http;
-    }
-
-    private byte[] body(String path, HttpURLConnection http) throws IOException {
-        long deadlineNanos = System.nanoTime() + TIMEOUT_MS * 1_000_000L;
-        ByteArrayOutputStream json = new ByteArrayOutputStream();
-        json.writeBytes("{\"body\":".getBytes(UTF_8));
-        byte[] part = new byte[8192];
-        try (InputStream in = http.getInputStream()) {
-            for (int count = in.read(part); count >= 0; count = in.read(part)) {
-                json.write(part, 0, count);
-                if (json.size() > MAX_RESPONSE_BYTES || System.nanoTime() - deadlineNanos > 0) {
-                    throw failure(
-                            path,
-                            "the response is too long; allowed: " + MAX_RESPONSE_BYTES + " bytes in " + TIMEOUT_MS
-                                    + " ms");
-                }
-            }
-        }
-        json.write('}');
-        return json.toByteArray();
+        return failure.status / 100 == 3 ? "; redirects are not followed, so name the registry's own address" : "";
     }
 
     private static SSLSocketFactory trusting(String pem) {
@@ -233,10 +185,6 @@ final class SourceRegistry {
         } catch (IOException | GeneralSecurityException e) {
             throw wrong(PREFIX + TRUSTED + " cannot be read; allowed: certificates in PEM");
         }
-    }
-
-    private static String encoded(String subject) {
-        return URLEncoder.encode(subject, UTF_8).replace("+", "%20");
     }
 
     private BrokerException failure(String path, String reason) {

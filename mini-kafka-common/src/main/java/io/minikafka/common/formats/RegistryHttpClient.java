@@ -1,0 +1,173 @@
+package io.minikafka.common.formats;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.minikafka.common.rpc.Json;
+import io.minikafka.common.rpc.JsonObject;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLSocketFactory;
+
+/**
+ * Sends GET requests to a schema registry with Confluent's REST API, for mirrors and for the command line. It follows no redirect, and
+ * limits the size of each response and the time to read it.
+ *
+ * <p>Threads: any. A request blocks its caller.
+ */
+public final class RegistryHttpClient {
+    /** The setting whose value is {@code USER:PASSWORD}. It takes precedence over {@link #BEARER}. */
+    public static final String BASIC = "basic.auth.user.info";
+
+    public static final String BEARER = "bearer.auth.token";
+
+    /** The timeout of a mirror, and the least time that the command line allows for a response body. */
+    public static final int TIMEOUT_MS = 10_000;
+
+    private static final int MAX_RESPONSE_BYTES = 4 << 20;
+    private static final int MAX_ADDRESS_CHARS = 1000;
+
+    private final String url;
+    private final Map<String, String> login;
+    private final Optional<SSLSocketFactory> tls;
+    private final int idleTimeoutMs;
+    private final int bodyTimeoutMs;
+
+    /** A response with the status 200. */
+    public static final class Response {
+        public final byte[] body;
+
+        /** The header that {@link OtherRegistries#hasDeclaredIndexes} needs; empty if the response lacks it. */
+        public final String policy;
+
+        private Response(byte[] body, String policy) {
+            this.body = body;
+            this.policy = policy;
+        }
+    }
+
+    /** The registry has answered with an unexpected status, or exceeded a limit. The message contains no text of the server. */
+    public static final class ResponseException extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        /** The HTTP status, or -1 if the response is not HTTP. */
+        public final int status;
+
+        private ResponseException(int status, String message) {
+            super(message);
+            this.status = status;
+        }
+
+        public boolean needsLogin() {
+            return status == HttpURLConnection.HTTP_UNAUTHORIZED || status == HttpURLConnection.HTTP_FORBIDDEN;
+        }
+    }
+
+    /**
+     * Creates a client without connecting.
+     *
+     * @param login settings, of which only {@link #BASIC} and {@link #BEARER} are used
+     * @param tls empty to trust the certificates that Java trusts
+     * @param idleTimeoutMs the longest wait for the connection, and for each read
+     * @param bodyTimeoutMs the time for a whole response body, checked after each read
+     */
+    public RegistryHttpClient(
+            String url,
+            Map<String, String> login,
+            Optional<SSLSocketFactory> tls,
+            int idleTimeoutMs,
+            int bodyTimeoutMs) {
+        this.url = url.replaceFirst("/+$", "");
+        this.login = Map.copyOf(login);
+        this.tls = tls;
+        this.idleTimeoutMs = idleTimeoutMs;
+        this.bodyTimeoutMs = bodyTimeoutMs;
+    }
+
+    /** Whether {@code url} is a valid address. Messages must not show an invalid one, because it may contain a password. */
+    public static boolean isAddress(String url) {
+        return url.length() <= MAX_ADDRESS_CHARS && url.matches("(?i)https?://[\\w.:\\[\\]-]+(/[\\w.~%/-]*)?");
+    }
+
+    /** Encodes a subject as one segment of a path. */
+    public static String encoded(String subject) {
+        return URLEncoder.encode(subject, UTF_8).replace("+", "%20");
+    }
+
+    /** Parses a response body. It may be an array, so the result has it as the field {@code body}. */
+    public static JsonObject parse(String path, byte[] utf8) {
+        ByteArrayOutputStream json = new ByteArrayOutputStream();
+        json.writeBytes("{\"body\":".getBytes(UTF_8));
+        json.writeBytes(utf8);
+        json.write('}');
+        return Json.readObject(path, new ByteArrayInputStream(json.toByteArray()));
+    }
+
+    /** Returns the response, or empty if {@code isAbsent} accepts its error status. */
+    public Optional<Response> get(String path, IntPredicate isAbsent) throws IOException, ResponseException {
+        HttpURLConnection http = open(path);
+        int status = http.getResponseCode();
+        if (status == HttpURLConnection.HTTP_OK) {
+            String policy = Objects.requireNonNullElse(http.getHeaderField(OtherRegistries.POLICY_HEADER), "");
+            return Optional.of(new Response(readBody(http), policy));
+        }
+        InputStream error = http.getErrorStream();
+        if (error == null) {
+            http.disconnect();
+        } else {
+            error.close(); // keeps the connection, because most subjects answer 404 for their config
+        }
+        if (isAbsent.test(status)) {
+            return Optional.empty();
+        }
+        throw new ResponseException(status, "it answers " + status);
+    }
+
+    private HttpURLConnection open(String path) throws IOException {
+        HttpURLConnection http =
+                (HttpURLConnection) URI.create(url + path).toURL().openConnection();
+        http.setInstanceFollowRedirects(false);
+        http.setConnectTimeout(idleTimeoutMs);
+        http.setReadTimeout(idleTimeoutMs);
+        http.setRequestProperty("Accept", "application/vnd.schemaregistry.v1+json, application/json");
+        if (login.containsKey(BASIC)) {
+            byte[] userInfo = login.get(BASIC).getBytes(UTF_8);
+            http.setRequestProperty(
+                    "Authorization", "Basic " + Base64.getEncoder().encodeToString(userInfo));
+        } else if (login.containsKey(BEARER)) {
+            http.setRequestProperty("Authorization", "Bearer " + login.get(BEARER));
+        }
+        if (http instanceof HttpsURLConnection) {
+            tls.ifPresent(((HttpsURLConnection) http)::setSSLSocketFactory);
+        }
+        return http;
+    }
+
+    private byte[] readBody(HttpURLConnection http) throws IOException, ResponseException {
+        long deadlineNanos = System.nanoTime() + bodyTimeoutMs * 1_000_000L;
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        byte[] part = new byte[8192];
+        try (InputStream in = http.getInputStream()) {
+            for (int count = in.read(part); count >= 0; count = in.read(part)) {
+                body.write(part, 0, count);
+                if (body.size() > MAX_RESPONSE_BYTES || System.nanoTime() - deadlineNanos > 0) {
+                    throw new ResponseException(
+                            HttpURLConnection.HTTP_OK,
+                            "the response is too long; allowed: " + MAX_RESPONSE_BYTES + " bytes in " + bodyTimeoutMs
+                                    + " ms");
+                }
+            }
+        }
+        return body.toByteArray();
+    }
+}
