@@ -24,8 +24,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Adds the ACLs of a source to ours, and removes those again that the source revokes. One that an operator has added or removed here
- * stays so. Permissions on the cluster stay out, so that the source's operators cannot make themselves ours. On the mirror thread.
+ * Copies the source's ACLs to this cluster, and removes a copied ACL when the source revokes it. It never undoes an operator's
+ * change here. ACLs on the cluster resource, except IDEMPOTENT_WRITE, are not copied, so that the source's operators cannot make
+ * themselves operators here. On the mirror thread.
  */
 public record AclCopy(boolean hasAcls, TargetCluster cluster) {
     private static final int ACLS_PER_CHANGE = 500;
@@ -69,7 +70,7 @@ public record AclCopy(boolean hasAcls, TargetCluster cluster) {
                 those(onlyHere, wasCopied.negate()));
         List<Acl> missing = those(onlyThere, wasCopied.negate());
         List<Acl> revoked = those(onlyHere, wasCopied);
-        // In this order, nobody may do more in between than before or afterwards.
+        // With this order, no user has a permission in between that the user has neither before nor afterwards.
         return change(those(revoked, acl -> !isDenial(acl)), SecurityChange.RemoveAcls::new)
                 .thenCompose(done -> change(those(missing, AclCopy::isDenial), SecurityChange.PutAcls::new))
                 .thenCompose(done -> change(those(missing, acl -> !isDenial(acl)), SecurityChange.PutAcls::new))
@@ -78,7 +79,7 @@ public record AclCopy(boolean hasAcls, TargetCluster cluster) {
                         wanted.stream().map(AclCopy::fingerprint).collect(Collectors.toSet())));
     }
 
-    /** Those of the source's ACLs that are copied. Names the others. */
+    /** Returns the source's ACLs that should be copied, and reports the others in {@code problems}. */
     private static Set<Acl> wanted(Source.Acls fromSource, Set<Acl> ours, SyncProblems problems) {
         Set<Acl> valid = new HashSet<>();
         List<Acl> invalid = new ArrayList<>();

@@ -13,14 +13,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Compares batches of a copy with those of its source, as far as both reach. Pure, and used once.
+ * Compares batches of a copy with those of its source, in the offset range that both have. Pure, and used once.
  *
  * <p>Each batch must have the checksum that its bytes give. Two batches are equal if all their bytes but the leader epoch are.
  * Otherwise their records are compared one by one, because each side compacts at its own time. Markers of transactions count as
  * records.
  */
 final class BatchComparison {
-    /** The comparison ends early after it has decompressed so much. */
+    /** The comparison ends early after it has decompressed this many bytes. */
     static final long MAX_INFLATED_BYTES = 64 << 20;
 
     private static final long NONE = Long.MAX_VALUE;

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Stores in the metadata what the leaders of mirrored partitions find: stops, progress, and the transactions that they are going to
- * abort. Then it has the partitions of an ended mirror sealed.
+ * abort. It also seals the partitions of a mirror that has ended.
  *
  * <p>Threads: {@code loop}.
  */
@@ -32,14 +32,14 @@ final class Bookkeeping {
     private final Runnable again;
     private boolean isStoring;
 
-    /** @param again has {@link #run} called again soon */
+    /** @param again schedules another call of {@link #run} */
     Bookkeeping(MetadataStore metadata, Executor loop, Runnable again) {
         this.metadata = metadata;
         this.loop = loop;
         this.again = again;
     }
 
-    /** Stores a part of the history of a mirror. A cluster with brokers of an earlier release has to go on without it. */
+    /** Stores a part of a mirror's history, unless a broker of an earlier release could not read the command. */
     static CompletableFuture<?> storeIfPossible(MetadataStore metadata, MirrorCommand command) {
         return isPossible(metadata, command) ? metadata.submit(command) : CompletableFuture.completedFuture(null);
     }
@@ -48,7 +48,7 @@ final class Bookkeeping {
         return MetadataFormat.tooOld(metadata.image().brokers(), command).isEmpty();
     }
 
-    /** Logs and stores what a mirror that has ended leaves behind. */
+    /** Logs and stores the messages that say what an ended mirror has not copied. */
     static CompletableFuture<?> leave(MetadataStore metadata, MirrorImage mirror, List<String> messages) {
         messages.forEach(message -> LOG.warn("Mirror {} ends: {}", mirror.name(), ShortLists.oneLine(message)));
         return storeIfPossible(metadata, new MirrorCommand.Leave(mirror.name(), mirror.createdMs(), messages));
@@ -101,7 +101,7 @@ final class Bookkeeping {
         return !copy.stopReason.isEmpty() && !copy.isStopStored();
     }
 
-    /** Comes before the markers, so that the list is complete after a crash, too. */
+    /** Stores which partitions have a transaction to abort. This precedes the abort markers, so that the list survives a crash. */
     private CompletableFuture<?> storeAborts(List<PartitionCopy> aborting) {
         List<String> messages = Leftovers.aborted(
                 aborting.stream().map(copy -> copy.partition.id()).toList());
@@ -109,7 +109,7 @@ final class Bookkeeping {
                 .thenRunAsync(() -> aborting.forEach(copy -> copy.isAbortStored = true), loop);
     }
 
-    /** Stores the stops of one topic, or else its progress. */
+    /** Stores why partitions of one topic have stopped. If none has newly stopped, stores their progress. */
     private Optional<CompletableFuture<?>> storeNews(List<PartitionCopy> ofTopic) {
         String mirror = ofTopic.get(0).mirror.name();
         String topic = ofTopic.get(0).partition.id().topic();

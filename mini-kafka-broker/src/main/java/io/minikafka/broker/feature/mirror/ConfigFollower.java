@@ -15,8 +15,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Copies configs that an operator may also change here, in one round. Those of a group or topic follow the source until that happens.
- * From then on the mirror only adds the missing ones, and a different value is an obstacle. On the mirror thread.
+ * Copies, during one sync, configs that an operator may also change here. The configs of a group or topic follow the source until an
+ * operator changes them. From then on the mirror only adds missing configs, and reports a different value as an obstacle to
+ * promotion. On the mirror thread.
  */
 final class ConfigFollower {
     /** Sets and unsets configs of a group or topic here, all or none. May throw. */
@@ -33,8 +34,8 @@ final class ConfigFollower {
 
     /**
      * @param noun "group" or "topic"
-     * @param names all that may have configs here
-     * @param here the configs of one of them now
+     * @param names all groups or topics that may have configs here
+     * @param here returns the current configs of a group or topic in this cluster
      */
     ConfigFollower(
             String noun,
@@ -54,7 +55,7 @@ final class ConfigFollower {
                 .forEach(followed::add);
     }
 
-    /** Those whose configs here are the mirror's. */
+    /** The groups or topics whose configs still follow the source. */
     Set<String> followed() {
         return Collections.unmodifiableSet(followed);
     }
@@ -108,7 +109,7 @@ final class ConfigFollower {
         return "a config of " + noun + " " + ShortLists.shown(name) + " is not copied";
     }
 
-    /** Stores which configs here are the mirror's now. */
+    /** Stores fingerprints of the configs that follow the source, so that the next sync can detect an operator's change. */
     CompletableFuture<?> finish() {
         return fingerprints.store(followed.stream()
                 .filter(name -> !here.apply(name).isEmpty())

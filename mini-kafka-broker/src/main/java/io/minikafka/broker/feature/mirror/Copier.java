@@ -25,7 +25,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Copies the mirrored partitions that this broker leads, stores why one has stopped, and seals them in the end.
+ * Copies the mirrored partitions that this broker leads, and stores the reason if a copy stops. When a mirror ends, it seals the
+ * partitions: it aborts their open transactions and flushes their logs.
  *
  * <p>Threads: {@code loop} owns the state, and may wait for the disk. The metadata thread tells it what to copy.
  */
@@ -42,7 +43,7 @@ public final class Copier implements AutoCloseable {
     private Map<TopicPartition, PartitionCopy> copies = new LinkedHashMap<>();
     private boolean isRetryDue;
     private volatile boolean isClosed;
-    private MetadataImage applied; // of the metadata thread; null before the first one
+    private MetadataImage applied; // owned by the metadata thread; null before the first image
 
     /** A mirror gets a new fetcher when one of these changes. */
     private record Settings(String mirror, String source, Map<String, String> config, long bytesPerSecond) {
@@ -100,7 +101,7 @@ public final class Copier implements AutoCloseable {
                 partition, applied.existingMirror(topic.mirror().orElseThrow().mirror()), topic, openJobs);
     }
 
-    /** A replica that had to wait for its disk begins to lead after the image that says so. */
+    /** Starts the copy of a partition whose replica became leader only after {@link #apply}, because it had to wait for its disk. */
     private final class LateElections implements LeadershipListener {
         @Override
         public void elected(Partition partition, int leaderEpoch) {
@@ -119,7 +120,7 @@ public final class Copier implements AutoCloseable {
         }
 
         @Override
-        public void deposed(TopicPartition partition) {} // an image follows
+        public void deposed(TopicPartition partition) {} // the next image removes the copy
     }
 
     private void post(Runnable task) {

@@ -12,11 +12,11 @@ import java.util.Optional;
 /**
  * Decides where the copy of one partition fetches, and what it appends. Pure: no I/O, no clock.
  *
- * <p>It goes through three steps, again after each {@link #doubt}: it lists the source's offsets, fetches our last batch again to
- * compare it, and copies. A {@link BrokerException} means that it is in the first step again.
+ * <p>The copy has three steps, and starts over after each {@link #doubt}: it lists the source's offsets, fetches our last batch
+ * again to compare it, and copies. A {@link BrokerException} means that it is in the first step again.
  */
 final class CopyRules {
-    /** For so long the source may end before us: a broker that has lost the leadership may not know that yet. */
+    /** How long the source's end offset may be below ours before the copy stops. A deposed leader may report a stale offset. */
     static final long PATIENCE_MS = 5_000;
 
     static final String REMEDY = ". Nothing was deleted here. To copy the topic anew, delete it here;"
@@ -30,10 +30,10 @@ final class CopyRules {
     private int sourceEpoch; // the source's leader epoch of our last batch, or an earlier one; -1 if it is not known
     private boolean isWithinEpoch; // whether the source has kept all of that epoch up to our end
     private long sourceEnd = UNKNOWN;
-    private boolean wasShort; // the source has ended before us, and our last batch was not seen there since
+    private boolean wasShort; // the source's end was below ours, and it has not shown our last batch since
     private long shortSinceMs;
 
-    /** The copy must not go on, even if the source hides the cause later. */
+    /** Stops the copy of a partition permanently, even if the cause is no longer visible at the source later. */
     static final class StopException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -43,9 +43,9 @@ final class CopyRules {
     }
 
     /**
-     * To be done in this order. If it fails, the log needs new rules.
+     * A change to the log: an optional restart, and then an append. If either fails, the caller must create new {@link CopyRules}.
      *
-     * @param restartAt -1 if the log stays
+     * @param restartAt the offset at which the emptied log begins again; -1 for no restart
      * @param isLoss whether the offsets that a restart skips should have been copied
      */
     record Write(long restartAt, boolean isLoss, ByteBuffer batches) {}
@@ -74,7 +74,7 @@ final class CopyRules {
     }
 
     /**
-     * @param sinceMs where a log begins that never had records; -1 for the source's start
+     * @param sinceMs the timestamp from which a new log is copied; -1 for the source's start
      * @param sourceEpoch what {@link #sourceEpoch} has last returned for this partition
      */
     CopyRules(long logEnd, Optional<RecordBatch> lastBatch, long sinceMs, int sourceEpoch) {
@@ -84,13 +84,13 @@ final class CopyRules {
         this.sinceMs = sinceMs;
     }
 
-    /** The source may have another log now: it has a new leader, or something has failed. */
+    /** Returns to the first step, because the source's log may have changed: it has a new leader, or a request has failed. */
     void doubt() {
         floor = UNKNOWN;
         isChecked = false;
     }
 
-    /** The next answer is the first of its connection. That of a comparison is as good as any. */
+    /** Repeats a finished comparison on a new connection, because the leader may have restarted. A pending comparison continues. */
     void reconnected() {
         if (isChecked) {
             doubt();
@@ -125,7 +125,7 @@ final class CopyRules {
         floor = needsOffsetOfTime() ? Math.max(earliest, ofTime < 0 ? latest : ofTime) : earliest;
     }
 
-    /** Where to fetch. An answer counts only while this is the same. */
+    /** The offset of the next fetch. The caller must drop a response if this offset has changed since its request. */
     long fetchOffset() {
         return needsOffsets() ? UNKNOWN : Math.max(floor, isChecked || last == null ? end : last.last);
     }
@@ -137,7 +137,7 @@ final class CopyRules {
      */
     Write fetched(long highWatermark, ByteBuffer batches, boolean hadRoom) {
         if (highWatermark < end) {
-            throw endsEarly(highWatermark); // no proof: that of a new leader may be lower for a while
+            throw endsEarly(highWatermark); // retried, because a new leader's high watermark may lag
         }
         boolean isMatched = false;
         boolean isIdentified = false; // after compaction, only its offsets are left of a batch without a producer
@@ -152,7 +152,7 @@ final class CopyRules {
                     doubt();
                     throw e;
                 }
-                break; // it comes first in the next answer
+                break; // the next fetch begins with this batch, and reports the failure
             }
             if (batch.baseOffset() >= end) {
                 first = first == null ? batch : first;
@@ -195,7 +195,10 @@ final class CopyRules {
         return new Write(restartAt, isLoss, batches.slice(first.position(), bytes));
     }
 
-    /** For a source that cannot show our last batch. If it has deleted all up to there, our records go, too. */
+    /**
+     * Checks by leader epoch that a source which no longer has our last batch has not diverged. The check is skipped if the source's
+     * log starts after that batch, because our records are then deleted, too.
+     */
     private void requireSameEpoch() {
         if (last != null && floor <= last.last && !isWithinEpoch) {
             throw new StopException(
@@ -254,7 +257,7 @@ final class CopyRules {
         return new StopException("the source has changed its past: " + how + REMEDY);
     }
 
-    /** Whether the source's log is known to continue ours, so that its start counts here. */
+    /** Whether the source's log is known to continue ours. Only then may our log start offset follow the source's. */
     boolean isChecked() {
         return isChecked;
     }
@@ -263,7 +266,7 @@ final class CopyRules {
         return sourceEnd > end;
     }
 
-    /** If compaction at the source has removed our last batch, only this epoch can show that its past is still ours. */
+    /** The source's leader epoch of our last batch. It detects divergence if compaction at the source has removed that batch. */
     int sourceEpoch() {
         return sourceEpoch;
     }

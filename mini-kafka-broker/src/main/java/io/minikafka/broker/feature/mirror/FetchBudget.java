@@ -5,16 +5,19 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.function.IntConsumer;
 
-/** Budget: the bytes that the fetches of all mirrors may have in flight. First come, first served. Threads: that of the mirrors. */
+/** Budget: the bytes that the fetches of all mirrors may have in flight. First come, first served. Threads: the mirror thread. */
 final class FetchBudget {
     static final int TOTAL_BYTES = 32 << 20;
-    /** What a fetch gets that will probably wait for records. Kafka's batches have at most about as much by default. */
+    /** The smallest grant, used for a fetch that will probably wait for records. It is about Kafka's default limit for a batch. */
     static final int MIN_BYTES = 1 << 20;
 
     private final Budget budget = new Budget(TOTAL_BYTES);
     private final Queue<IntConsumer> waiting = new ArrayDeque<>(); // at most one for each broker of each source
 
-    /** Calls {@code granted}, now or later, with the bytes that it has to {@link #release}. A backlog gets a quarter of what is free. */
+    /**
+     * Calls {@code granted}, now or later, with the bytes that it has to {@link #release}. A fetch that is behind the source gets a
+     * quarter of the free bytes, unless it has to wait.
+     */
     void acquire(boolean isBehind, IntConsumer granted) {
         long free = TOTAL_BYTES - budget.add(0);
         if (free < MIN_BYTES || !waiting.isEmpty()) {

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /** Which ACLs or configs a mirror has copied. See {@link MirrorHistory#copied}. On the mirror thread. */
 record Fingerprints(TargetCluster cluster, MirrorImage mirror, MirrorHistory.Kind kind) {
-    /** Is stored, so it must never change for the same parts. */
+    /** Hashes {@code parts}. The result is stored in the metadata, so the algorithm must never change. */
     static long of(List<String> parts) {
         String text = parts.stream().map(part -> part.length() + ":" + part).collect(Collectors.joining());
         UUID hash = UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8));
@@ -29,7 +29,7 @@ record Fingerprints(TargetCluster cluster, MirrorImage mirror, MirrorHistory.Kin
                 .copied(kind);
     }
 
-    /** To be called after the things were copied. If that is lost, the next round finds them equal to the source's, and stores them. */
+    /** Stores the fingerprints after the ACLs or configs were copied. If this write is lost, the next sync repeats it. */
     CompletableFuture<?> store(Set<Long> fingerprints) {
         if (fingerprints.size() > MirrorHistory.MAX_FINGERPRINTS) {
             throw BrokerException.ofElement(

@@ -62,7 +62,10 @@ public record GroupConfigCopy(TargetCluster cluster, GroupChanges changes, Group
                 .thenCompose(done -> follower.finish());
     }
 
-    /** A group that is used here loses no config, because the source may have deleted it only after it has moved. */
+    /**
+     * Copies the configs of one group. A group that is used here loses none, because it may have moved here and then been deleted at
+     * the source.
+     */
     private CompletableFuture<Void> follow(
             MirrorImage mirror, ConfigFollower follower, String id, Map<String, String> wanted) {
         Map<String, String> ours = cluster.metadata().image().groupConfigs().of(id);
@@ -91,7 +94,10 @@ public record GroupConfigCopy(TargetCluster cluster, GroupChanges changes, Group
         return ids;
     }
 
-    /** What is set for the group, and the source's defaults that decide the fate of a job, where ours differ. */
+    /**
+     * Returns the group's own configs at the source. A share group also gets the source's default delivery limit and lock duration
+     * if ours differ.
+     */
     private Map<String, String> wanted(Source.Configs theirs, boolean isShare) {
         theirs.error().filter(error -> !isWithoutConfigs(error)).ifPresent(error -> {
             throw error;

@@ -5,18 +5,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Chooses in each round the {@link GroupSnapshot} up to which offsets may advance. One for each mirror, on the mirror thread. */
+/** Chooses in each sync the {@link GroupSnapshot} up to which offsets may advance. One for each mirror, on the mirror thread. */
 final class GroupProgress {
     /** Offsets that wait for longer get a warning. */
     static final long PATIENCE_MS = 30_000;
 
     private GroupSnapshot waiting; // the oldest one whose records were not all here yet; null if there is none
-    private GroupSnapshot previous; // null before the first round
+    private GroupSnapshot previous; // null before the first sync
     private long copiedMs = -1;
 
     /**
      * The latest snapshot whose records are all here. The source writes the markers of a transaction one after the other, so a
-     * snapshot with open transactions waits for a round, in which their markers come if they were committed.
+     * snapshot with open transactions waits for one more sync, by which the markers of committed transactions have arrived.
      *
      * @param now has the ends of all partitions
      */
@@ -39,7 +39,7 @@ final class GroupProgress {
         return Optional.empty();
     }
 
-    /** A consumer that assigns its partitions itself is no member, and shows only by its commits. */
+    /** Reports groups whose offsets have moved since the last sync. Only this reveals consumers that assign partitions manually. */
     private void noteCommits(GroupSnapshot now, SyncProblems problems) {
         if (previous != null) {
             now.groups().byId().forEach((id, group) -> {
@@ -59,7 +59,7 @@ final class GroupProgress {
                 .isEmpty();
     }
 
-    /** All offsets of this snapshot are here. */
+    /** Records that all offsets of this snapshot have been copied. */
     void copied(GroupSnapshot snapshot) {
         copiedMs = snapshot.timeMs();
     }

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Which groups one round has copied, and which not. On the mirror thread. */
+/** Which groups one sync has copied, and which not. On the mirror thread. */
 final class GroupResults {
     static final int MAX_LISTED = 1_000;
 
@@ -24,7 +24,7 @@ final class GroupResults {
         return byId.size();
     }
 
-    /** The worst come first, so that the limit does not hide them. */
+    /** Lists the groups with the worst state first, so that the limit does not hide them. */
     List<JsonObject> listed() {
         return byId.values().stream()
                 .sorted(Comparator.comparing(Result::state).reversed().thenComparing(Result::id))

@@ -19,8 +19,8 @@ import java.util.function.ToLongFunction;
  */
 record GroupSnapshot(Source.Groups groups, Map<TopicPartition, Long> ends, long timeMs) {
     /**
-     * Apache Kafka stores the start offset of a share group one acknowledgement late. But a group without lag has finished all
-     * records, and so those that were here before it was read.
+     * Apache Kafka stores the start offset of a share group one acknowledgement late. A group without lag has finished all records
+     * that were copied before the group was read, so its offset is raised to our high watermark.
      *
      * @param logs as they were before {@code groups} were read
      */
@@ -56,7 +56,7 @@ record GroupSnapshot(Source.Groups groups, Map<TopicPartition, Long> ends, long 
     }
 
     /**
-     * The topics that lack records of this time here.
+     * The topics whose copy lacks records that the source had at the time of this snapshot.
      *
      * @param now the latest snapshot, which says what partitions there are, and how far they go at most
      * @param reached how far a log here counts as copied

@@ -12,10 +12,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What stays behind if a mirror ends now, without waiting for its source. The sentences are still true afterwards, and give no advice.
+ * What stays behind if a mirror ends now, without waiting for its source. The messages are still true afterwards, and give no
+ * advice.
  *
  * @param messages about everything but transactions
- * @param withOpenTransactions the partitions in which one would be aborted
+ * @param withOpenTransactions the partitions in which a transaction would be aborted
  */
 record Leftovers(List<String> messages, List<TopicPartition> withOpenTransactions) {
     private static final int MAX_MESSAGES = 100;
@@ -23,7 +24,7 @@ record Leftovers(List<String> messages, List<TopicPartition> withOpenTransaction
 
     /**
      * @param lags of the topics, in records; -1 if one is not known
-     * @param controllerReport what {@link MirrorController#report} says; empty if the broker that steers has not answered
+     * @param controllerReport what {@link MirrorController#report} says; empty if the mirror controller has not answered
      */
     static Leftovers of(
             MirrorImage mirror,
@@ -74,12 +75,12 @@ record Leftovers(List<String> messages, List<TopicPartition> withOpenTransaction
         return "partition " + partition + " is stopped";
     }
 
-    /** For the partitions that a leader seals. */
+    /** The messages about the transactions that a leader aborts when it seals these partitions. */
     static List<String> aborted(Collection<TopicPartition> partitions) {
         return naming("an open transaction was aborted in ", partitions);
     }
 
-    /** For somebody who decides whether the mirror ends. */
+    /** All messages, including the transactions that would be aborted, for an operator who decides whether to end the mirror. */
     List<String> preview() {
         List<String> aborts = ShortLists.limited(
                 naming("an open transaction will be aborted in ", withOpenTransactions), MAX_MESSAGES);

@@ -29,8 +29,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /**
- * The groups of this cluster as the broker that steers reaches them: both ends of {@code mirrorOffsets}. A coordinator of an earlier
- * release is asked as a client would ask it, so during a rolling upgrade its consumer groups still move forward.
+ * Lets the mirror controller read and write the groups of the target cluster. This class both sends and serves
+ * {@code mirrorOffsets}. A coordinator of an earlier release gets ordinary client requests instead, so its consumer groups still
+ * advance during a rolling upgrade.
  *
  * <p>Threads: any for {@link #serve}; the mirror thread for the rest.
  */
@@ -41,7 +42,7 @@ record LocalGroups(TargetCluster cluster) {
         WRITE
     }
 
-    /** The groups that have offsets in the mirror's topics. Notes a delay if some coordinator has not said. */
+    /** The groups that have offsets in the mirror's topics. Notes a delay if some coordinator has not answered. */
     CompletableFuture<Set<String>> list(MirrorImage mirror, SyncProblems problems) {
         Set<String> groups = new HashSet<>();
         Set<Integer> loaded = new HashSet<>();
@@ -187,7 +188,7 @@ record LocalGroups(TargetCluster cluster) {
         return result.thenApply(MirrorOffsets.Result::new);
     }
 
-    /** What an earlier round or another broker has read at the source may be older than what is here. */
+    /** Rejects a write from an abandoned sync or a former mirror controller, whose offsets may be older than those here. */
     private void requireCurrent(JsonObject in) {
         MirrorImage mirror = cluster.metadata().image().existingMirror(in.string("mirror"));
         if (mirror.changedMs() != in.int64("changedMs") || !cluster.isMirrorController(in.int32("brokerId"))) {

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Steers one mirror, in rounds: topics, offsets, schemas and ACLs, and the steps of a promotion. Each change that it makes is
- * conditional or may be repeated, so another broker or an abandoned round may do the same at the same time.
+ * Controls one mirror. It periodically syncs topics, offsets, schemas and ACLs with the source, and takes the steps of a promotion.
+ * Each change is conditional or idempotent, so another broker or an abandoned sync may make it at the same time.
  *
  * <p>Threads: the mirror thread.
  */
@@ -49,7 +49,7 @@ final class MirrorController {
         this.reports = reports;
     }
 
-    /** A changed mirror abandons the round under way, which may wait for a source that is gone. */
+    /** Starts over if the mirror's state or settings have changed. The running sync is abandoned, since its source may be gone. */
     void follow(MirrorImage mirror) {
         if (run == null || !run.mirror.hasSameOrders(mirror)) {
             close();
@@ -111,10 +111,10 @@ final class MirrorController {
     private final class Run {
         final MirrorImage mirror;
         final boolean isPromoting;
-        Source source; // null before the first round that needs it
+        Source source; // null before the first sync that needs it
         PromoteRules promotion = PromoteRules.START;
         boolean copiesSchemas;
-        long schemasComparedMs = Long.MIN_VALUE; // when a comparison of all schemas began that has found nothing
+        long schemasComparedMs = Long.MIN_VALUE; // the start of the last full comparison without problems
 
         Run(MirrorImage mirror) {
             this.mirror = mirror;
@@ -160,7 +160,8 @@ final class MirrorController {
             return round.run(reports, () -> lastContactMs = parts.clock().millis())
                     .thenCompose(done -> round.problems.attempt("ACLs are not copied", copyAcls(round.problems)))
                     .whenComplete((done, failure) -> {
-                        if (run == this && (failure == null || !hasSynced)) { // a part must not replace the whole
+                        if (run == this
+                                && (failure == null || !hasSynced)) { // a failed sync must not replace a complete one
                             last = round.problems;
                             hasSynced = failure == null;
                         }
@@ -174,7 +175,7 @@ final class MirrorController {
                     : CompletableFuture.completedFuture(null);
         }
 
-        /** Does not wait for them: a large registry takes minutes. */
+        /** Starts to copy new schemas, and does not wait for the result: a large registry takes minutes. */
         private CompletableFuture<Void> copyNewSchemas(Round round) {
             if (run == this && !mirror.schemasFrom().isEmpty() && !copiesSchemas) {
                 copiesSchemas = true;
@@ -213,7 +214,7 @@ final class MirrorController {
             });
         }
 
-        /** Begins after the last record was written. It can take minutes, so another round has to follow before the seal. */
+        /** Compares all schemas after the source got its last record. This can take minutes, so another sync precedes the seal. */
         private CompletableFuture<Void> compareSchemas(Round round) {
             long beginMs = nowMs();
             waitingFor = "the last comparison of the schemas";

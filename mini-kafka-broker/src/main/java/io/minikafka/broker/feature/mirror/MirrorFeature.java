@@ -31,7 +31,7 @@ public final class MirrorFeature implements Feature {
     private final Supplier<SchemaLeader> schemas;
     private final OnDemand<Parts> parts = new OnDemand<>(Parts::new);
     private FeatureContext broker; // set by start, before any other thread calls
-    private MetadataStore metadata; // the same
+    private MetadataStore metadata; // set by start, too
 
     /** @param schemas is called when a mirror first copies schemas */
     public MirrorFeature(Supplier<SchemaLeader> schemas) {
@@ -95,7 +95,7 @@ public final class MirrorFeature implements Feature {
         return parts.get().mirrors;
     }
 
-    /** A class of its own, because the virtual machine loads the interfaces that a class converts to when it verifies it. */
+    /** The objects that are built on first use. They have their own class, so that verifying MirrorFeature loads none of their types. */
     private final class Parts {
         final ClientThread thread = new ClientThread("mini-kafka-mirror");
 

@@ -13,7 +13,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** The state of each mirror, and how far the partitions are that this broker leads. Threads: any asks, and one scrapes. */
+/**
+ * The state of each mirror, and the lag of the mirrored partitions that this broker leads. Threads: any may call {@link #ready}; one
+ * scrapes at a time.
+ */
 public final class MirrorMetrics implements MetricSet {
     private final Supplier<Map<String, MirrorImage>> mirrors;
     private final Supplier<CompletableFuture<List<CopyStatus>>> copier;

@@ -28,14 +28,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The mirrors of a broker: it serves their methods, and steers all of them while it is the running broker with the lowest id.
+ * The mirrors of a broker: this class serves their JSON-RPC methods. The running broker with the lowest id is the mirror controller:
+ * it runs a {@link MirrorController} for each mirror.
  *
  * <p>Threads: any. The mirror thread owns the state.
  */
 public final class Mirrors implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Mirrors.class);
 
-    /** So far a client's clock may be ahead. */
+    /** How far a client's clock may be ahead of the broker's. */
     private static final long CLOCK_SKEW_MS = 60_000;
 
     private final MirrorParts parts;
@@ -43,7 +44,7 @@ public final class Mirrors implements AutoCloseable {
     private final String clusterId;
     private final Map<Key, MirrorController> controllers = new HashMap<>();
 
-    /** A mirror that is deleted and created again begins anew. */
+    /** Includes the creation time, so that a mirror that is deleted and created again gets a new controller. */
     private record Key(String name, long createdMs) {}
 
     public Mirrors(MirrorParts parts, String clusterId) {
@@ -100,7 +101,7 @@ public final class Mirrors implements AutoCloseable {
                         }));
     }
 
-    /** With the source's own code, the client would try again, or take it for a refusal by this cluster. */
+    /** Reports a failure of the source as INVALID_CONFIG. With the original code, the client would retry, or blame this cluster. */
     static <T> T aboutSource(T result, Throwable failure) {
         if (failure != null) {
             throw new BrokerException(
@@ -146,7 +147,7 @@ public final class Mirrors implements AutoCloseable {
         });
     }
 
-    /** Serves the broker that steers. */
+    /** Serves the mirror controller's request for the groups that this broker coordinates. */
     public CompletableFuture<MirrorOffsets.Result> offsets(MirrorOffsets.Request request) {
         return new LocalGroups(cluster).serve(request);
     }
@@ -197,7 +198,7 @@ public final class Mirrors implements AutoCloseable {
                         cluster.loop());
     }
 
-    /** The leaders add the transactions that they abort to the list. */
+    /** Ends the mirror without waiting for the source, and stores what is not copied. The leaders add the transactions that they abort. */
     private CompletableFuture<AlterMirror.Result> endNow(MirrorImage mirror, MirrorChange change, Leftovers left) {
         return cluster.metadata()
                 .decide(image -> order(image.existingMirror(mirror.name()), change))
@@ -234,7 +235,7 @@ public final class Mirrors implements AutoCloseable {
                 parts.clock().millis());
     }
 
-    /** The caller then stops the loop. */
+    /** Stops the controllers and all copying. The caller then stops the mirror thread. */
     @Override
     public void close() {
         cluster.loop().execute(() -> updateControllers(List.of()));

@@ -26,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * Gives the groups here the source's offsets, by {@link OffsetRules}, in one round. On the mirror thread.
+ * Gives the groups here the source's offsets, by {@link OffsetRules}, in one sync. On the mirror thread.
  *
  * @param topics the mirror's, as they were before {@code logs} were reported
  * @param logs of the partitions whose offsets are copied
@@ -165,7 +165,10 @@ record OffsetCopy(
         }
     }
 
-    /** A queue must stay at the source, which otherwise deletes the jobs that are still open here. */
+    /**
+     * Reports a conflict as an obstacle. It never advises deleting a queue at the source, because the source would then delete
+     * records that are still unfinished here.
+     */
     private void noteConflict(String id, Verdict verdict, TopicPartition partition, State ours) {
         String remedy = (ours.isShare() ? "" : "if it has moved here, delete it at the source; otherwise ")
                 + (ours.isInUse() ? "stop and " : "") + "delete it here to have it copied";
@@ -195,7 +198,10 @@ record OffsetCopy(
         }
     }
 
-    /** Leaves out a partition that has grown in this round, because the lag is older than the end. */
+    /**
+     * Reports how many finished records a queue will deliver again. Skips a partition that has grown during this sync, because its
+     * lag was read before its end offset.
+     */
     private void noteRepeats(String id, Source.Group theirs, Map<TopicPartition, OffsetAndMetadata> wanted) {
         long finished = 0;
         for (TopicPartition partition : wanted.keySet()) {

@@ -13,19 +13,22 @@ import java.util.Optional;
  */
 final class OffsetRules {
     enum Verdict {
-        /** Ours stays, and that is right. */
+        /** The offset here needs no change. */
         KEEP,
-        /** Ours is to become {@link Decision#offset}. */
+        /** The offset here is set to {@link Decision#offset}. */
         WRITE,
-        /** The source has it no more. */
+        /** The offset here is removed, because the source no longer has it. */
         REMOVE,
         /** The group has its own offset or members here, and would skip records that it has not read at the source. */
         AHEAD,
-        /** The same, and it would read records again. */
+        /** The group has its own offset or members here, and would repeat records that it has read at the source. */
         BEHIND,
-        /** It is ahead of the source or only here, and an earlier release has not stored who wrote it. */
+        /** The offset is ahead of the source or only here, and an earlier release has not stored who wrote it. */
         UNCLEAR,
-        /** The source has it no more, and members here have not committed, so the group may have moved here or only been tried. */
+        /**
+         * The source no longer has the offset, and members here have not committed, so the group may have moved here or only been
+         * tried.
+         */
         UNCONFIRMED
     }
 
@@ -58,7 +61,7 @@ final class OffsetRules {
         if (oursOrStart > goal && ours.orElseThrow().origin() == OffsetOrigin.UNKNOWN) {
             return new Decision(Verdict.UNCLEAR);
         }
-        // A high watermark that is late, as that of a new leader, takes back nothing.
+        // A lagging high watermark, such as that of a new leader, never moves the offset back.
         long reachable = Math.max(
                 Math.min(oursOrStart, log.endOffset()),
                 Math.min(covered.map(OffsetAndMetadata::offset).orElse(0L), log.highWatermark()));
@@ -77,7 +80,7 @@ final class OffsetRules {
                 isWritten ? Verdict.KEEP : Verdict.WRITE, new OffsetAndMetadata(offset, metadata), isComplete);
     }
 
-    /** For a partition in which only this cluster has an offset. A group that has moved here keeps all that it has brought along. */
+    /** For a partition in which only this cluster has an offset. A group that has moved here keeps all its copied offsets. */
     static Verdict onlyHere(CopyStatus log, State group) {
         Offset ours = group.offsets().get(log.partition());
         if (group.isInUse() || group.offsets().values().stream().anyMatch(one -> one.origin() == OffsetOrigin.LOCAL)) {

@@ -24,7 +24,7 @@ import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs {@link CopyRules} for one partition, during one leader epoch here. Threads: that of the mirrors. */
+/** Runs {@link CopyRules} for one partition, during one leader epoch here. Threads: the mirror thread. */
 final class PartitionCopy {
     /** Copying waits while the replicas here lack two windows of this size. */
     static final int WINDOW_BYTES = 8 << 20;
@@ -32,12 +32,12 @@ final class PartitionCopy {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionCopy.class);
     private static final long FIRST_RETRY_MS = 50;
     private static final long MAX_RETRY_MS = 3_000;
-    /** Moving the start waits for the disk. */
+    /** The least time between two moves of the log start offset, each of which waits for the disk. */
     private static final long START_INTERVAL_MS = 1_000;
-    /** Records that come so soon after the copy has had everything were written just now, whatever their timestamps say. */
+    /** Records that arrive within this time after the copy had caught up count as written now, whatever their timestamps say. */
     private static final long LIVE_MS = 2_000;
 
-    /** Longer than the pause before a retry, after which the answer is used. */
+    /** How long an answer of {@link OpenJobs} is valid. It must outlast the longest backoff, because the retry uses it. */
     private static final long JOBS_ANSWER_VALID_MS = 2 * MAX_RETRY_MS;
 
     final Partition partition;
@@ -88,7 +88,7 @@ final class PartitionCopy {
         this.progress = this.topic.progressOf(partition.id().partition());
     }
 
-    /** Takes what a newer image says, unless that is about another leadership or mirror. */
+    /** Adopts the newer metadata of {@code next} and returns true, unless it belongs to another leader epoch or mirror. */
     boolean continuesAs(PartitionCopy next) {
         boolean isSame = partition == next.partition
                 && leaderEpoch == next.leaderEpoch
@@ -109,7 +109,7 @@ final class PartitionCopy {
         return topic.stopped().containsKey(partition.id().partition());
     }
 
-    /** What the next leader has to know, if the metadata lacks it. */
+    /** The progress that the next leader needs; empty if the metadata already has it. */
     Optional<TopicMirror.Progress> unstoredProgress() {
         TopicMirror.Progress stored = topic.progressOf(partition.id().partition());
         int epoch = compaction().isPresent() ? progress.sourceEpoch() : stored.sourceEpoch();
@@ -167,7 +167,7 @@ final class PartitionCopy {
         }
     }
 
-    /** An earlier leader has seen the source's pauses. The timestamps in the log still show the last one. */
+    /** Recovers the last pause between writes at the source from the timestamps in the log, since a new leader has not observed it. */
     private void loadLastPause(long lastRecordMs) {
         writes = writes.with(lastRecordMs);
         for (long backMs = 2_000; backMs <= 64_000 && writes.longestPauseSeconds() == 0; backMs *= 2) {
@@ -178,7 +178,7 @@ final class PartitionCopy {
         }
     }
 
-    /** Backpressure: whether too much is not committed here. */
+    /** Backpressure: whether fetching must pause because too many copied bytes are not replicated here yet. */
     boolean isHeld() {
         if (windowBytes >= WINDOW_BYTES && partition.highWatermark() >= windowStart) {
             windowStart = partition.log().logEndOffset();
@@ -231,7 +231,10 @@ final class PartitionCopy {
         caughtUpMs = partition.log().logEndOffset() >= part.highWatermark() ? lastContactMs : caughtUpMs;
     }
 
-    /** A coordinator that fails does not stop the copying. Nothing is deleted then, and a later fetch tries again. */
+    /**
+     * Advances the log start offset to the source's, but not past records that a queue here still needs. If a coordinator fails,
+     * nothing is deleted, and a later fetch tries again.
+     */
     private void followStart(long offset, long nowMs) {
         try {
             firstOpenJob(nowMs).ifPresent(first -> {
@@ -244,7 +247,7 @@ final class PartitionCopy {
         }
     }
 
-    /** A restart of the copy would empty the log. */
+    /** Throws if a queue here may still need records of this log, because a restart of the copy would delete them. */
     private void requireNoOpenJobs(long nowMs) {
         long end = partition.log().logEndOffset();
         if (end == partition.logStartOffset()) {
@@ -313,7 +316,7 @@ final class PartitionCopy {
         }
     }
 
-    /** Stops for good, or begins again after a pause. */
+    /** Stops the copy permanently after a {@link CopyRules.StopException}. Any other failure is retried after a backoff. */
     void fail(Throwable failure, long nowMs) {
         if (failure instanceof CopyRules.StopException) {
             stopReason = failure.getMessage();
@@ -327,7 +330,7 @@ final class PartitionCopy {
         retryMs = Math.min(2 * retryMs, MAX_RETRY_MS);
     }
 
-    /** Whether a transaction is open. Empty while a start still reads the log for that. */
+    /** Whether a transaction is open. Empty while the partition is still loading its transactions from the log. */
     Optional<Boolean> hasOpenTransaction() {
         try {
             return Optional.of(
@@ -337,7 +340,7 @@ final class PartitionCopy {
         }
     }
 
-    /** Begins to seal the log, unless that is under way or done. One that is not confirmed has nothing of the source. */
+    /** Begins to seal the log, unless that is under way or done. An unconfirmed topic has no copied records, and needs no seal. */
     void seal(Executor thread, Runnable onFailure) {
         if (isSealing || isSealed) {
             return;
@@ -400,7 +403,10 @@ final class PartitionCopy {
                 isSealed);
     }
 
-    /** What a power cut takes after a promotion is not fetched again. A log that still grows is not worth an fsync. */
+    /**
+     * Returns how far the log is on disk, and first flushes a log that has stopped growing. A promotion waits for this offset,
+     * because records that a power cut destroys afterwards are not fetched again.
+     */
     private long durableOffset(long end) throws IOException {
         if (end == reportedEnd && partition.log().durableOffset() < end) {
             partition.log().flush();

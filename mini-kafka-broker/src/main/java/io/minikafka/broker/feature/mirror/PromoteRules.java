@@ -8,20 +8,21 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * When a mirror may stop copying, and when its topics may be written. Pure. Nothing of it is stored: after a crash, the wait begins anew.
+ * When a mirror may stop copying, and when its topics may be written. Pure. Nothing of it is stored: after a crash, the wait begins
+ * anew.
  *
- * @param ends of the source's partitions, at the last look
+ * @param ends of the source's partitions, at the last sync
  * @param sinceMs when the first response with these ends came
  * @param waitingFor empty if the mirror may be sealed
  */
 record PromoteRules(Map<TopicPartition, Long> ends, long sinceMs, String waitingFor) {
-    /** For how long the source must have got no records, at least. */
+    /** The least time without new records at the source before a mirror is sealed. */
     static final long QUIET_MS = 1000;
 
     static final PromoteRules START = new PromoteRules(Map.of(), Long.MAX_VALUE, "a first look at the source");
 
     /**
-     * What one round has found, in this order: our logs, the source's stable offsets of groups, and the source's ends.
+     * What one sync has found, in this order: our logs, the source's stable offsets of groups, and the source's ends.
      *
      * @param holdUps what keeps topics, configs or offsets from being copied
      * @param groupWaits why the groups here may differ from those of the source even so

@@ -26,7 +26,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * What the brokers know of the mirrors, put together. Each gives its part with {@code describeMirrors} and {@code own}.
+ * What the brokers know of the mirrors, put together. Each broker returns its part for a {@code describeMirrors} request that has
+ * {@code own} set.
  *
  * @param logs as their leaders report them; a partition is missing if its leader does not
  * @param controllerReports by mirror, what {@link MirrorController#report} says
@@ -198,7 +199,7 @@ record Reports(Map<TopicPartition, CopyStatus> logs, Map<String, JsonObject> con
                 : withCopied(description, offsets(topics), controllerReport);
     }
 
-    /** A broker of an earlier release that steers does not report the groups. */
+    /** Adds the copied topics and groups. A mirror controller of an earlier release does not report the groups. */
     private static JsonObject withCopied(JsonObject description, MirrorTopics topics, JsonObject controllerReport) {
         return topics.addTo(description)
                 .with("groupCount", controllerReport.int64("groupCount", -1, Long.MAX_VALUE, -1))

@@ -16,12 +16,12 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** One look at a source, which brings topics, their configs and the groups up to date. On the mirror thread. */
+/** One sync with a source, which brings topics, their configs and the groups up to date. On the mirror thread. */
 final class Round {
     final SyncProblems problems = new SyncProblems();
-    /** Those that are being copied. */
+    /** The partitions that are being copied. */
     final List<TopicPartition> partitions = new ArrayList<>();
-    /** As the leaders have reported them, before the groups were read. */
+    /** The status of each partition as its leader has reported it, before the groups were read. */
     Map<TopicPartition, CopyStatus> logs = Map.of();
 
     List<String> sourceTopics = List.of();
@@ -51,7 +51,7 @@ final class Round {
                     return parts.topics()
                             .copy(mirror, source, configured, theirs, problems)
                             .thenCompose(copied -> {
-                                // Before the reports, so that none of them is about an earlier topic of the same name.
+                                // Read the topics first, so that no report is about an earlier topic of the same name.
                                 cluster.metadata()
                                         .image()
                                         .topicsOf(mirror.name())
@@ -118,7 +118,7 @@ final class Round {
         });
     }
 
-    /** Leaves out the partitions that the source has just deleted with their offsets, and those that may not continue ours. */
+    /** Copies the offsets of groups. Skips partitions that the source has just deleted, and those whose log there may have diverged. */
     private CompletableFuture<Void> copyOffsets(
             LocalGroups here, Set<String> expected, Source.Groups groups, Map<TopicPartition, Long> ends, long timeMs) {
         Map<TopicPartition, CopyStatus> known = new HashMap<>(logs);
@@ -142,7 +142,7 @@ final class Round {
                 });
     }
 
-    /** The ends of the source's partitions now. Notes a delay for each that it does not say. */
+    /** The ends of the source's partitions now. Notes a delay for each end offset that the source does not return. */
     CompletableFuture<Map<TopicPartition, Long>> ends() {
         return source.offsets(partitions, Source.LATEST).thenApply(found -> {
             Map<TopicPartition, Long> ends = new HashMap<>();

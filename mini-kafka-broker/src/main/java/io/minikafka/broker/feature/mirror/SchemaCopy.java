@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 /**
  * Copies the schemas of the mirrors that name a registry, and decides when.
  *
- * <p>Threads: one calls {@link #copy}, any the others. The work is done on threads that end when they are idle.
+ * <p>Threads: one calls {@link #copy}, and any may call the other methods. The work is done on threads that end when they are idle.
  */
 public final class SchemaCopy implements AutoCloseable {
     private static final int THREADS = 4;
@@ -35,7 +35,7 @@ public final class SchemaCopy implements AutoCloseable {
             long startNanos,
             CompletableFuture<List<String>> warnings) {}
 
-    /** The registry {@code here} is not asked for until a mirror names that of its source. */
+    /** @param here supplies this cluster's registry; it is not called until a mirror copies schemas */
     public SchemaCopy(Supplier<SchemaLeader> here) {
         this.here = here;
         threads.setKeepAliveTime(1, TimeUnit.MINUTES);

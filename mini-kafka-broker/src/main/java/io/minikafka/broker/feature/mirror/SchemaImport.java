@@ -37,8 +37,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Brings the versions of the source's registry here, each after those to which it refers. The first run compares everything, and later
- * runs look only for new versions. Each step can be repeated, so two brokers may do this at once.
+ * Imports the schema versions of the source's registry, each after the versions that it references. The first run compares
+ * everything, and later runs look only for new versions. Each step can be repeated, so two brokers may do this at once.
  *
  * <p>Threads: one at a time, which waits for both registries.
  */
@@ -76,7 +76,7 @@ final class SchemaImport {
     }
 
     /**
-     * Returns what could not be copied, in all runs. After an exception this object is of no more use.
+     * Returns what could not be copied, in all runs. After an exception this object must not be used again.
      *
      * @param topics those of the source
      */
@@ -92,7 +92,7 @@ final class SchemaImport {
         }
     }
 
-    /** Adds a sentence of {@link #run} to the findings. Nearly all are about something that a promotion would leave behind. */
+    /** Adds a message of {@link #run} to {@code problems}. Nearly all messages are obstacles to a promotion. */
     static void note(String message, SyncProblems problems) {
         if (message.startsWith(UNKNOWN_SETTING) || message.equals(CANNOT_LIST)) {
             problems.warnings.add(message);
@@ -119,7 +119,10 @@ final class SchemaImport {
         }
     }
 
-    /** Such a subject may have been deleted meanwhile, or be so new that it had no version yet. If not, a proxy may be hiding it. */
+    /**
+     * Reports subjects that the source lists without versions, which a proxy may be hiding. It asks again first, because such a
+     * subject may just have been deleted or created.
+     */
     private void noteSubjectsWithoutVersions() {
         List<String> empty = subjects.stream()
                 .filter(subject -> !reached.containsKey(subject) && !clashing.contains(subject))
@@ -132,7 +135,10 @@ final class SchemaImport {
                         "subject " + subject + " is not copied: the source lists it, but returns no versions of it"));
     }
 
-    /** Returns whether the source has listed such subjects. Otherwise only those of its topics are asked for. */
+    /**
+     * Copies the configs of subjects without a version, and returns whether the source can list those subjects. If it cannot, only
+     * the subjects named after its topics are tried.
+     */
     private boolean copyConfigsWithoutVersions(Collection<String> topics) {
         Optional<List<String>> listed = source.configuredSubjects();
         for (String subject : listed.orElseGet(() -> OtherRegistries.subjectsOf(topics))) {
@@ -240,7 +246,7 @@ final class SchemaImport {
         try {
             ask(() -> here.list(request)).versions.forEach(one -> ours.put(one.version, one));
         } catch (BrokerException e) {
-            if (!isRefusal(e)) { // of a subject that is not here, or cannot be
+            if (!isRefusal(e)) { // a refusal means that the subject is unknown or invalid here
                 throw e;
             }
         }
@@ -270,7 +276,7 @@ final class SchemaImport {
         return name.matches("\\w{1,40}") ? name : "with an invalid name";
     }
 
-    /** A global setting also applies to our own subjects. So it only replaces the default. */
+    /** Copies one setting. A global setting also affects this cluster's own subjects, so it is copied only if ours is the default. */
     private void copySetting(
             String what, String subject, SubjectSettings theirs, Function<SubjectSettings, Optional<?>> setting) {
         attempt(what + " is not copied", () -> {
@@ -297,7 +303,7 @@ final class SchemaImport {
         refusalOf(step).ifPresent(reason -> problems.add(otherwise, reason));
     }
 
-    /** Empty if the step was taken. Any other failure than a refusal ends the run. */
+    /** Runs the step, and returns the reason if it is refused. Any other failure is thrown, and ends the run. */
     private static Optional<String> refusalOf(Runnable step) {
         try {
             step.run();

@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Keeps what a mirror says short, however many topics and groups it has. */
+/** Keeps the messages of a mirror short, however many topics and groups it has. */
 final class ShortLists {
     private static final int MAX_NAMES = 5;
     private static final int MAX_NAME_CHARS = 100;
@@ -40,7 +40,7 @@ final class ShortLists {
         return first;
     }
 
-    /** Lists of names, separated by commas, that leave out none and fit into a sentence each. */
+    /** Splits all names into comma-separated lists, each short enough for one message. */
     static List<String> inParts(List<String> names) {
         List<String> parts = new ArrayList<>();
         for (String name : names) {

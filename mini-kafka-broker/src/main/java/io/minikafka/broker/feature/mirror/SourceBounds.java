@@ -45,7 +45,7 @@ final class SourceBounds {
                 .thenApply(done -> bounds);
     }
 
-    /** Throws what the source has said about the partition, if that is an error. */
+    /** Passes the partition's offsets to {@code rules}, or throws the error that the source has returned for it. */
     void tell(CopyRules rules, TopicPartition partition, long nowMs) {
         long start = required(earliest.get(partition));
         rules.listed(
@@ -65,7 +65,7 @@ final class SourceBounds {
         return ofTopic.isCompacted() ? start : required(ofTime.get(partition));
     }
 
-    /** A source that will never say is no reason to wait: mostly the last batch can be compared instead. */
+    /** Returns -1 if the epoch's end is unknown or the error is permanent. The copy can usually compare its last batch instead. */
     private long epochEnd(TopicPartition partition) {
         Source.Offset found = epochEnds.get(partition);
         return found == null

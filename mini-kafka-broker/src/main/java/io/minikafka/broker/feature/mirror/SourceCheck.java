@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Tries all that a mirror needs from its source, so that a mistake is told at once. On the mirror thread.
+ * Tries all that a mirror needs from its source, so that a mistake is reported at once. On the mirror thread.
  *
  * @param clusterId of the source
  * @param topics those that the mirror is going to copy
@@ -71,7 +71,10 @@ record SourceCheck(String clusterId, List<String> topics, List<String> skipped, 
         }
     }
 
-    /** For a mirror that copies no schemas. Ours would give the ids in the copied records to other schemas. */
+    /**
+     * Reports an obstacle if the source has schemas that no mirror copies. The registry here would assign the ids in the copied
+     * records to other schemas.
+     */
     static CompletableFuture<Void> noteUncopiedSchemas(
             TargetCluster cluster, Source source, Source.Cluster theirs, SyncProblems problems) {
         Source.Topic registry = theirs.topics().get(TopicNames.SCHEMAS);
@@ -91,7 +94,7 @@ record SourceCheck(String clusterId, List<String> topics, List<String> skipped, 
         });
     }
 
-    /** Whether the source takes a new config of an existing mirror. */
+    /** Checks that an existing mirror can reach its source with a new config. */
     static CompletableFuture<?> of(MirrorParts parts, MirrorImage mirror, Map<String, String> config) {
         return using(
                 parts,

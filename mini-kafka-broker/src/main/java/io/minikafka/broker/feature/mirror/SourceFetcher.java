@@ -24,9 +24,9 @@ import org.slf4j.LoggerFactory;
 final class SourceFetcher implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SourceFetcher.class);
     private static final int LONG_POLL_MS = 500;
-    /** While a partition waits for its first answer, or for the replicas here. */
+    /** The wait of a fetch while a partition awaits its first response, or the replicas here. */
     private static final int SHORT_POLL_MS = 20;
-    /** A leader that is cut off from its cluster goes on answering. */
+    /** Metadata is refreshed even without errors, because a leader that is cut off from its cluster keeps answering. */
     private static final long METADATA_MAX_AGE_MS = 60_000;
 
     private static final long METADATA_MIN_AGE_MS = 100;
@@ -39,7 +39,7 @@ final class SourceFetcher implements AutoCloseable {
     private final TokenBucket rate;
     private final Runnable onNews;
     private final Set<PartitionCopy> copies = new LinkedHashSet<>(); // in the order of their turns
-    private final Set<Integer> fetching = new HashSet<>(); // the leaders
+    private final Set<Integer> fetching = new HashSet<>(); // the leaders with a pending fetch
     private Source source; // null until it is needed
     private boolean isRouting;
     private boolean isListing;
@@ -79,7 +79,7 @@ final class SourceFetcher implements AutoCloseable {
         step();
     }
 
-    /** Begins all that is due. */
+    /** Sends the metadata, offset and fetch requests that are due. */
     private void step() {
         assert loop.inEventLoop();
         long now = nowMs();
@@ -183,7 +183,7 @@ final class SourceFetcher implements AutoCloseable {
                         loop);
     }
 
-    /** Decides, sends the next fetch, and writes while the source answers that. */
+    /** Handles a fetch response. It sends the next fetch before it appends the batches, so that network and disk work in parallel. */
     private void take(int leader, Map<TopicPartition, Asked> asked, long askedMs, Source.Fetched fetched) {
         if (fetched.newConnection()) {
             copies.stream()
@@ -219,7 +219,10 @@ final class SourceFetcher implements AutoCloseable {
         writes.forEach(Runnable::run);
     }
 
-    /** Whether an answer is one to what the partition would ask now, and no failure. Deals with {@code failure}, unless it is null. */
+    /**
+     * Whether a request has succeeded and still matches the state of its partition. If it matches but has failed, this method passes
+     * the failure to the partition.
+     */
     private boolean isCurrent(Asked asked, Throwable failure) {
         PartitionCopy copy = asked.copy;
         boolean isCurrent = copies.contains(copy) && copy.leader != null && asked.equals(new Asked(copy));
@@ -238,7 +241,7 @@ final class SourceFetcher implements AutoCloseable {
         }
     }
 
-    /** No failure of one partition concerns the others. */
+    /** Runs {@code work}. An exception fails only this partition. */
     private void attempt(PartitionCopy copy, Runnable work) {
         try {
             work.run();
@@ -265,7 +268,7 @@ final class SourceFetcher implements AutoCloseable {
         }
     }
 
-    /** If not, there will be a step then. */
+    /** Whether {@code dueMs} has been reached. If not, schedules a {@link #step} for that time. */
     private boolean isDue(long dueMs, long now) {
         if (dueMs > now) {
             wakeAt(dueMs, now);

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** What one look at a source has found. On the mirror thread. */
+/** The problems that one sync with a source has found, and what it has learned about topics and groups. On the mirror thread. */
 final class SyncProblems {
     /** The errors that do not end by themselves. */
     private static final Set<ErrorCode> LASTING = Set.of(
@@ -24,7 +24,7 @@ final class SyncProblems {
             ErrorCode.OFFSET_METADATA_TOO_LARGE);
 
     /**
-     * Something that would stay behind until somebody acts.
+     * Something that is not copied until an operator acts.
      *
      * @param fact is still true after the mirror has ended
      * @param remedy may be empty. It must not be shown after the mirror has ended, because it would then only destroy data
@@ -39,13 +39,13 @@ final class SyncProblems {
     final List<String> warnings = new ArrayList<>();
     /** What is not copied yet, and will be without help. A promotion waits for it. */
     final List<String> delays = new ArrayList<>();
-    /** A promotion waits for these, too. */
+    /** What is not copied until an operator acts. A promotion waits for these, too. */
     final List<Obstacle> obstacles = new ArrayList<>();
-    /** Why groups would not go on here where they stop at the source. That is normal until a promotion, which waits for it. */
+    /** Why groups could not yet resume here at their position in the source. This is normal, but a promotion waits until it is empty. */
     final List<String> groupWaits = new ArrayList<>();
     /** The finished jobs that queues are going to deliver again. No source says which they are, so a promotion only names them. */
     final List<String> repeats = new ArrayList<>();
-    /** The mirrored topics that the source has no more. */
+    /** The mirrored topics that the source no longer has. */
     final List<String> deleted = new ArrayList<>();
     /** The topics that match, and are not copied because of a topic here. */
     final List<String> skipped = new ArrayList<>();

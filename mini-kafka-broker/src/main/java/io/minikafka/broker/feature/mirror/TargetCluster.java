@@ -30,7 +30,7 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
- * How the broker that steers asks the leaders and coordinators of its own cluster, itself among them.
+ * The cluster into which mirrors copy. Sends requests to its partition leaders and group coordinators, including this broker.
  *
  * <p>Threads: any. The futures complete on {@code loop}.
  *
@@ -72,7 +72,7 @@ public record TargetCluster(
         return metadata.isCluster() ? metadata.running().stream().sorted().toList() : List.of(brokerId);
     }
 
-    /** The running broker with the lowest id steers all mirrors. */
+    /** Whether {@code broker} is the running broker with the lowest id, which controls all mirrors. */
     boolean isMirrorController(int broker) {
         return brokers().indexOf(broker) == 0;
     }

@@ -31,7 +31,7 @@ import java.util.function.Predicate;
 
 /** Gives this cluster the topics, partitions and configs of the sources. Writes nothing if nothing differs. On the mirror thread. */
 public final class TopicCopy {
-    /** A source calls these internal, but only to a user who may describe them. */
+    /** A source marks these topics as internal, but only for a user who may describe them. */
     private static final Set<String> INTERNAL_AT_SOURCES = Set.of(
             TopicNames.CONSUMER_OFFSETS, TopicNames.TRANSACTION_STATE, TopicNames.SCHEMAS, "__share_group_state");
 
@@ -106,7 +106,7 @@ public final class TopicCopy {
                                 copyQueueConfigs(mirror, configs, problems))));
     }
 
-    /** Apache Kafka has none of these, so an operator may set them here. */
+    /** Copies the topic configs for queues. Apache Kafka has none of them, so an operator may set them here. */
     private CompletableFuture<?> copyQueueConfigs(
             MirrorImage mirror, Map<String, Source.Configs> theirs, SyncProblems problems) {
         List<String> names = cluster.metadata().image().topicsOf(mirror.name()).stream()
@@ -186,7 +186,7 @@ public final class TopicCopy {
             return CompletableFuture.completedFuture(null);
         }
         if (configs.error().isPresent()) {
-            throw configs.error().get(); // with other configs, it could lose records after the promotion
+            throw configs.error().get(); // with default configs, the topic could lose records after the promotion
         }
         if (theirs == null || theirs.leaders().isEmpty()) {
             throw new BrokerException(ErrorCode.LEADER_NOT_AVAILABLE, "the source does not serve it yet");
@@ -218,14 +218,14 @@ public final class TopicCopy {
                 : CompletableFuture.completedFuture(null);
     }
 
-    /** A source gets topic ids when it is upgraded. */
+    /** Compares the topic ids. A missing id matches any other, because an old source gets topic ids only when it is upgraded. */
     static boolean isSameTopic(TopicMirror copy, Source.Topic theirs) {
         return copy.sourceTopicId().isEmpty()
                 || theirs.id().isEmpty()
                 || copy.sourceTopicId().equals(theirs.id());
     }
 
-    /** Whether a topic here is in the way of the source's, which the findings then say. */
+    /** Whether a topic here prevents the copy of the source's topic. If so, the reason is added to {@code problems}. */
     CompletableFuture<Boolean> isSkipped(String sourceClusterId, Source.Topic theirs, SyncProblems problems) {
         MetadataImage image = cluster.metadata().image();
         TopicImage ours = image.topic(theirs.name()).orElse(null);
@@ -262,7 +262,10 @@ public final class TopicCopy {
         return CompletableFuture.completedFuture(true);
     }
 
-    /** A topic that an earlier mirror of the same source has brought is in use here, and has records that the source lacks. */
+    /**
+     * The advice for a skipped topic. A topic from an ended mirror of the same source must not be deleted, because it may have
+     * records that the source lacks.
+     */
     private static String remedy(MetadataImage image, String sourceClusterId, String topic) {
         return image.mirrors().values().stream()
                 .filter(other -> other.state().hasEnded()
@@ -275,7 +278,10 @@ public final class TopicCopy {
                 .orElse("if nobody needs the topic here, delete it to have it copied");
     }
 
-    /** Confirms a marked topic if all its leaders say that it is empty, and releases it if a record came before the mark. */
+    /**
+     * Finishes the takeover of an existing topic: confirms it if all its leaders report it as empty, and releases it if a record
+     * arrived before the mirror marked it.
+     */
     CompletableFuture<?> settle(String mirror, TopicImage topic, Map<TopicPartition, CopyStatus> logs) {
         List<CopyStatus> known = topic.partitions().stream()
                 .map(logs::get)
@@ -289,7 +295,7 @@ public final class TopicCopy {
                 : CompletableFuture.completedFuture(null);
     }
 
-    /** What is set at the source, and its defaults where ours differ. */
+    /** The configs to copy: those that are set at the source, and the source's defaults where ours differ. */
     private Map<String, String> followed(
             String topic, Source.Configs configs, Map<String, String> stored, SyncProblems problems) {
         Map<String, String> ours = defaults.with(cluster.metadata().image().brokerConfigs());
@@ -303,7 +309,8 @@ public final class TopicCopy {
                     || !config.value().equals(ours.get(name))) {
                 followed.put(name, config.value());
                 try {
-                    if (!config.value().equals(stored.get(name))) { // a check of each config in each round would add up
+                    if (!config.value()
+                            .equals(stored.get(name))) { // validating unchanged configs in each sync is costly
                         TopicConfig.of(topic, followed, ours);
                     }
                 } catch (BrokerException e) {

@@ -100,7 +100,10 @@ public final class Verifier implements AutoCloseable {
                         thread.loop());
     }
 
-    /** The source's own code would look like a refusal by this cluster. A start offset that has just moved needs another attempt. */
+    /**
+     * Replaces the source's error code, which would look like a refusal by this cluster. OFFSET_OUT_OF_RANGE becomes retriable,
+     * because the start offset may just have moved.
+     */
     private static BrokerException forClient(BrokerException failure) {
         boolean mayEnd = failure.retriable() || failure.code() == ErrorCode.OFFSET_OUT_OF_RANGE;
         return new BrokerException(

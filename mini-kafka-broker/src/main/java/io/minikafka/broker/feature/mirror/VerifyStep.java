@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Compares the next part of one partition with the source, at the leader of the copy. Used once, on the {@link Verifier}'s thread. */
 final class VerifyStep {
-    /** What a step reads on each side. A larger batch comes whole. */
+    /** The most bytes that a step reads on each side. A larger batch is still read whole. */
     static final int MAX_BYTES = 4 << 20;
 
     private static final int MIN_FETCH_BYTES = 64 << 10;

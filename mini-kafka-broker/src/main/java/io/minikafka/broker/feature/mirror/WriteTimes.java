@@ -9,7 +9,7 @@ package io.minikafka.broker.feature.mirror;
 public record WriteTimes(long lastSecond, long seconds) {
     public static final WriteTimes NONE = new WriteTimes(0, 0);
 
-    /** A producer is not expected after a longer time than this. */
+    /** The longest silence after which another write is still expected. */
     static final long LONGEST_WAIT_MS = waitAfter(Long.SIZE - 1);
 
     /** Adds a write at this time, in milliseconds since the epoch. */

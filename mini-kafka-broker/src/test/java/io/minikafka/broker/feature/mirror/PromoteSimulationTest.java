@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * A source with producers and a group, leaders that copy and fail, an operator who changes his mind, and two brokers that steer and
+ * A source with producers and a group, leaders that copy and fail, an operator who changes his mind, and two mirror controllers that
  * crash between any two steps. {@code -Dpromote.simulation.seeds=1000000} runs as many, {@code -Dpromote.simulation.seed=N} runs one.
  */
 final class PromoteSimulationTest {

@@ -252,7 +252,7 @@ final class KafkaSource implements Source {
         return new Fetched(reply.newConnection(), parts, reply.frame()::release);
     }
 
-    /** Kafka cuts the last batch at the limit. A length that no batch has is left for the check of the batches to find. */
+    /** Drops the partial batch that Kafka sends at the size limit. An invalid length is kept, so that batch validation reports it. */
     private static ByteBuffer wholeBatches(ByteBuf records) {
         ByteBuffer batches =
                 records == null ? ByteBuffer.allocate(0) : records.nioBuffer().slice();

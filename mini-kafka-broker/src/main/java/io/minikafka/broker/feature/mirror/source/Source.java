@@ -42,7 +42,8 @@ public interface Source extends AutoCloseable {
     CompletableFuture<Map<TopicPartition, Offset>> offsets(Collection<TopicPartition> partitions, long timestamp);
 
     /**
-     * Reads uncommitted records too. Each leader has a connection for this alone. The first batch comes even if it exceeds the limits.
+     * Fetches records, including those of open transactions, on a connection to the leader that carries only fetches. The first
+     * batch comes even if it exceeds the limits.
      *
      * @param leader a broker that {@link #metadata} has named
      * @param wanted the first ones are served first
@@ -60,19 +61,19 @@ public interface Source extends AutoCloseable {
     CompletableFuture<Map<TopicPartition, Offset>> epochEnds(Map<TopicPartition, Integer> epochs);
 
     /**
-     * How far the groups that the user may see are in {@code topics}. Kafka before 2.5 ignores {@code requireStable}.
+     * Reads the offsets in {@code topics} of the groups that the user may see. Kafka before 2.5 ignores {@code requireStable}.
      *
      * @param expected groups that are looked for even if no broker lists them, because a list does not prove that one is gone
      */
     CompletableFuture<Groups> groups(Collection<String> topics, Collection<String> expected, boolean requireStable);
 
-    /** The names of all that has configs, also of groups that do not exist yet, and of topics that the user may not describe. */
+    /** Lists the groups and topics that have configs, including groups that do not exist yet and topics that the user may not describe. */
     CompletableFuture<Configured> configured();
 
     /** Has an entry for each of {@code groups}. Only for a source that {@link #configured} has found to have such configs. */
     CompletableFuture<Map<String, Configs>> groupConfigs(Collection<String> groups);
 
-    /** A source without an authorizer has none. */
+    /** Reads all ACLs. A source without an authorizer has none. */
     CompletableFuture<Acls> acls();
 
     /** Fails all open calls. */
@@ -90,7 +91,7 @@ public interface Source extends AutoCloseable {
      */
     record Topic(String name, String id, boolean internal, List<Leader> leaders) {}
 
-    /** Each is -1 if there is none. */
+    /** The leader of a partition. The id is -1 if there is no leader, and the epoch is -1 if it is unknown. */
     record Leader(int id, int epoch) {}
 
     /** The offset is -1 after an error, and if no record is as late as the timestamp. */
@@ -166,7 +167,7 @@ public interface Source extends AutoCloseable {
      * The groups of the source.
      *
      * @param byId those for which a coordinator has answered. An expected group that is gone has no offsets
-     * @param missing a sentence for each part that cannot be read now, as during a transaction; a later call may have it
+     * @param missing a message for each part that cannot be read now, as during a transaction; a later call may have it
      * @param denied groups that the user may not describe
      * @param listsAll false if the user may not describe the cluster. The source then hides the denied groups
      */

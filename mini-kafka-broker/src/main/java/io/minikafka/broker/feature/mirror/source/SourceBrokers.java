@@ -26,7 +26,7 @@ final class SourceBrokers {
     private final Map<InetSocketAddress, SourceLink> links = new HashMap<>();
     private final Map<InetSocketAddress, SourceLink> fetchLinks = new HashMap<>();
     private final Map<Integer, InetSocketAddress> addresses = new HashMap<>();
-    private InetSocketAddress answering; // the last one that did
+    private InetSocketAddress answering; // the broker that last answered
     private boolean hasLeaderEpochs;
     private boolean closed;
 
@@ -139,7 +139,7 @@ final class SourceBrokers {
         return link;
     }
 
-    /** Closes them last, since a call that fails may make another one. */
+    /** Removes the other links before it closes them, because a call that fails on close may create a new link. */
     private void closeLinksExcept(List<InetSocketAddress> kept) {
         List<SourceLink> gone = new ArrayList<>();
         for (Map<InetSocketAddress, SourceLink> kind : List.of(links, fetchLinks)) {

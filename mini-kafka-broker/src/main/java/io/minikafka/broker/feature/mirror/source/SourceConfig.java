@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** Where a source is, and how to log in there. Immutable; shows no secret. */
 public final class SourceConfig {
-    /** None of them names a file or a class: a client sends them. */
+    /** The allowed settings. None names a file or a class, because their values come from a client. */
     private static final List<Key<?>> KEYS = Stream.of(
                     List.<Key<?>>of(
                             ClientConfig.BOOTSTRAP_SERVERS,

@@ -34,14 +34,14 @@ import java.util.function.UnaryOperator;
 
 /** A socket with Kafka's frames, for one request at a time. Each failure closes it. On its event loop. */
 final class SourceConnection extends ChannelInboundHandlerAdapter {
-    /** In all lists of a response: enough for about 250,000 partitions with three replicas. */
+    /** The limit for the elements in all lists of a response: enough for about 250,000 partitions with three replicas. */
     private static final int MAX_ELEMENTS = 2_000_000;
 
     private final SourceConfig config;
     private final UnaryOperator<Throwable> explain;
     private final FrameBody body = new FrameBody(this::deliver);
     private Channel channel;
-    private CompletableFuture<ByteBuf> awaited = new CompletableFuture<>(); // at first, null says that it is connected
+    private CompletableFuture<ByteBuf> awaited = new CompletableFuture<>(); // the first one yields null on connect
     private Throwable failure;
     private int correlationId;
     private int maxLength;
@@ -57,7 +57,7 @@ final class SourceConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** {@code explain} makes the failure that callers get. */
+    /** @param explain turns the cause of a failure into the exception that callers get */
     SourceConnection(SourceConfig config, UnaryOperator<Throwable> explain) {
         this.config = config;
         this.explain = explain;

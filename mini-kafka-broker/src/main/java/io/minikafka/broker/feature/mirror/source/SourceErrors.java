@@ -7,7 +7,7 @@ import java.nio.channels.ClosedChannelException;
 import java.security.cert.CertificateException;
 import java.util.Optional;
 
-/** Turns the error codes of a source, and the ends of connections to it, into sentences with a remedy. */
+/** Turns the error codes of a source, and failed connections to it, into messages with a remedy. */
 final class SourceErrors {
     private SourceErrors() {}
 
@@ -32,9 +32,9 @@ final class SourceErrors {
     }
 
     /**
-     * The predicate of a sentence about a broker whose connection has failed.
+     * Describes a failed connection, as the text that follows "the source at HOST:PORT".
      *
-     * @param given whether the user has named its address, and not the source
+     * @param given true if the user has configured the address, false if the source has advertised it
      */
     static String ofConnection(Throwable failure, SourceLink.Stage stage, SourceConfig config, boolean given) {
         Throwable cause = failure;

@@ -33,7 +33,7 @@ final class SourceGroups {
     private static final String SHARE = "share";
     /** Only a source with a share coordinator has this API: Apache Kafka does, and Mini Kafka does not. */
     private static final int READ_SHARE_GROUP_STATE_SUMMARY = 87;
-    /** The empty state is that of a source that does not say. */
+    /** The states of a group without members. A source that does not report states sends the empty string. */
     private static final Set<String> WITHOUT_MEMBERS = Set.of("", "Empty", "Dead");
 
     private final Set<String> topics;
@@ -90,7 +90,10 @@ final class SourceGroups {
         });
     }
 
-    /** Only the coordinator of such a group answers without an error. Its type is not known, so it is asked for both. */
+    /**
+     * Asks for the expected groups that no broker has listed. Only a group's coordinator answers without an error. The group's type
+     * is unknown, so both committed offsets and share offsets are requested.
+     */
     private CompletableFuture<Void> readUnlisted(SourceLink link) {
         List<String> unlisted =
                 expected.stream().filter(id -> !listed.contains(id)).toList();
@@ -213,7 +216,7 @@ final class SourceGroups {
                     .thenAccept(reply -> addCommits(first, reply.withoutFrame()));
         }
 
-        /** Null asks for all that a group has committed, which is mostly less than all partitions of a mirror. */
+        /** A null list of topics asks for all that a group has committed, which is mostly less than all partitions of a mirror. */
         private OffsetFetchRequest commitsRequest(int version) {
             OffsetFetchRequest request = new OffsetFetchRequest();
             request.requireStable = requireStable && version >= FIRST_WITH_STABLE;

@@ -35,7 +35,7 @@ final class SourceLink {
     /** A connection is replaced after this part of its login's lifetime, before the source would close it. */
     private static final double USED_LIFETIME = 0.8;
 
-    /** How far a connection has come, which says what its end means. */
+    /** The stage that a connection has reached. If the connection fails, the stage selects the cause and remedy in the message. */
     enum Stage {
         CONNECTING,
         HANDSHAKE,
@@ -53,7 +53,7 @@ final class SourceLink {
     private Stage stage = Stage.CONNECTING;
     private List<ApiVersion> versions = List.of();
     private long openedNanos;
-    private long lifetimeMs; // 0 for ever
+    private long lifetimeMs; // of the SASL session; 0 if it never expires
     private long mutedUntilNanos;
     private boolean closed;
 
@@ -201,7 +201,7 @@ final class SourceLink {
         request.authBytes = token;
         return setUp(SaslAuthenticateRequest.API, SaslAuthenticateRequest.API.highestVersion(), request)
                 .thenApply(answer -> {
-                    if (answer.errorCode != 0) { // its own text could repeat the token
+                    if (answer.errorCode != 0) { // the source's error message could contain the token
                         throw refusal(
                                 ErrorCode.SASL_AUTHENTICATION_FAILED,
                                 "refuses the login of user " + who.user + " with " + who.mechanism

@@ -39,7 +39,7 @@ final class SourceSettings {
     private static final String TIMESTAMP_DIFFERENCE = "message.timestamp.difference.max.ms";
     private static final String NO_LIMIT = Long.toString(Long.MAX_VALUE);
 
-    /** What has configs, with its number in Kafka's protocol. */
+    /** A type of resource that has configs, with its code in Kafka's protocol. */
     enum Resource {
         TOPIC(2, "topic"),
         GROUP(32, "group");
