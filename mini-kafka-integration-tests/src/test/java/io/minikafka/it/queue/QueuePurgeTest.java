@@ -2,11 +2,13 @@ package io.minikafka.it.queue;
 
 import static io.minikafka.it.queue.TestQueue.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.it.queue.TestQueue.Job;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -92,6 +94,41 @@ final class QueuePurgeTest {
                 queue.awaitDescribed("lag:1", "dead:1");
             }
         }
+    }
+
+    @Test
+    void aLeaderThatHasNotHeardOfAPurgeDoesNotCopyADeadRecordTwice(@TempDir Path folder) throws IOException {
+        String create = "{topics:[{name:'dlq.$',partitions:1,configs:{'errors.deadletterqueue.group.enable':'true'}}]}";
+        try (QueueCluster cluster = new QueueCluster(folder)) {
+            cluster.start();
+            try (TestQueue queue = cluster.queue("jobs")) {
+                queue.call("createTopics", create);
+                queue.create(QueueCluster.ledBy(cluster.leader, 1), "", "'errors.deadletterqueue.topic.name':'dlq.$'");
+                queue.call("deleteTopics", "{topics:['dlq.$']}");
+                queue.produce("dead");
+                queue.acknowledge("reject", queue.receive(1));
+                // A leader whose workers are idle checks only every few seconds that it still owns the queue.
+                await().during(Duration.ofMillis(1_500)).untilAsserted(() -> queue.awaitDescribed("dead:1"));
+
+                assertThat(alter(queue, "groupId:'jobs',purge:true", "latest").findValue("error"))
+                        .isNull();
+                queue.call("createTopics", create);
+
+                await().during(Duration.ofSeconds(4))
+                        .untilAsserted(() -> assertThat(deadLetters(queue)).isZero());
+                assertThat(queue.receiveNow(1)).isEmpty();
+                queue.awaitDescribed("lag:0");
+                assertThat(deadLetters(queue)).isOne();
+            }
+        }
+    }
+
+    private static long deadLetters(TestQueue queue) throws IOException {
+        return queue.client()
+                .call("fetch", "{format:'json',maxWaitMs:0,partitions:[{topic:'dlq.jobs',partition:0,offset:0}]}")
+                .result()
+                .at("/partitions/0/records")
+                .size();
     }
 
     private static JsonNode alter(TestQueue queue, String params, String to) throws IOException {

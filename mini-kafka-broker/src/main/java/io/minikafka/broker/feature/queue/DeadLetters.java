@@ -20,6 +20,8 @@ final class DeadLetters {
 
     private final LeaderGroup group;
     private final LeaderQueue queue;
+    private List<DeadRun> taken = List.of(); // the records whose copy has not begun
+    private long takenStamp; // their copy waits for a check of the owner that began after this
     private boolean isBusy;
     private int failures; // since the last tick
 
@@ -38,7 +40,18 @@ final class DeadLetters {
                 isBusy || failures >= MAX_FAILURES_IN_A_TICK ? List.of() : state.takeDead(RECORDS_AT_A_TIME);
         if (!dead.isEmpty()) {
             isBusy = true;
-            copy(new DeadLetterCopy(group.context, group.id, group.settings(), queue.log, dead));
+            taken = dead;
+            if (queue.reports.deadLetterError.isPresent()) {
+                // A retry may come long after the last write. If a purge has fenced this leader since then,
+                // it could not store that the records are copied, and the next owner would copy them again.
+                takenStamp = group.writer.nextStamp();
+                queue.checkOwner();
+            }
+        }
+        if (!taken.isEmpty() && queue.isCheckedSince(takenStamp)) {
+            DeadLetterCopy copy = new DeadLetterCopy(group.context, group.id, group.settings(), queue.log, taken);
+            taken = List.of();
+            copy(copy);
         }
     }
 
