@@ -125,7 +125,7 @@ final class MirrorOfOtherBrokersTest {
                     .get();
             String mirror = "{name:'move',source:'%s',sourceConfig:{user:'ann',password:'%s'}}"
                     .formatted(relay.address(), password);
-            String remedy = "allow it DESCRIBE on the topics 'secret*'";
+            String remedy = "allow it READ and DESCRIBE_CONFIGS on the prefix secret there";
 
             assertThat(raw.call("createMirror", mirror).result().toString()).contains(remedy);
             here.alterMirror("move", new MirrorChange(MirrorChange.Action.PROMOTE))

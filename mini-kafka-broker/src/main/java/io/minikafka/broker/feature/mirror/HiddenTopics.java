@@ -101,14 +101,17 @@ final class HiddenTopics {
 
     private static void noteDenied(Set<String> denied, SyncProblems problems) {
         if (!denied.isEmpty()) {
-            List<String> names = denied.stream()
-                    .map(name -> "'" + ShortLists.shown(name.replace(PROBE, "*")) + "'")
-                    .sorted()
-                    .toList();
+            String topics = denied.contains(PROBE)
+                    ? "all topics"
+                    : ShortLists.some(denied.stream()
+                            .map(name -> (name.endsWith(PROBE) ? "the prefix " : "topic ")
+                                    + ShortLists.shown(name.replace(PROBE, "")))
+                            .sorted()
+                            .toList());
             problems.obstacle(
                     "topics may be missing, because the source hides those that the mirror's user may not describe",
-                    "allow it DESCRIBE on the topics " + ShortLists.some(names)
-                            + " there, and remove any ACL that denies it");
+                    "allow it READ and DESCRIBE_CONFIGS on " + topics + " there and remove any ACL that denies them,"
+                            + " or use a mirror with narrower --topics");
         }
     }
 
