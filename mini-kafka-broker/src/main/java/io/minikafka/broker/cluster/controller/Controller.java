@@ -16,16 +16,16 @@ public final class Controller {
     private static final long TICK_MS = 500;
 
     final BrokerTable brokers;
-    final UncleanElections lostTails;
-    private final Reassignments moves;
+    final UncleanElections uncleanElections;
+    private final Reassignments reassignments;
 
     /** Of an image whose partitions need no decision, or -1. So the heartbeats of an idle cluster look at none of them. */
     private long settledVersion = -1;
 
     public Controller(long sessionTimeoutMs, ElectionConfig elections) {
         brokers = new BrokerTable(sessionTimeoutMs);
-        lostTails = new UncleanElections(elections.unclean());
-        moves = new Reassignments(elections.preferred());
+        uncleanElections = new UncleanElections(elections.unclean());
+        reassignments = new Reassignments(elections.preferred());
     }
 
     /**
@@ -52,10 +52,13 @@ public final class Controller {
             answers.add(new Decision.Answer(refusal, draft.nextProducerId()));
         }
         brokers.fenceSilent(draft);
-        if (image.version() != settledVersion || draft.hasChanges() || lostTails.isWaiting() || moves.isWaiting()) {
+        if (image.version() != settledVersion
+                || draft.hasChanges()
+                || uncleanElections.isWaiting()
+                || reassignments.isWaiting()) {
             draft.electLeaders();
-            lostTails.elect(draft);
-            moves.advance(draft);
+            uncleanElections.elect(draft);
+            reassignments.advance(draft);
             settledVersion = draft.hasChanges() ? -1 : image.version();
         }
         return new Decision(draft.changes(), answers, Math.min(brokers.nextTimeoutMs(draft), nowMs + TICK_MS));

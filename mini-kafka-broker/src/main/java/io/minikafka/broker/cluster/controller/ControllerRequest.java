@@ -68,7 +68,7 @@ public sealed interface ControllerRequest {
         @Override
         public void decide(Controller controller, Draft draft) {
             controller.brokers.heartbeat(this, draft);
-            controller.lostTails.report(this);
+            controller.uncleanElections.report(this);
         }
     }
 
@@ -136,7 +136,7 @@ public sealed interface ControllerRequest {
     record ElectUnclean(TopicPartition partition) implements ControllerRequest {
         @Override
         public void decide(Controller controller, Draft draft) {
-            controller.lostTails.electUnclean(partition, draft);
+            controller.uncleanElections.electUnclean(partition, draft);
         }
     }
 }

@@ -113,13 +113,14 @@ final class Reassignments {
         if (resting.isEmpty()) {
             return;
         }
-        int moves = draft.partitions((id, partition) -> partition.isMoving()).size();
+        int reassignments =
+                draft.partitions((id, partition) -> partition.isMoving()).size();
         List<Integer> hosts = Placement.hosts(draft);
         Map<Integer, Integer> load = Placement.load(draft);
         Map<Integer, Integer> preferred = Placement.preferred(draft);
         resting.sort(Comparator.comparing(id -> !TopicNames.isInternal(id.topic()))); // all groups need these
         for (TopicPartition id : resting) {
-            if (moves >= REPLICAS_AT_ONCE) {
+            if (reassignments >= REPLICAS_AT_ONCE) {
                 return;
             }
             PartitionImage partition = draft.partition(id);
@@ -132,7 +133,7 @@ final class Reassignments {
                 boolean grows = target.size() > partition.replicas().size();
                 List<Integer> ordered = grows ? Placement.withLeader(target, preferred) : target;
                 draft.change(id, change -> change.beginMove(ordered));
-                moves++;
+                reassignments++;
             }
         }
     }

@@ -156,9 +156,9 @@ final class LeaderQueue {
         }
         partition.role().requireWritable(false); // without a lease, workers may have finished these at a new leader
         advance(now);
-        RecordAcquirer acquiring = new RecordAcquirer(state, log, claim, maxBytes, batchSize);
-        Acquired acquired = acquiring.run(now, part -> delivery.add(this, part));
-        if (acquiring.hasChanged()) {
+        RecordAcquirer acquirer = new RecordAcquirer(state, log, claim, maxBytes, batchSize);
+        Acquired acquired = acquirer.run(now, part -> delivery.add(this, part));
+        if (acquirer.hasChanged()) {
             count(OWN_BYTES + state.heapBytes());
             changed();
         }

@@ -34,7 +34,7 @@ final class QueueFetch {
     final CompletableFuture<Delivery> result = new CompletableFuture<>();
     private final Client client;
     private final Worker worker;
-    private final FetchParams wanted;
+    private final FetchParams params;
     private final List<LeaderQueue> queues = new ArrayList<>();
     private LeaderGroup group; // null before it begins
     private long stamp; // it takes records only from queues whose owner was checked since then
@@ -43,16 +43,16 @@ final class QueueFetch {
     private boolean isLate;
     private boolean looksSoon;
 
-    QueueFetch(Client client, Worker worker, FetchParams wanted) {
+    QueueFetch(Client client, Worker worker, FetchParams params) {
         this.client = client;
         this.worker = worker;
-        this.wanted = wanted;
+        this.params = params;
     }
 
     void begin(LeaderGroup of) {
         group = of;
         beganStamp = group.writer.nextStamp();
-        isLate = wanted.maxWaitMs() <= 0;
+        isLate = params.maxWaitMs() <= 0;
         Delivery delivery = newDelivery();
         find(delivery);
         long nowMs = group.thread.steadyMs();
@@ -75,13 +75,13 @@ final class QueueFetch {
     private int maxWaitMs() {
         PartitionLeaders leaders = group.context.leaders();
         boolean hasOtherLeaders = leaders.isCluster()
-                && !wanted.wholeBatches()
-                && wanted.partitions().stream()
+                && !params.wholeBatches()
+                && params.partitions().stream()
                         .map(partition -> partition.id().topic())
                         .distinct()
                         .anyMatch(topic -> IntStream.range(0, leaders.partitionCount(topic))
                                 .anyMatch(number -> !leaders.isOwn(new TopicPartition(topic, number))));
-        return hasOtherLeaders ? Math.min(wanted.maxWaitMs(), MAX_WAIT_AMONG_LEADERS_MS) : wanted.maxWaitMs();
+        return hasOtherLeaders ? Math.min(params.maxWaitMs(), MAX_WAIT_AMONG_LEADERS_MS) : params.maxWaitMs();
     }
 
     private void timeIsOver() {
@@ -153,7 +153,7 @@ final class QueueFetch {
         boolean isMember = timer == null || access.allows(AclOperation.READ, ResourceType.GROUP, worker.group);
         long nowMs = group.thread.steadyMs();
         queues.clear();
-        for (Partition partition : wanted.partitions()) {
+        for (Partition partition : params.partitions()) {
             try {
                 if (!isMember) {
                     throw access.refusal(AclOperation.READ, ResourceType.GROUP, worker.group);
@@ -172,7 +172,7 @@ final class QueueFetch {
             acquire(delivery);
         }
         boolean isOver = isGone
-                || wanted.maxRecords() <= 0
+                || params.maxRecords() <= 0
                 || !delivery.parts().isEmpty()
                 || !delivery.failures().isEmpty()
                 || (isLate && hasNothingToWaitFor());
@@ -188,7 +188,7 @@ final class QueueFetch {
     }
 
     private void acquire(Delivery delivery) {
-        int maxBytes = Math.min(wanted.maxBytes(), PartitionReader.MAX_BYTES);
+        int maxBytes = Math.min(params.maxBytes(), PartitionReader.MAX_BYTES);
         Optional<Reservation> reservation = group.reservations.of(worker, queues);
         if (reservation.isPresent() && reservation.get().isReadyFor(beganStamp)) {
             Claim claim = new Claim(worker.holder(), 1, false, Claim.Others.EXCLUDED, worker.isMember());
@@ -203,7 +203,7 @@ final class QueueFetch {
 
     private void acquireInTurn(Delivery delivery, int maxBytes) {
         QueueTime now = group.thread.now();
-        int records = Math.min(wanted.maxRecords(), Queues.MAX_RECORDS);
+        int records = Math.min(params.maxRecords(), Queues.MAX_RECORDS);
         int bytes = maxBytes;
         List<Delivery.Part> parts = delivery.parts();
         for (int i = 0, start = group.turn; i < queues.size() && records > 0; i++) {
@@ -211,7 +211,7 @@ final class QueueFetch {
             LeaderQueue queue = queues.get(index);
             Claim.Others others =
                     parts.isEmpty() ? group.reservations.othersOf(worker, queue) : Claim.Others.IN_RESPONSE;
-            Claim claim = new Claim(worker.holder(), records, wanted.wholeBatches(), others, worker.isMember());
+            Claim claim = new Claim(worker.holder(), records, params.wholeBatches(), others, worker.isMember());
             int partsBefore = parts.size();
             Acquired acquired = take(queue, claim, bytes, delivery, now);
             if (parts.size() > partsBefore) {
@@ -231,7 +231,7 @@ final class QueueFetch {
     private Acquired take(LeaderQueue queue, Claim claim, int maxBytes, Delivery delivery, QueueTime now) {
         try {
             Acquired acquired = mayTakeFrom(queue)
-                    ? queue.acquire(claim, maxBytes, wanted.batchSize(), delivery, now)
+                    ? queue.acquire(claim, maxBytes, params.batchSize(), delivery, now)
                     : RecordAcquirer.NOTHING;
             if (acquired.records() > 0) {
                 worker.partitions.add(queue.partition);

@@ -71,9 +71,9 @@ public final class Queues {
      * @throws BrokerException as {@link #acknowledge}
      */
     public CompletableFuture<Delivery> fetch(
-            Client client, Worker worker, List<Acknowledgements> first, FetchParams wanted) {
+            Client client, Worker worker, List<Acknowledgements> first, FetchParams params) {
         Access access = check(client, worker, first);
-        QueueFetch fetch = new QueueFetch(client, worker, wanted);
+        QueueFetch fetch = new QueueFetch(client, worker, params);
         CompletableFuture<Delivery> found = request(worker, group -> {
             Confirmation confirmation = group.acknowledge(access, first);
             fetch.begin(group);
@@ -151,7 +151,8 @@ public final class Queues {
     /** Serves {@link OtherLeaders#release} for another broker. */
     public void release(Access access, int broker, String group, String member) {
         access.requireCluster(AclOperation.CLUSTER_ACTION);
-        thread.execute(() -> groups.find(group).ifPresent(led -> led.reservations.releaseFor(broker, member)));
+        thread.execute(
+                () -> groups.find(group).ifPresent(leaderGroup -> leaderGroup.reservations.releaseFor(broker, member)));
     }
 
     /** How long the locks of a group last. */
@@ -188,7 +189,9 @@ public final class Queues {
 
     private CompletableFuture<Void> forEach(String group, Consumer<LeaderQueue> action) {
         return CompletableFuture.runAsync(
-                () -> groups.find(group).ifPresent(led -> led.queues().forEach(action)), thread);
+                () -> groups.find(group)
+                        .ifPresent(leaderGroup -> leaderGroup.queues().forEach(action)),
+                thread);
     }
 
     /** What the loaded partitions take of {@link #maxBytes}. */

@@ -16,7 +16,7 @@ public record BrokerAsHost(DataFolder folder, MetadataStore metadata, EventExecu
     private static final long PAUSE_MS = 250;
 
     /** The brokers of a new cluster all start within this time. */
-    private static final long FORMING_MS = Duration.ofMinutes(10).toMillis();
+    private static final long BOOTSTRAP_MS = Duration.ofMinutes(10).toMillis();
 
     @Override
     public long nowMs() {
@@ -41,7 +41,7 @@ public record BrokerAsHost(DataFolder folder, MetadataStore metadata, EventExecu
         return sinceMs > 0
                 && metadata.image().topics().values().stream()
                         .anyMatch(topic -> topic.createdMs()
-                                < sinceMs - (topic.name().equals(TopicNames.SCHEMAS) ? 0 : FORMING_MS));
+                                < sinceMs - (topic.name().equals(TopicNames.SCHEMAS) ? 0 : BOOTSTRAP_MS));
     }
 
     @Override

@@ -93,14 +93,14 @@ final class ReceiveHandler implements Handler<Receive.Request, Receive.Result> {
 
         void fetch() {
             boolean isJson = request.format == Receive.Format.JSON;
-            FetchParams wanted = new FetchParams(
+            FetchParams params = new FetchParams(
                     partitions,
                     request.maxRecords,
                     Math.min(request.maxBytes, isJson ? JsonRecords.MAX_RECORD_BYTES : PartitionReader.MAX_BYTES),
                     request.format == Receive.Format.WHOLE_BATCHES,
                     0,
                     (int) Math.max(0, request.maxWaitMs - waitedMs()));
-            queues.fetch(client, worker, List.of(), wanted).whenComplete((delivery, failure) -> {
+            queues.fetch(client, worker, List.of(), params).whenComplete((delivery, failure) -> {
                 if (failure != null) {
                     exchange.fail(BrokerException.of(failure));
                     return;
@@ -156,10 +156,10 @@ final class ReceiveHandler implements Handler<Receive.Request, Receive.Result> {
             Runnable replying;
             try {
                 JsonBudget budget = json.newBudget(1, client.mayTakeLong());
-                List<JsonDelivery> parts = delivery.parts().stream()
+                List<JsonDelivery> jsonDeliveries = delivery.parts().stream()
                         .map(part -> JsonDelivery.read(part, json, budget))
                         .toList();
-                replying = () -> replyWithJson(delivery, parts);
+                replying = () -> replyWithJson(delivery, jsonDeliveries);
             } catch (YieldException e) {
                 throw e;
             } catch (Throwable t) { // errors too: memory that ran out for one request is there for the next
@@ -169,11 +169,11 @@ final class ReceiveHandler implements Handler<Receive.Request, Receive.Result> {
             client.onLoopNow(() -> finish(delivery, reply));
         }
 
-        private void replyWithJson(Delivery delivery, List<JsonDelivery> parts) {
+        private void replyWithJson(Delivery delivery, List<JsonDelivery> jsonDeliveries) {
             List<Receive.Delivery> records = new ArrayList<>();
             List<Receive.Partition> failed = new ArrayList<>();
             List<Acknowledgements> gaps = new ArrayList<>();
-            for (JsonDelivery read : parts) {
+            for (JsonDelivery read : jsonDeliveries) {
                 List<Acknowledgement> own = read.addTo(records, delivery.lock());
                 if (!own.isEmpty()) {
                     gaps.add(new Acknowledgements(read.part().partition(), own));

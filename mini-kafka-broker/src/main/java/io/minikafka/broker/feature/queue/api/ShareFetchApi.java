@@ -120,7 +120,7 @@ final class ShareFetchApi {
             acknowledge(call, session, acknowledgements, answer);
             return;
         }
-        FetchParams wanted = new FetchParams(
+        FetchParams params = new FetchParams(
                 partitions,
                 Math.min(request.maxRecords, Queues.MAX_RECORDS),
                 Math.min(request.maxBytes, PartitionReader.MAX_BYTES),
@@ -130,7 +130,7 @@ final class ShareFetchApi {
                         ? Math.min(request.maxWaitMs, MAX_WAIT_WITH_ERROR_MS)
                         : request.maxWaitMs);
         queues.get()
-                .fetch(client, session.worker, acknowledgements.accepted(), wanted)
+                .fetch(client, session.worker, acknowledgements.accepted(), params)
                 .thenAccept(acquired -> {
                     try (Delivery delivery = acquired) {
                         call.exchange().waitedUntil(nanos.getAsLong());
