@@ -94,6 +94,7 @@ public final class ConsumedRecords {
 
     /** Does nothing if the leader or the groups have changed since the question. */
     private void delete(Partition partition, int epoch, List<String> groups, long before) {
+        assert cleaner.inEventLoop();
         TopicPartition id = partition.id();
         if (before <= partition.logStartOffset()
                 || partition.leaderEpoch() != epoch

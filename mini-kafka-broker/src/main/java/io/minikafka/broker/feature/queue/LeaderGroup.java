@@ -136,6 +136,7 @@ final class LeaderGroup {
 
     /** A load would create the group, and a new group finds all old records finished: a misspelt name would succeed. */
     private void acknowledgeIfBegun(Access access, Acknowledgements element, Confirmation confirmation, int index) {
+        assert thread.inEventLoop();
         Partition partition = element.partition();
         thread.after(
                 () -> context.store().position(id, new TopicIdPartition(partition.id(), partition.topicId())),
@@ -187,6 +188,7 @@ final class LeaderGroup {
     }
 
     private void timeOut() {
+        assert thread.inEventLoop();
         long nowMs = thread.steadyMs();
         while (!confirmations.isEmpty()
                 && (confirmations.peek().isDone() || confirmations.peek().deadlineMs <= nowMs)) {

@@ -56,6 +56,7 @@ final class LeaderGroups {
 
     /** With its current settings. */
     LeaderGroup group(String id) {
+        assert thread.inEventLoop();
         LeaderGroup group = groups.computeIfAbsent(id, name -> new LeaderGroup(name, this));
         group.refreshSettings();
         if (!ticks) {
@@ -66,10 +67,12 @@ final class LeaderGroups {
     }
 
     Optional<LeaderGroup> find(String id) {
+        assert thread.inEventLoop();
         return Optional.ofNullable(groups.get(id));
     }
 
     private void tick() {
+        assert thread.inEventLoop();
         try {
             long nowMs = thread.steadyMs();
             groups.values().removeIf(group -> !group.tick(nowMs));
@@ -83,6 +86,7 @@ final class LeaderGroups {
 
     /** Its records fail, but for those that it has never got. */
     void leave(Worker worker) {
+        assert thread.inEventLoop();
         List.copyOf(worker.fetches).forEach(QueueFetch::end);
         worker.deliveries.forEach(Delivery::takeBack);
         worker.deliveries.clear();

@@ -285,6 +285,7 @@ final class LeaderQueue {
     }
 
     private void react() {
+        assert group.thread.inEventLoop();
         if (state == null || !isLed()) {
             return;
         }

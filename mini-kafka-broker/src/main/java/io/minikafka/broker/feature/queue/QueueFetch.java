@@ -85,6 +85,7 @@ final class QueueFetch {
     }
 
     private void timeIsOver() {
+        assert group.thread.inEventLoop();
         isLate = true;
         timer = endLater();
         lookAgain();
@@ -245,6 +246,7 @@ final class QueueFetch {
     }
 
     private void complete(Delivery delivery) {
+        assert group.thread.inEventLoop();
         if (timer != null) {
             timer.cancel(false);
             group.fetches--;

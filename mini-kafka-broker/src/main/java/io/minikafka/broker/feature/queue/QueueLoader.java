@@ -23,6 +23,7 @@ final class QueueLoader {
     }
 
     void load() {
+        assert group.thread.inEventLoop();
         if (queue.isDropped()) {
             return;
         }

@@ -54,6 +54,11 @@ final class QueueThread implements Executor {
         this.requests = new FairExecutor<>(owner, System::nanoTime, 1);
     }
 
+    /** Whether the caller runs on the thread of the queues. */
+    boolean inEventLoop() {
+        return owner.inEventLoop();
+    }
+
     QueueTime now() {
         return new QueueTime(clock.millis(), steadyMs());
     }
@@ -110,6 +115,7 @@ final class QueueThread implements Executor {
 
     /** Requests have their turn before the events that these cause. */
     private void runEvents() {
+        assert owner.inEventLoop();
         int count = eventCount.get();
         for (int i = 0; i < count; i++) {
             try {

@@ -74,12 +74,14 @@ final class QueueWriter {
     }
 
     private void report() {
+        assert group.thread.inEventLoop();
         reportedMs = group.thread.steadyMs();
         unreported.forEach(LeaderQueue::reportIfChanged);
         unreported.clear();
     }
 
     private void begin() {
+        assert group.thread.inEventLoop();
         List<LeaderQueue> queues = new ArrayList<>();
         List<QueueStore.Write> writes = new ArrayList<>();
         long bytes = 0;

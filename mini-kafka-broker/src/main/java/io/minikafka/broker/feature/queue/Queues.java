@@ -72,6 +72,7 @@ public final class Queues {
      */
     public CompletableFuture<Delivery> fetch(
             Client client, Worker worker, List<Acknowledgements> first, FetchParams params) {
+        assert client.loop().inEventLoop();
         Access access = check(client, worker, first);
         QueueFetch fetch = new QueueFetch(client, worker, params);
         CompletableFuture<Delivery> found = request(worker, group -> {

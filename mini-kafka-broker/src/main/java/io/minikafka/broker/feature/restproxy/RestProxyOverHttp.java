@@ -68,6 +68,7 @@ final class RestProxyOverHttp extends TranslatedOverHttp {
     }
 
     private void run(Step now) {
+        assert client.loop().inEventLoop();
         step = now;
         next = null;
         serve(rpc, now instanceof Step.ReadBody ? call.body().readableBytes() : 0);

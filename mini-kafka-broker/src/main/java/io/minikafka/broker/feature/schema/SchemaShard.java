@@ -4,6 +4,7 @@ import io.minikafka.broker.coordinator.CoordinatorShard;
 import io.minikafka.broker.coordinator.ShardLog;
 import io.minikafka.broker.coordinator.StateRecord;
 import io.minikafka.common.error.BrokerException;
+import io.netty.util.concurrent.EventExecutor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,23 +24,32 @@ final class SchemaShard implements CoordinatorShard {
     private final ShardLog log;
     private final SchemaState state;
     private final SchemaHost host;
+    private final EventExecutor owner;
     private final Consumer<SchemaStats> stats;
     private int skipped;
     private boolean isJumpUnwritten;
 
-    SchemaShard(ShardLog log, SchemaState state, SchemaHost host, Consumer<SchemaStats> stats) {
+    SchemaShard(ShardLog log, SchemaState state, SchemaHost host, EventExecutor owner, Consumer<SchemaStats> stats) {
         this.log = log;
         this.state = state;
         this.host = host;
+        this.owner = owner;
         this.stats = stats;
     }
 
     SchemaState state() {
+        assert owner.inEventLoop();
+        return state;
+    }
+
+    /** Returns the state to the thread of the formats, which only reads it. {@link Schemas} explains why that is safe. */
+    SchemaState stateForDecision() {
         return state;
     }
 
     @Override
     public void replay(byte[] key, byte[] value) {
+        assert owner.inEventLoop();
         try {
             SchemaRecords.apply(key, value, state);
         } catch (BrokerException e) {
@@ -49,6 +59,7 @@ final class SchemaShard implements CoordinatorShard {
 
     @Override
     public void loaded() {
+        assert owner.inEventLoop();
         List<Version> broken = state.versions()
                 .filter(version -> state.schema(version.id()).isEmpty())
                 .toList();
@@ -81,6 +92,7 @@ final class SchemaShard implements CoordinatorShard {
 
     /** Appends the records as one batch. If that throws, nothing has changed. */
     void write(List<StateRecord> records) {
+        assert owner.inEventLoop();
         if (records.isEmpty()) {
             return;
         }
@@ -96,6 +108,7 @@ final class SchemaShard implements CoordinatorShard {
 
     @Override
     public void close(BrokerException reason) {
+        assert owner.inEventLoop();
         stats.accept(SchemaStats.NONE);
     }
 }

@@ -102,7 +102,7 @@ public final class Schemas {
         this.runtime = new CoordinatorRuntime<>(
                 "schema registry",
                 topic.logs(),
-                log -> new SchemaShard(log, states.get(), host, now -> stats = now),
+                log -> new SchemaShard(log, states.get(), host, owner, now -> stats = now),
                 owner);
     }
 
@@ -271,7 +271,7 @@ public final class Schemas {
     private <T> Optional<CompletableFuture<T>> decideNow(
             Request<T> request, SchemaParser parser, Verdicts verdicts, boolean isBehind) {
         SchemaShard shard = runtime.call(() -> runtime.shard("")).join();
-        Supplier<Change<T>> decided = outcome(() -> request.rule.decide(shard.state(), parser, verdicts));
+        Supplier<Change<T>> decided = outcome(() -> request.rule.decide(shard.stateForDecision(), parser, verdicts));
         if (isBehind && request.turn.isNeededFor(decided)) {
             return Optional.empty();
         }

@@ -22,6 +22,7 @@ final class ConnectionWorkers {
 
     /** @throws BrokerException as {@link Queues#worker}; SHARE_SESSION_LIMIT_REACHED */
     static Worker of(Client client, Queues queues, String group) {
+        assert client.loop().inEventLoop();
         Attribute<ConnectionWorkers> attribute = client.channel().attr(KEY);
         if (attribute.get() == null) {
             attribute.set(new ConnectionWorkers());

@@ -58,6 +58,7 @@ final class JsonReceive {
     }
 
     private void askNext() {
+        assert client.loop().inEventLoop();
         int waitMs = turn < leaders.size()
                 ? 0
                 : (int) Math.max(

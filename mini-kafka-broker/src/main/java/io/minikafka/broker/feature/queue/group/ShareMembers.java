@@ -106,6 +106,7 @@ final class ShareMembers implements Members {
     }
 
     ConsumerGroupHeartbeat.Result shareHeartbeat(ShareHeartbeat heartbeat) {
+        context.assertOwner();
         String id = heartbeat.member().memberId();
         ShareMember before = members.get(id);
         if (before == null && heartbeat.topics().isEmpty()) {
