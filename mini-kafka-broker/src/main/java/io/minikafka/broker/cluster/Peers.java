@@ -139,7 +139,7 @@ public final class Peers implements AutoCloseable {
     }
 
     /** For a broker of which only the address is known. */
-    public <R extends ApiMessage> CompletableFuture<R> ask(
+    <R extends ApiMessage> CompletableFuture<R> ask(
             InetSocketAddress address, ApiRequest<R> request, Duration timeout) {
         return ask(address, Sender.SELF, request, Unpooled.EMPTY_BUFFER, timeout);
     }

@@ -37,7 +37,7 @@ public record Listeners(
         return all.get(0);
     }
 
-    public ListenerConfig interBroker() {
+    ListenerConfig interBroker() {
         return amongBrokers.get(0);
     }
 

@@ -150,7 +150,7 @@ public final class GroupMemory {
         return usedBytes > limitBytes;
     }
 
-    public static long bytesOf(Member member) {
+    static long bytesOf(Member member) {
         MemberSubscription subscription = member.subscription();
         return bytesOf(member.identity())
                 + bytesOf(subscription.names())
@@ -159,7 +159,7 @@ public final class GroupMemory {
                 + (long) PARTITION_BYTES * member.owned().size();
     }
 
-    public static long bytesOf(ClassicMembers members) {
+    static long bytesOf(ClassicMembers members) {
         return (long) MEMBER_BYTES * members.pending().size()
                 + members.members().values().stream()
                         .mapToLong(GroupMemory::bytesOf)
@@ -178,7 +178,7 @@ public final class GroupMemory {
                 .sum();
     }
 
-    public static long bytesOf(CommittedOffset offset) {
+    static long bytesOf(CommittedOffset offset) {
         return (long) OFFSET_BYTES + offset.metadata().length();
     }
 

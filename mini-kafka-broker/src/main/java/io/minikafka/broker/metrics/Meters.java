@@ -37,7 +37,7 @@ public final class Meters implements AutoCloseable {
     }
 
     /** The same without labels. Each scrape reads {@code value}. */
-    public void counter(String name, String unit, String help, DoubleSupplier value) {
+    void counter(String name, String unit, String help, DoubleSupplier value) {
         update(counter(name, unit, help), value);
     }
 
