@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.log.Batches;
+import io.minikafka.broker.log.FlushThreads;
 import io.minikafka.broker.log.LogConfig;
 import io.minikafka.broker.log.LogContext;
 import io.minikafka.broker.log.LogManager;
@@ -18,6 +19,7 @@ import io.minikafka.common.record.TimestampType;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,9 +34,8 @@ final class FollowersFilesTest {
     @Test
     void areFoundInGoodOrderByKafkasDumpAfterTruncations() throws IOException {
         try (DataFolder folder = DataFolder.open(data, 1, FileSystem.local())) {
-            LogManager logs =
-                    LogManager.open(folder, new LogContext(FileSystem.local(), BrokerClock.system(), Runnable::run));
-            follow(logs.openLog(ORDERS, new LogSpec("topic", SMALL)), 1, 60);
+            LogManager logs = LogManager.open(folder, logContext());
+            follow(logs.openLog(ORDERS, new LogSpec("topic", SMALL, false)), 1, 60);
             logs.checkpoint();
             follow(logs.cutTo(ORDERS, 41), 2, 60);
             follow(logs.cutTo(ORDERS, 100), 3, 5);
@@ -43,8 +44,8 @@ final class FollowersFilesTest {
             assertThat(KafkaFiles.records(data.resolve("orders-0"))).hasSize(105);
             assertThat(KafkaFiles.complaints(data)).isEmpty();
 
-            logs = LogManager.open(folder, new LogContext(FileSystem.local(), BrokerClock.system(), Runnable::run));
-            logs.openLog(ORDERS, new LogSpec("topic", SMALL));
+            logs = LogManager.open(folder, logContext());
+            logs.openLog(ORDERS, new LogSpec("topic", SMALL, false));
             follow(logs.restartAt(ORDERS, 1000), 4, 30);
             logs.closeCleanly();
 
@@ -62,5 +63,10 @@ final class FollowersFilesTest {
             RecordBatch.at(batch, 0).assign(log.logEndOffset(), leaderEpoch);
             log.replica().append(batch);
         }
+    }
+
+    private static LogContext logContext() {
+        return new LogContext(
+                FileSystem.local(), BrokerClock.system(), Runnable::run, Duration.ofDays(1), FlushThreads.NONE);
     }
 }

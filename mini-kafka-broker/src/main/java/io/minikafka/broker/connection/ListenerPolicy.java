@@ -11,9 +11,4 @@ import io.minikafka.broker.security.LoginPolicy;
  * @param scope for peers that have not proved who they are
  */
 public record ListenerPolicy(
-        String name, AdvertisedAddress advertised, LoginPolicy logins, boolean isForControllers, ListenerScope scope) {
-    /** A listener for clients. */
-    public ListenerPolicy(String name, AdvertisedAddress advertised, LoginPolicy logins) {
-        this(name, advertised, logins, false, ListenerScope.ALL);
-    }
-}
+        String name, AdvertisedAddress advertised, LoginPolicy logins, boolean isForControllers, ListenerScope scope) {}

@@ -67,11 +67,6 @@ public record LogContext(
                 ProducerStates.newBudget());
     }
 
-    /** Remembers producers for a day, as Kafka does. Only for logs with {@link FlushPolicy#OS}. */
-    public LogContext(FileSystem files, BrokerClock clock, Executor storage) {
-        this(files, clock, storage, Duration.ofDays(1), FlushThreads.NONE);
-    }
-
     /** Runs a slow task of a log on the storage thread. Returns false if that takes no more tasks now. */
     boolean onStorageThread(TopicPartition partition, Runnable task) {
         try {

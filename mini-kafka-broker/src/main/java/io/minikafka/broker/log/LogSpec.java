@@ -6,8 +6,4 @@ package io.minikafka.broker.log;
  * @param topicId the id of its topic; a folder with another topic id belongs to a deleted topic of the same name
  * @param replicated whether other brokers have replicas of it
  */
-public record LogSpec(String topicId, LogConfig config, boolean replicated) {
-    public LogSpec(String topicId, LogConfig config) {
-        this(topicId, config, false);
-    }
-}
+public record LogSpec(String topicId, LogConfig config, boolean replicated) {}

@@ -128,9 +128,6 @@ public sealed interface MetadataCommand
      * @param replicas the brokers of each new partition in a cluster; empty if the controller chooses them
      */
     record CreatePartitions(String name, int partitions, List<List<Integer>> replicas) implements MetadataCommand {
-        public CreatePartitions(String name, int partitions) {
-            this(name, partitions, List.of());
-        }
 
         @Override
         public int format() {

@@ -43,8 +43,11 @@ public final class OpenFiles {
     private final long manySegments = HeapBudgets.SEGMENTS.bytes() / BYTES_OF_SEGMENT;
     private volatile int limit; // 0 until somebody asks
 
-    public OpenFiles() {}
+    public OpenFiles() {
+        this(0);
+    }
 
+    /** @param limit 0 for the limit of this process */
     public OpenFiles(int limit) {
         this.limit = limit;
     }

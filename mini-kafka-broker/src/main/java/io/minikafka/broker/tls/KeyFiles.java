@@ -60,10 +60,6 @@ public sealed interface KeyFiles {
      * @param keyPassword empty if the key has that of the keystore
      */
     record Keystore(Path file, String type, String password, String keyPassword) implements KeyFiles {
-        /** With one password for the file and its key. */
-        public Keystore(Path file, String type, String password) {
-            this(file, type, password, "");
-        }
 
         @Override
         public List<Path> files() {

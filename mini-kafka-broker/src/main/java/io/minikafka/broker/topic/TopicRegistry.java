@@ -1,7 +1,6 @@
 package io.minikafka.broker.topic;
 
 import io.minikafka.broker.log.LogManager;
-import io.minikafka.broker.metadata.BrokerConfigs;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.TopicIds;
 import io.minikafka.broker.metadata.TopicImage;
@@ -35,10 +34,6 @@ public final class TopicRegistry {
     private final LeadershipChanges leadership = new LeadershipChanges();
     private volatile Map<String, ServedTopic> topics = Map.of(); // written by the owner only
     private volatile Map<UUID, ServedTopic> topicsById = Map.of(); // published before topics, by the same thread
-
-    public TopicRegistry(LogManager logs, Map<String, String> defaults, InternalConfigs internal, EventExecutor owner) {
-        this(logs, new TopicDefaults(BrokerConfigs.ALL, defaults), internal, owner, ReplicaRoles.ALONE);
-    }
 
     /** @param roles decides in a cluster which partitions this broker has and leads */
     public TopicRegistry(

@@ -326,7 +326,7 @@ final class ClusterModeTest {
 
         List<CompletableFuture<MetadataImage>> changes = List.of(
                 create(asked, "new"),
-                asked.mode.metadata().submit(new MetadataCommand.CreatePartitions("growing", 7)),
+                asked.mode.metadata().submit(new MetadataCommand.CreatePartitions("growing", 7, List.of())),
                 asked.mode.metadata().submit(new MetadataCommand.DeleteTopic("old")));
         await().atMost(LIMIT)
                 .pollInterval(Duration.ofMillis(5))

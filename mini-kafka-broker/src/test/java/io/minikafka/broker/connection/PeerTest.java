@@ -26,7 +26,7 @@ final class PeerTest {
                 client,
                 0,
                 new ConnectionStats(),
-                new ListenerPolicy("", AdvertisedAddress.AS_REACHED, LoginPolicy.OPEN),
+                TestPeer.listener(LoginPolicy.OPEN),
                 new ClosingLog(System::nanoTime));
 
         assertThat(peer.initialAccess().host()).isEqualTo("fe80:0:0:0:0:0:0:1");
@@ -41,7 +41,7 @@ final class PeerTest {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 1234),
                 0,
                 new ConnectionStats(),
-                new ListenerPolicy("", AdvertisedAddress.AS_REACHED, new LoginPolicy(Authorizer.OFF, false, inCluster)),
+                TestPeer.listener(new LoginPolicy(Authorizer.OFF, false, inCluster)),
                 new ClosingLog(System::nanoTime));
 
         peer.named(ClientName.of(Optional.of(ClientName.BROKER), Optional.empty()));

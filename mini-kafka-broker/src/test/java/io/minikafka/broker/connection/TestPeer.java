@@ -26,7 +26,12 @@ public final class TestPeer {
                 channel.remoteAddress(),
                 0,
                 new ConnectionStats(),
-                new ListenerPolicy("", AdvertisedAddress.AS_REACHED, logins),
+                listener(logins),
                 new ClosingLog(System::nanoTime));
+    }
+
+    /** A listener for clients, without a name. */
+    public static ListenerPolicy listener(LoginPolicy logins) {
+        return new ListenerPolicy("", AdvertisedAddress.AS_REACHED, logins, false, ListenerScope.ALL);
     }
 }

@@ -2,8 +2,8 @@ package io.minikafka.broker.kafka;
 
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.log.Batches;
-import io.minikafka.broker.log.LogContext;
 import io.minikafka.broker.log.LogManager;
+import io.minikafka.broker.log.TestLogs;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.TopicIds;
 import io.minikafka.broker.metadata.TopicImage;
@@ -11,6 +11,7 @@ import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.topic.InternalConfigs;
 import io.minikafka.broker.topic.Partition;
+import io.minikafka.broker.topic.TestTopicRegistry;
 import io.minikafka.broker.topic.TopicConfig;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.netty.util.concurrent.ImmediateEventExecutor;
@@ -38,8 +39,8 @@ final class ServedTopics implements AutoCloseable {
 
     private void open() {
         folder = DataFolder.open(path, 1, FileSystem.local());
-        logs = LogManager.open(folder, new LogContext(files, BrokerClock.system(), Runnable::run));
-        registry = new TopicRegistry(
+        logs = LogManager.open(folder, TestLogs.context(files, BrokerClock.system(), Runnable::run));
+        registry = TestTopicRegistry.ofSingleBroker(
                 logs, TopicConfig.defaults(Map.of()), new InternalConfigs(Map.of()), ImmediateEventExecutor.INSTANCE);
         registry.open(image);
     }

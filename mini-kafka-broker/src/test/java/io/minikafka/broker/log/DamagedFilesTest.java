@@ -264,7 +264,7 @@ final class DamagedFilesTest {
     void anExceptionInATaskOfOneLogLeavesTheStorageThreadRunning() {
         EventExecutor storage = new DefaultEventExecutor();
         try (CapturedLog said = new CapturedLog()) {
-            new LogContext(disk, BrokerClock.system(), storage).onStorageThread(TestLog.PARTITION, () -> {
+            TestLogs.context(disk, BrokerClock.system(), storage).onStorageThread(TestLog.PARTITION, () -> {
                 throw new IndexOutOfBoundsException();
             });
 

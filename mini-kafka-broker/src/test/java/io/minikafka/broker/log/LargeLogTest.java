@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** That a start does not grow with the data: what it reads and opens is counted, not timed. */
 final class LargeLogTest {
     private static final TopicPartition PARTITION = new TopicPartition("large", 0);
-    private static final LogSpec SPEC = new LogSpec("WrwUkTc9SXSd0ELmEDmc1A", LogConfig.DEFAULT);
+    private static final LogSpec SPEC = TestLogs.unreplicated("WrwUkTc9SXSd0ELmEDmc1A", LogConfig.DEFAULT);
     private static final int SEGMENTS = 1000;
     private static final int SEGMENT_BYTES = 50_000_000;
     private static final int BATCHES = 10;
@@ -40,7 +40,7 @@ final class LargeLogTest {
 
         Deque<Runnable> background = new ArrayDeque<>();
         try (DataFolder folder = DataFolder.open(data, 1, disk)) {
-            LogManager logs = LogManager.open(folder, new LogContext(disk, BrokerClock.system(), background::add));
+            LogManager logs = LogManager.open(folder, TestLogs.context(disk, BrokerClock.system(), background::add));
             PartitionLog log = logs.openLog(PARTITION, SPEC);
 
             assertThat(log.sizeInBytes()).isEqualTo((long) SEGMENTS * SEGMENT_BYTES);
@@ -62,7 +62,7 @@ final class LargeLogTest {
         Files.writeString(data.resolve("recovery-point-offset-checkpoint"), "0\n1\nlarge 0 " + recoveryPoint + "\n");
 
         try (DataFolder folder = DataFolder.open(data, 1, disk)) {
-            LogManager logs = LogManager.open(folder, new LogContext(disk, BrokerClock.system(), Runnable::run));
+            LogManager logs = LogManager.open(folder, TestLogs.context(disk, BrokerClock.system(), Runnable::run));
             PartitionLog log = logs.openLog(PARTITION, SPEC);
 
             // The batches there are holes in a file, which no CRC fits: they are read, searched for valid ones, and cut

@@ -49,7 +49,7 @@ final class LogCleanerTest {
     void start() {
         clock = TestClock.standing();
         folder = DataFolder.open(data, 1, disk);
-        logs = LogManager.open(folder, new LogContext(disk, clock, this::onStorageThread));
+        logs = LogManager.open(folder, TestLogs.context(disk, clock, this::onStorageThread));
         CleanerConfig config = new CleanerConfig(64 << 10, ioBytesPerSecond, BACKOFF.toMillis());
         cleaner = new LogCleaner(logs, this::highWatermark, config, clock, ImmediateEventExecutor.INSTANCE);
         cleaner.start();
@@ -72,7 +72,7 @@ final class LogCleanerTest {
     }
 
     private PartitionLog open(TopicPartition partition, LogConfig config) {
-        return logs.openLog(partition, new LogSpec(TOPIC_ID, config));
+        return logs.openLog(partition, TestLogs.unreplicated(TOPIC_ID, config));
     }
 
     /** Appends batches of two keys, and ends the segment. */

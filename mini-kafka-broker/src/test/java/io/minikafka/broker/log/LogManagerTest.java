@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class LogManagerTest {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
-    private static final LogSpec SPEC = new LogSpec("WrwUkTc9SXSd0ELmEDmc1A", LogConfig.DEFAULT);
+    private static final LogSpec SPEC = TestLogs.unreplicated("WrwUkTc9SXSd0ELmEDmc1A", LogConfig.DEFAULT);
     private static final TopicPartition EVENTS = new TopicPartition("my-events", 12);
 
     @TempDir
@@ -43,7 +43,7 @@ final class LogManagerTest {
     @BeforeEach
     void start() {
         folder = DataFolder.open(data, 1, disk);
-        logs = LogManager.open(folder, new LogContext(disk, BrokerClock.system(), storageTasks::add));
+        logs = LogManager.open(folder, TestLogs.context(disk, BrokerClock.system(), storageTasks::add));
     }
 
     @AfterEach
@@ -74,7 +74,7 @@ final class LogManagerTest {
     @Test
     void aCheckpointTakesTheRoomForNewProducersFromThoseThatHaveBeenSilentForTheLongestTime() {
         TestClock clock = TestClock.standing();
-        LogContext usual = new LogContext(disk, clock, storageTasks::add);
+        LogContext usual = TestLogs.context(disk, clock, storageTasks::add);
         logs = LogManager.open(
                 folder,
                 new LogContext(
@@ -283,7 +283,7 @@ final class LogManagerTest {
         crash(); // after topics.json had a new topic of that name, and before its folders were made
         start();
 
-        PartitionLog log = logs.openLog(ORDERS, new LogSpec("G5stHsiGQCmr2bpEl5ezWw", LogConfig.DEFAULT));
+        PartitionLog log = logs.openLog(ORDERS, TestLogs.unreplicated("G5stHsiGQCmr2bpEl5ezWw", LogConfig.DEFAULT));
 
         assertThat(log.logEndOffset()).isZero();
         assertThat(Files.readString(data.resolve("orders-0/partition.metadata")))

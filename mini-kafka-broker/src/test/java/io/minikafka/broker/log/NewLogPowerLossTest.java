@@ -34,7 +34,7 @@ final class NewLogPowerLossTest {
 
     private static PartitionLog open(PowerLossDisk disk) {
         DataFolder folder = DataFolder.open(disk.root().resolve("data"), 1, disk);
-        return LogManager.open(folder, new LogContext(disk, TestClock.standing(), Runnable::run))
-                .openLog(PARTITION, new LogSpec("id", LogConfig.DEFAULT));
+        return LogManager.open(folder, TestLogs.context(disk, TestClock.standing(), Runnable::run))
+                .openLog(PARTITION, TestLogs.unreplicated("id", LogConfig.DEFAULT));
     }
 }

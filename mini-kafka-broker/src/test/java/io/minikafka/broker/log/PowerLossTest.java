@@ -68,7 +68,7 @@ final class PowerLossTest {
         }
 
         void open() {
-            log = logs.openLog(partition, new LogSpec("topic" + topicId, config));
+            log = logs.openLog(partition, TestLogs.unreplicated("topic" + topicId, config));
             LogView view = log.view();
             int last = view.segmentCount() - 1;
             boolean endsEmpty =

@@ -57,7 +57,8 @@ final class LocalMetadataTest {
         LocalMetadata store = store();
         store.submit(new MetadataCommand.CreateTopic(ORDERS)).join();
 
-        store.submit(new MetadataCommand.CreatePartitions("orders", 7)).join();
+        store.submit(new MetadataCommand.CreatePartitions("orders", 7, List.of()))
+                .join();
         store.submit(new MetadataCommand.AlterConfigs(
                         "orders", Map.of("flush.ms", "9"), ORDERS.configs().keySet()))
                 .join();
@@ -78,7 +79,7 @@ final class LocalMetadataTest {
 
         for (int i = 0; i < 3; i++) {
             store.decide(image -> new MetadataCommand.CreatePartitions(
-                            "orders", image.existing("orders").partitionCount() + 1))
+                            "orders", image.existing("orders").partitionCount() + 1, List.of()))
                     .join();
         }
 
@@ -96,8 +97,8 @@ final class LocalMetadataTest {
         for (MetadataCommand refused : List.of(
                 new MetadataCommand.CreateTopic(new TopicImage("or.ders", "id-2", 1, 1, Map.of(), TopicImage.UNKNOWN)),
                 new MetadataCommand.CreateTopic(new TopicImage("or_ders", "id-3", 1, 1, Map.of(), TopicImage.UNKNOWN)),
-                new MetadataCommand.CreatePartitions("or.ders", 1),
-                new MetadataCommand.CreatePartitions("none", 1),
+                new MetadataCommand.CreatePartitions("or.ders", 1, List.of()),
+                new MetadataCommand.CreatePartitions("none", 1, List.of()),
                 new MetadataCommand.AlterConfigs("none", Map.of(), Set.of()),
                 new MetadataCommand.DeleteTopic("none"))) {
             assertThatThrownBy(() -> store.submit(refused).join()).hasCauseInstanceOf(BrokerException.class);

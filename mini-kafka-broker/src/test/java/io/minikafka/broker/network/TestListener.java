@@ -1,7 +1,6 @@
 package io.minikafka.broker.network;
 
-import io.minikafka.broker.connection.AdvertisedAddress;
-import io.minikafka.broker.connection.ListenerPolicy;
+import io.minikafka.broker.connection.TestPeer;
 import io.minikafka.broker.security.LoginPolicy;
 import java.util.Optional;
 
@@ -10,7 +9,6 @@ public final class TestListener {
     private TestListener() {}
 
     public static ListenerService of(Protocols protocols) {
-        return new ListenerService(
-                new ListenerPolicy("", AdvertisedAddress.AS_REACHED, LoginPolicy.OPEN), protocols, Optional.empty());
+        return new ListenerService(TestPeer.listener(LoginPolicy.OPEN), protocols, Optional.empty());
     }
 }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.log.Batches;
-import io.minikafka.broker.log.LogContext;
 import io.minikafka.broker.log.LogManager;
+import io.minikafka.broker.log.TestLogs;
 import io.minikafka.broker.log.TransactionGuard;
 import io.minikafka.broker.log.TransactionMarker;
 import io.minikafka.broker.metadata.MetadataImage;
@@ -48,9 +48,9 @@ final class PartitionTransactionsTest {
     @BeforeEach
     void open() {
         folder = DataFolder.open(data, 1, FileSystem.local());
-        logs = LogManager.open(folder, new LogContext(FileSystem.local(), BrokerClock.system(), Runnable::run));
-        TopicRegistry registry =
-                new TopicRegistry(logs, TopicConfig.defaults(Map.of()), new InternalConfigs(Map.of()), owner);
+        logs = LogManager.open(folder, TestLogs.context(FileSystem.local(), BrokerClock.system(), Runnable::run));
+        TopicRegistry registry = TestTopicRegistry.ofSingleBroker(
+                logs, TopicConfig.defaults(Map.of()), new InternalConfigs(Map.of()), owner);
         registry.open(ORDERS);
         partition = registry.partition(Access.BROKER, AclOperation.READ, "orders", 0);
     }

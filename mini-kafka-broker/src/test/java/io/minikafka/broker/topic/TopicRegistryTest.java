@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.disk.FaultyDisk;
-import io.minikafka.broker.log.LogContext;
 import io.minikafka.broker.log.LogManager;
+import io.minikafka.broker.log.TestLogs;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicIds;
@@ -53,8 +53,9 @@ final class TopicRegistryTest {
     @BeforeEach
     void open() {
         folder = DataFolder.open(path, 1, disk);
-        logs = LogManager.open(folder, new LogContext(disk, BrokerClock.system(), Runnable::run));
-        registry = new TopicRegistry(logs, TopicConfig.defaults(Map.of()), new InternalConfigs(Map.of()), owner);
+        logs = LogManager.open(folder, TestLogs.context(disk, BrokerClock.system(), Runnable::run));
+        registry = TestTopicRegistry.ofSingleBroker(
+                logs, TopicConfig.defaults(Map.of()), new InternalConfigs(Map.of()), owner);
         registry.open(NONE);
     }
 

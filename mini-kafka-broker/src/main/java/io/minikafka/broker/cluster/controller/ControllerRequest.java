@@ -38,11 +38,6 @@ public sealed interface ControllerRequest {
             NodeRole role,
             long previousEpoch)
             implements ControllerRequest {
-        /** Of a broker with one address for brokers and clients. */
-        public RegisterBroker(
-                int id, String folderId, String host, int port, String rack, int format, boolean tailLost) {
-            this(id, folderId, host, port, rack, format, tailLost, List.of(), NodeRole.COMBINED, 0);
-        }
 
         @Override
         public void decide(Controller controller, Draft draft) {

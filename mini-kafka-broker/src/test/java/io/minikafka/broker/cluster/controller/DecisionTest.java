@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minikafka.broker.cluster.controller.ControllerRequest.BrokerGone;
 import io.minikafka.broker.cluster.controller.ControllerRequest.ChangeMetadata;
 import io.minikafka.broker.cluster.controller.ControllerRequest.Heartbeat;
-import io.minikafka.broker.cluster.controller.ControllerRequest.RegisterBroker;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.BrokerImage.State;
 import io.minikafka.broker.metadata.MetadataCommand;
@@ -112,7 +111,7 @@ final class DecisionTest {
     void aNewBrokerIsThereBeforeItGetsReplicas() {
         TopicImage topic = new TopicImage("new", "WrwUkTc9SXSd0ELmEDmc1B", 1, 3, Map.of(), 0);
         List<ControllerRequest> requests = List.of(
-                new RegisterBroker(3, "folder-3", "localhost", 9095, "", MetadataFormat.NEWEST, true),
+                TestRegistrations.of(3, "folder-3", "localhost", 9095, "", MetadataFormat.NEWEST, true),
                 new ChangeMetadata(new MetadataCommand.CreateTopic(topic), false));
 
         MetadataImage now = image;
@@ -130,7 +129,7 @@ final class DecisionTest {
     @Test
     void theEpochOfABrokerIsTheVersionThatRegistersIt() {
         List<MetadataEntry> entries =
-                decide(new RegisterBroker(1, "folder-1", "localhost", 9093, "", MetadataFormat.NEWEST, true));
+                decide(TestRegistrations.of(1, "folder-1", "localhost", 9093, "", MetadataFormat.NEWEST, true));
 
         MetadataImage now = image;
         for (MetadataEntry entry : entries) {

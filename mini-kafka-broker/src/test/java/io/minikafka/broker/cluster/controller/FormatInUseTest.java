@@ -69,7 +69,7 @@ final class FormatInUseTest {
     }
 
     private Optional<BrokerException> register(int id, int format) {
-        return decide(new ControllerRequest.RegisterBroker(id, "folder", "host", 9092, "", format, false));
+        return decide(TestRegistrations.of(id, "folder", "host", 9092, "", format, false));
     }
 
     private void assertRefusedWithoutAMark(int format) {

@@ -141,8 +141,7 @@ final class MirrorCommandsTest {
                         .entries(1))
                 .anyMatch(entry -> MetadataFeatures.of(entry).contains(FolderFeature.MIRRORS));
         apply(createMirror("move"));
-        assertThat(refusal(new ControllerRequest.RegisterBroker(
-                        2, "other", "host", 9093, "", MetadataFormat.SCHEMAS, false)))
+        assertThat(refusal(TestRegistrations.of(2, "other", "host", 9093, "", MetadataFormat.SCHEMAS, false)))
                 .contains("broker 2 is of an older release");
     }
 
@@ -243,7 +242,8 @@ final class MirrorCommandsTest {
         assertThat(image.existing("orders").replicas()).hasSize(3).allMatch(partition -> partition.leader() == 1);
         assertThat(refusal(new AlterConfigs("orders", Map.of(), Set.of("retention.ms"))))
                 .contains("gets retention.ms from the source of mirror move");
-        assertThat(refusal(new MetadataCommand.CreatePartitions("orders", 4))).contains("mirror promote move");
+        assertThat(refusal(new MetadataCommand.CreatePartitions("orders", 4, List.of())))
+                .contains("mirror promote move");
         apply(new MetadataCommand.DeleteTopic("orders"));
         assertThat(image.topics()).isEmpty();
     }

@@ -161,7 +161,7 @@ final class PlacementTest {
                     .extracting(refusal -> ((BrokerException) refusal).code())
                     .isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
         }
-        assertThat(Controller.preview(older, new CreatePartitions("orders", 2))
+        assertThat(Controller.preview(older, new CreatePartitions("orders", 2, List.of()))
                         .existing("orders")
                         .partitionCount())
                 .isEqualTo(2);
