@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Decides whether a broker that belongs to no cluster founds one, joins one or waits. All brokers of the list decide the same
- * from the same answers. Pure.
+ * Decides whether a broker that belongs to no cluster founds one, joins one or waits. All brokers of the list in
+ * {@code cluster.brokers} reach the same decision from the same answers. Pure.
  */
 final class ClusterBootstrap {
     enum Kind {
@@ -29,8 +29,8 @@ final class ClusterBootstrap {
     private ClusterBootstrap() {}
 
     /**
-     * @param survey of all addresses in the list, of which one may be the broker's own
-     * @throws BrokerException if there is no way on without an administrator
+     * @param survey the answers of all addresses in the list, of which one may be the broker's own
+     * @throws BrokerException if the answers conflict, so that an administrator has to act
      */
     static Step next(DescribeCluster.Self self, Survey survey) {
         List<DescribeCluster.Result> answered = List.copyOf(survey.answers().values());

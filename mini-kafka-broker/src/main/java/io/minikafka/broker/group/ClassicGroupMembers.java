@@ -31,8 +31,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The members of a classic group: one of them, the leader, assigns the partitions. When a rebalance is complete, what a
- * restarted broker needs is written before any member learns of it. On the coordinator's owner only.
+ * The members of a classic group: one of them, the leader, assigns the partitions. When a rebalance is complete, the new
+ * generation is stored before any member learns of it. On the coordinator's owner only.
  */
 final class ClassicGroupMembers implements Members {
     private final GroupContext context;
@@ -143,7 +143,10 @@ final class ClassicGroupMembers implements Members {
                 .anyMatch(member -> topics(member).isEmpty());
     }
 
-    /** Of the protocol that it prefers: a rebalance has not chosen one yet, and consumers send the same topics for each. */
+    /**
+     * Returns the topics that the member names in its preferred protocol. The group may not have chosen a protocol yet, and
+     * consumers send the same topics for each.
+     */
     private Optional<SortedSet<String>> topics(ClassicMember member) {
         return members.generation().protocolType().equals(ConsumerProtocol.TYPE)
                 ? ConsumerProtocol.topics(member.protocols().get(0).metadata())
@@ -179,7 +182,7 @@ final class ClassicGroupMembers implements Members {
             throw ClassicMembers.rebalancing();
         }
         CompletableFuture<Void> answer = waits.heartbeat(sender);
-        if (maxWaitMs > 0) { // a client that hears nothing for a session gives its coordinator up
+        if (maxWaitMs > 0) { // a client drops a coordinator that is silent for a session timeout
             int waitMs = Math.min(maxWaitMs, member.sessionTimeoutMs() / 3);
             context.clock().schedule(() -> answer.complete(null), TimeUnit.MILLISECONDS.toNanos(waitMs));
         } else {
@@ -193,7 +196,7 @@ final class ClassicGroupMembers implements Members {
         waits.endHeartbeat(memberId);
     }
 
-    /** A commit keeps the session of its member alive. The leader knows no topic ids, so the name counts. */
+    /** A commit keeps the session of its member alive. Classic assignments have no topic ids, so the name identifies the topic. */
     @Override
     public Optional<String> checkCommit(OffsetCommit.Request request, OffsetCommit.Partition element) {
         members.checkCommit(request.memberId, request.instanceId, request.memberEpoch);
@@ -242,11 +245,11 @@ final class ClassicGroupMembers implements Members {
         answerWaiting();
     }
 
-    /** The leader finds out by itself: it asks for metadata, and joins again. */
+    /** Does nothing: the group's leader sees the change in its metadata, and joins again. */
     @Override
     public void topicsChanged() {}
 
-    /** They learn of a rebalance by their heartbeats. */
+    /** Does nothing: classic members learn of a rebalance from their heartbeats. */
     @Override
     public void notifyMembers() {}
 
@@ -310,7 +313,10 @@ final class ClassicGroupMembers implements Members {
         return gone.isEmpty() ? next : rules.advance(rules.pendingAgain(event, gone, nowNanos()), nowNanos());
     }
 
-    /** Writes a complete rebalance, or the end of the last member. In between, a restart finds the generation before. */
+    /**
+     * Stores the group when a rebalance completes or the last member leaves. A restart during a rebalance loads the previous
+     * generation.
+     */
     private void store(ClassicMembers next, Cause cause) {
         boolean ended = next.state() == State.EMPTY
                 && next.generation().id() != stored.generation().id();

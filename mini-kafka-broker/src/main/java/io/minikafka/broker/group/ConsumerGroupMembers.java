@@ -27,14 +27,14 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The members of a consumer group (KIP-848): the broker assigns the partitions, also to {@link ClassicClients}. Each
- * change is computed first and then written. Only after that it is the state. On the coordinator's owner only.
+ * The members of a consumer group (KIP-848): the broker assigns the partitions, also to {@link ClassicClients}. Each change is
+ * computed first and then written. It takes effect only after the write. On the coordinator's owner only.
  */
 final class ConsumerGroupMembers implements Members {
-    /** A member cannot be blamed for its silence while the broker itself stood still for so long. */
+    /** If the timer is later than this, the broker itself was paused. Then all sessions start again, so that no member expires. */
     private static final long STANDSTILL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** When a change that could not be written is tried again. */
+    /** The delay before a failed write is retried. */
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     /**
@@ -262,7 +262,7 @@ final class ConsumerGroupMembers implements Members {
         classic.endHeartbeat(memberId);
     }
 
-    /** An administrator removes members, or a client that knows the classic protocol only. */
+    /** Removes members for a LeaveGroup request, which comes from an administrator or from a client of the classic protocol. */
     @Override
     public List<LeavingMember.Result> leave(List<LeavingMember> leaving) {
         List<LeavingMember.Result> results = new ArrayList<>();

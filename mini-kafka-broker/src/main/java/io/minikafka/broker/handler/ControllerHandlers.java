@@ -25,7 +25,7 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.concurrent.CompletableFuture;
 
-/** The methods of a broker that is a member of a cluster. They work while it starts. */
+/** The JSON-RPC methods of a cluster's controller and metadata. Each broker of a cluster has them, even while it starts. */
 public final class ControllerHandlers implements HandlerSet {
     private final ClusterRequests requests;
 
@@ -64,7 +64,10 @@ public final class ControllerHandlers implements HandlerSet {
                 .with(ApiMethod.REMOVE_BROKER, remove);
     }
 
-    /** Brokers get the addresses that they use among themselves. So does everybody while this one starts. */
+    /**
+     * Replaces the inter-broker addresses with those for this client. Other brokers get the inter-broker addresses, and so do all
+     * clients while this broker starts.
+     */
     private static DescribeCluster.Result forClient(
             DescribeCluster.Result result, Client client, Dispatcher dispatcher) {
         if (client.isBroker() || dispatcher.forwarding() == null) {

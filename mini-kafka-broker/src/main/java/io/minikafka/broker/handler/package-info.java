@@ -1,4 +1,2 @@
-/**
- * A handler for each method of JSON-RPC that does not carry records.
- */
+/** The handlers of the core's JSON-RPC methods that do not carry records. Features have their own handlers. */
 package io.minikafka.broker.handler;

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Moves replicas and leaderships: what administrators ask for, away from brokers that leave, onto brokers that join, and back
- * to the preferred leader.
+ * Reassigns partitions: when an administrator asks for it, away from brokers that leave, and onto brokers that join. It also
+ * returns the leadership of a partition to its preferred replica.
  */
 final class Reassignments {
     private static final long PREFERRED_AFTER_MS = 10_000;
@@ -64,7 +64,10 @@ final class Reassignments {
         draft.change(id, PartitionChange::cancelMove);
     }
 
-    /** Otherwise the partition would get replicas again, or lose them, to follow the number of brokers. */
+    /**
+     * Stores the chosen number of replicas as the topic's replication factor. Otherwise the controller would add or remove
+     * replicas again to follow the number of brokers.
+     */
     private static void keepNumber(TopicImage topic, int replicas, Draft draft) {
         if ((topic.replicationFactor() == Placement.FOLLOWS_CLUSTER || topic.isInternal())
                 && replicas != Placement.replicas(topic, staying(draft))) {
@@ -103,7 +106,7 @@ final class Reassignments {
         }
     }
 
-    /** Partitions get replicas on new brokers if they have too few, and on others for brokers that leave. */
+    /** Starts reassignments for partitions that have too few replicas, or a replica on a broker that leaves. */
     private static void adaptReplicas(Draft draft) {
         int brokers = staying(draft);
         List<Integer> leaving = leaving(draft);
@@ -138,7 +141,7 @@ final class Reassignments {
         }
     }
 
-    /** @param brokers how many take replicas */
+    /** @param brokers how many brokers accept replicas */
     private static int wantedReplicas(TopicImage topic, PartitionImage partition, int brokers) {
         if (topic.replicationFactor() == Placement.FOLLOWS_CLUSTER) {
             return Placement.replicas(topic, brokers);

@@ -25,7 +25,7 @@ final class UncleanElections {
     private static final Comparator<EpochEnd> BY_LENGTH =
             Comparator.comparingInt(EpochEnd::epoch).thenComparingLong(EpochEnd::endOffset);
 
-    /** A log end counts only for the start of the broker that has reported it. */
+    /** The log end of a replica. It is valid only in the broker epoch in which it was reported. */
     private record Report(long brokerEpoch, EpochEnd end) {}
 
     private final Map<TopicPartition, Map<Integer, Report>> reports = new TreeMap<>();
@@ -51,7 +51,7 @@ final class UncleanElections {
         return !leaderlessSinceMs.isEmpty() || !reports.isEmpty();
     }
 
-    /** Elects leaders for partitions whose last members are back, but have lost their unsynced records. */
+    /** Elects leaders for partitions whose last ISR members are back, but have lost their unsynced records. */
     void elect(Draft draft) {
         List<TopicPartition> waiting =
                 draft.partitions((id, partition) -> partition.leader() == PartitionImage.NO_LEADER);

@@ -5,7 +5,7 @@ import io.minikafka.broker.topic.Partition;
 import java.util.List;
 
 /**
- * What a worker says about records of one partition. It applies all or not at all.
+ * A worker's acknowledgements for one partition. The queue applies all of them or none.
  *
  * @param ranges ascending, without overlap
  */

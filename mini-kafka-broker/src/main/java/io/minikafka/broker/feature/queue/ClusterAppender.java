@@ -18,13 +18,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Has the leader of a partition write a dead letter; {@code own} does it if that is this broker, or says that there is none. */
+/**
+ * Sends a dead letter to the leader of its partition. If this broker is the leader, {@code own} appends the record. If the
+ * partition has no leader, {@code own} reports that error.
+ */
 public record ClusterAppender(
         PartitionLeaders leaders, MetadataStore metadata, Peers peers, Appender own, int maxRequestBytes)
         implements Appender {
     private static final Duration TIMEOUT = Duration.ofMillis(2 * TIMEOUT_MS);
 
-    /** More than a request has beside its batch. */
+    /** An upper bound for the size of a request without its batch. */
     private static final int ENVELOPE_BYTES = 512;
 
     @Override
@@ -49,7 +52,7 @@ public record ClusterAppender(
         return peers.ask(leader, request, batch, TIMEOUT).thenAccept(written -> {});
     }
 
-    /** A leader of an older version takes it as it takes the records of a client. */
+    /** A leader of an older release lacks {@code writeDeadLetter}, so it gets an ordinary produce request. */
     private CompletableFuture<Void> produce(int leader, TopicIdPartition id, ByteBuffer batch) {
         Produce.Partition element = new Produce.Partition(
                 id.partition.topic(),

@@ -45,7 +45,10 @@ public record ClusterLeaders(int brokerId, MetadataStore metadata, Peers peers) 
         return peers.ask(other.id(), request, TIMEOUT).thenApply(result -> result.json.bool("free", false));
     }
 
-    /** None while one of them does not know the method. A fenced broker delivers no records. */
+    /**
+     * Returns the brokers to ask, or none while one of them is too old for {@code reserveWorker}. Fenced brokers are left out,
+     * because they deliver no records.
+     */
     private List<BrokerImage> others() {
         List<BrokerImage> others = metadata.image().brokers().values().stream()
                 .filter(broker -> broker.id() != brokerId

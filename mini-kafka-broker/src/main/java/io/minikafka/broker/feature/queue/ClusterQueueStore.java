@@ -59,7 +59,7 @@ public record ClusterQueueStore(PartitionLeaders leaders, Peers peers, QueueStor
         return queue.partitions.stream().map(one -> one.partition.topic()).collect(Collectors.toSet());
     }
 
-    /** This broker if there is none now: its coordinator says why. */
+    /** Returns the id of the group's coordinator. If there is none, it returns this broker, whose coordinator reports the error. */
     private int coordinator(String group) {
         int count = leaders.partitionCount(TopicNames.CONSUMER_OFFSETS);
         return count == 0

@@ -92,7 +92,7 @@ public final class ConsumedRecords {
                 .thenAcceptAsync(before -> delete(partition, log.leaderEpoch(), groups, before), cleaner);
     }
 
-    /** Does nothing if the leader or the groups have changed since the question. */
+    /** Does nothing if the leader or the groups have changed since the coordinators were asked. */
     private void delete(Partition partition, int epoch, List<String> groups, long before) {
         assert cleaner.inEventLoop();
         TopicPartition id = partition.id();
@@ -115,7 +115,7 @@ public final class ConsumedRecords {
         }
     }
 
-    /** Empty for a mirrored partition, too: it follows the start of its source. */
+    /** Returns the partition if this broker leads it. A mirrored partition is left out, because its log start follows the source. */
     private Optional<Partition> led(TopicPartition id) {
         return registry.find(Access.BROKER, AclOperation.DELETE, id.topic(), id.partition())
                 .filter(partition -> !partition.isMirrored());

@@ -34,10 +34,10 @@ import java.util.stream.Stream;
 /**
  * Copies some dead records, in steps. Each copy is a batch of its own, so that a record that is refused holds up no other.
  *
- * <p>Threads: one at a time; {@link #step} on the worker's.
+ * <p>Threads: one at a time; {@link #step} runs on the worker thread.
  */
 final class DeadLetterCopy {
-    /** The header of a batch, and those of a dead letter with the longest names and reason. */
+    /** An upper bound for what a copy adds to a record: the batch header and the dead-letter headers. */
     private static final int MAX_ADDED_BYTES = 5 << 10;
 
     private static final int STEP_BYTES = 1 << 20;
@@ -72,7 +72,7 @@ final class DeadLetterCopy {
         return rest.isEmpty();
     }
 
-    /** For a step that has failed as a whole. */
+    /** Fails the records of the current step and all remaining ones. Called when a step has failed as a whole. */
     List<Outcome> failRest(BrokerException failure) {
         List<Outcome> failed = Stream.concat(
                         begun.keySet().stream(), rest.stream().map(Dead::offset))
@@ -128,7 +128,7 @@ final class DeadLetterCopy {
         }
     }
 
-    /** If it throws, then for the record that is next. */
+    /** Copies dead records from one batch. An exception applies to the first record in {@code rest}. */
     private void copyFromNextBatch(TopicImage topic) {
         long offset = rest.element().offset;
         long end = log.readableOffset();
@@ -176,7 +176,7 @@ final class DeadLetterCopy {
         TopicPartition from = log.partition().id();
         boolean isWhole = settings.copyRecord();
         List<Header> headers = new ArrayList<>(isWhole ? record.headers() : List.of());
-        headers.removeIf(header -> header.key().startsWith(QueueHeaders.DEAD_PREFIX)); // of an earlier death
+        headers.removeIf(header -> header.key().startsWith(QueueHeaders.DEAD_PREFIX)); // of an earlier copy
         headers.add(header(QueueHeaders.DEAD_TOPIC, from.topic()));
         headers.add(header(QueueHeaders.DEAD_PARTITION, from.partition()));
         headers.add(header(QueueHeaders.DEAD_OFFSET, dead.offset));

@@ -10,7 +10,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Has the dead records of a queue copied to its group's dead-letter topic, some at a time, and finishes each one after its copy.
+ * Copies the dead records of a queue to its group's dead-letter topic, a limited number at a time. A record is finished only
+ * after its copy is written.
  *
  * <p>Threads: that of the queues.
  */
@@ -32,7 +33,7 @@ final class DeadLetters {
         failures = 0;
     }
 
-    /** After some failures it pauses until the next tick: a missing topic must not keep the worker's thread busy. */
+    /** After some failures it pauses until the next tick: a missing topic must not keep the worker thread busy. */
     void continueWith(QueuePartition state) {
         List<DeadRun> dead =
                 isBusy || failures >= MAX_FAILURES_IN_A_TICK ? List.of() : state.takeDead(RECORDS_AT_A_TIME);

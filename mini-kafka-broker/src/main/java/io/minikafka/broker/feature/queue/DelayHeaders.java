@@ -11,7 +11,7 @@ final class DelayHeaders {
     static final long NOW = 0;
     static final long UNREADABLE = -1;
 
-    /** Far beyond the longest wait, and far from an overflow. */
+    /** Caps the times in headers. The cap is far above the longest wait, and low enough that sums cannot overflow. */
     private static final long LATEST_MS = Long.MAX_VALUE / 4;
 
     private DelayHeaders() {}

@@ -23,7 +23,10 @@ final class FirstOffset {
         return latest;
     }
 
-    /** Calls {@link #noteEnd}. The result is for any thread, and finds the offset for a stored position; -1 if that has begun. */
+    /**
+     * Calls {@link #noteEnd}, and returns a function that any thread may call. The function finds the group's first offset, or -1
+     * if the stored position has begun already.
+     */
     Function<Position, CompletableFuture<Long>> finder() {
         long end = noteEnd();
         long timestamp = startTimestamp();
@@ -32,7 +35,7 @@ final class FirstOffset {
                 stored.hasBegun() || timestamp < 0 ? Runnable::run : group.context.worker());
     }
 
-    /** A group for which the topic keeps its records begins at the first one. */
+    /** A group that the topic names in {@code retention.consumed.by} begins at the earliest record. */
     private long startTimestamp() {
         boolean isNamed = group.context
                 .metadata()

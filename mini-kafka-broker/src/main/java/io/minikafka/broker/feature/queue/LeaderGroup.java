@@ -24,7 +24,7 @@ final class LeaderGroup {
     final QueueThread thread;
     final QueueWriter writer;
     final Reservations reservations;
-    int fetches; // that wait
+    int fetches; // the number of waiting fetches
     int turn; // the partition at which the next fetch begins
     long bytes;
 
@@ -49,7 +49,7 @@ final class LeaderGroup {
         return settings;
     }
 
-    /** Applies changed configs. Another order, delay or isolation needs a new load. */
+    /** Applies changed group configs. A change of ordering, delays or isolation level unloads the queues. */
     void refreshSettings() {
         ShareSettings old = settings;
         settings = context.settings().share(id);
@@ -62,7 +62,7 @@ final class LeaderGroup {
         }
     }
 
-    /** A copy. */
+    /** Returns a copy of the list, so the caller may unload queues while it iterates. */
     List<LeaderQueue> queues() {
         return List.copyOf(queues.values());
     }
@@ -134,7 +134,10 @@ final class LeaderGroup {
         return confirmation;
     }
 
-    /** A load would create the group, and a new group finds all old records finished: a misspelt name would succeed. */
+    /**
+     * Loads the partition and acknowledges only if the group has a position in it. Otherwise a misspelt group id would succeed:
+     * the load would create that group, and a new group regards all old records as finished.
+     */
     private void acknowledgeIfBegun(Access access, Acknowledgements element, Confirmation confirmation, int index) {
         assert thread.inEventLoop();
         Partition partition = element.partition();
@@ -170,7 +173,7 @@ final class LeaderGroup {
                 ErrorCode.INVALID_RECORD_STATE, "group " + id + " holds no records of " + partition.id());
     }
 
-    /** Has the coordinator store all changes and counts. */
+    /** Sends the changes and counts of all loaded partitions to the coordinator. */
     Confirmation report() {
         List<LeaderQueue> loaded = queues();
         Confirmation confirmation = confirmation(loaded.size());

@@ -13,17 +13,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The share groups that read from this broker, and what they share: memory, and the worker's thread.
+ * The share groups that read from this broker, and what they share: memory, and the worker thread.
  *
- * <p>Threads: that of the queues; {@link #bytes} is for any.
+ * <p>Threads: that of the queues; any thread may call {@link #bytes}.
  */
 final class LeaderGroups {
     private static final Logger LOG = LoggerFactory.getLogger(Queues.class);
 
-    /** How often each queue looks whether it is still led, used and owned. */
+    /** How often each queue checks that this broker still leads its partition, and that workers still use it. */
     static final int TICK_MS = 1_000;
 
-    /** These end by themselves when a coordinator has loaded its groups, or a leader is elected. */
+    /** These errors end by themselves when a coordinator has loaded its groups, or a leader is elected. */
     private static final Set<ErrorCode> PASSING = Set.of(
             ErrorCode.COORDINATOR_LOAD_IN_PROGRESS,
             ErrorCode.NOT_COORDINATOR,
@@ -54,7 +54,7 @@ final class LeaderGroups {
         this.thread = thread;
     }
 
-    /** With its current settings. */
+    /** Returns the group with its current settings, and creates it if necessary. */
     LeaderGroup group(String id) {
         assert thread.inEventLoop();
         LeaderGroup group = groups.computeIfAbsent(id, name -> new LeaderGroup(name, this));
@@ -84,7 +84,10 @@ final class LeaderGroups {
         }
     }
 
-    /** Its records fail, but for those that it has never got. */
+    /**
+     * Ends the worker's fetches, and counts a failure for each record that it holds. Records that were never sent to the worker
+     * are unlocked without a failure.
+     */
     void leave(Worker worker) {
         assert thread.inEventLoop();
         List.copyOf(worker.fetches).forEach(QueueFetch::end);
@@ -111,7 +114,10 @@ final class LeaderGroups {
         return isAbove(context.maxBytes(), group);
     }
 
-    /** Loads end earlier, or loaded partitions alone could fill the memory, and none of them would deliver a record. */
+    /**
+     * Whether the group must load no further partitions. This limit is below that of {@link #isFull}. Otherwise loaded partitions
+     * alone could fill the memory, and none of them would deliver a record.
+     */
     boolean isScarce(LeaderGroup group) {
         return isAbove(context.maxBytes() / 4 * 3, group);
     }
@@ -134,7 +140,7 @@ final class LeaderGroups {
         return false;
     }
 
-    /** Logs what is tried again. */
+    /** Logs the failure of an operation that will be retried, at most once a minute. */
     void warn(String what, BrokerException failure) {
         if (!PASSING.contains(failure.code())) {
             failureLog.say(

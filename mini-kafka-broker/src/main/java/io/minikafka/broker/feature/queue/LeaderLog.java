@@ -42,7 +42,8 @@ record LeaderLog(Partition partition, int leaderEpoch, IsolationLevel isolation)
      * The caller closes the region. If it is empty, the log has no batch from {@code offset} up to {@code end}.
      *
      * @param end what {@link #readableOffset} was before this call
-     * @throws BrokerException NOT_LEADER_OR_FOLLOWER if the log may have been cut meanwhile: then it proves no gap
+     * @throws BrokerException NOT_LEADER_OR_FOLLOWER if the log may have been truncated meanwhile, so that an empty region would
+     *     not prove a gap
      */
     LogRegion read(long offset, long end, int maxBytes) {
         LogRegion region = partition.read(offset, maxBytes, isolation);

@@ -23,17 +23,20 @@ import java.util.function.Consumer;
 
 /**
  * One group's queue of one partition, from its load until it is dropped with its locks. It feeds a {@link QueuePartition} with
- * events, and then does what that wants: write, serve waiting fetches, read ahead, copy dead records, set timers.
+ * events, and then does the work that results: write, serve waiting fetches, read ahead, copy dead records, set timers.
  *
- * <p>Threads: that of the queues; {@link #changed} is for any.
+ * <p>Threads: that of the queues; any thread may call {@link #changed}.
  */
 final class LeaderQueue {
     private static final long UNLOAD_AFTER_MS = TimeUnit.MINUTES.toMillis(5);
 
-    /** How often the owner is checked while no worker asks: a deleted group frees its memory, and a new coordinator gets the counts. */
+    /**
+     * How often an idle queue checks with the coordinator that it still owns the stored state. The check frees the memory of a
+     * deleted group, and gives a new coordinator the counts.
+     */
     private static final long IDLE_CHECK_MS = 5_000;
 
-    /** This object and its helpers. */
+    /** The estimated heap size of this object and its helpers. */
     private static final int OWN_BYTES = 1_000;
 
     final Partition partition;
@@ -50,7 +53,7 @@ final class LeaderQueue {
     private final QueueTimers timers;
     private final AtomicBoolean isChanged = new AtomicBoolean();
     private final Runnable onAppend = this::appended;
-    private volatile boolean isListening; // set by the owner, and cleared by who appends
+    private volatile boolean isListening; // set by the owner, and cleared by the appending thread
     private QueuePartition state; // null while it loads, and when it is dropped
     private boolean isDropped;
     private long checkedStamp; // of the last load or write that has succeeded
@@ -85,7 +88,7 @@ final class LeaderQueue {
             state = QueuePartition.load(stored.head(), stored.pages(), startIfNew, settings(), log, now);
             checkedStamp = stamp;
             checkedMs = now.steadyMs();
-            checkOwner(); // for those who have come during the load
+            checkOwner(); // for the fetches that have arrived during the load
             List<Awaited> early = List.copyOf(awaited);
             awaited.clear();
             early.forEach(one -> acknowledge(one.unapplied, one.request, one.index));
@@ -139,7 +142,10 @@ final class LeaderQueue {
         return state != null && state.hasHolder(worker.holder());
     }
 
-    /** The suspects that can be delivered now. A worker that is reserved for any other would get nothing from other partitions. */
+    /**
+     * Counts the suspect records, or returns 0 if none can be delivered now. A worker must not be reserved for a suspect that it
+     * cannot get, because it gets no records of other partitions meanwhile.
+     */
     long suspects() {
         return state != null && state.offersSuspect() ? state.suspects() : 0;
     }
@@ -207,7 +213,7 @@ final class LeaderQueue {
         }
     }
 
-    /** Has the coordinator say whether this is still the stored state: somebody may have altered the group's offsets. */
+    /** Asks the coordinator whether this queue still owns the stored state: somebody may have altered the group's offsets. */
     void checkOwner() {
         if (state != null) {
             group.writer.write(this);
@@ -222,7 +228,7 @@ final class LeaderQueue {
         return checkedStamp >= stamp || group.writer.isStalled();
     }
 
-    /** Whether it would have found the records that there are. */
+    /** Whether the queue is loaded and has nothing left to read ahead or deliver. Only then is an empty response correct. */
     boolean isPrepared() {
         long end = log.readableOffset();
         return state != null
@@ -271,7 +277,7 @@ final class LeaderQueue {
         changed();
     }
 
-    /** Reacts once to all that happens until the thread gets to it. */
+    /** Schedules {@link #react} on the thread of the queues. All calls until then share that one run. */
     void changed() {
         if (!isChanged.getAndSet(true)) {
             group.thread.execute(() -> {
@@ -344,7 +350,7 @@ final class LeaderQueue {
         }
     }
 
-    /** Has all waiting fetches look again, because they may have to fail. */
+    /** Makes all waiting fetches check their partitions again, because they may have to fail. */
     void wakeAll() {
         List.copyOf(fetches).forEach(QueueFetch::lookAgain);
     }
@@ -368,7 +374,7 @@ final class LeaderQueue {
         }
     }
 
-    /** Dead records are tried again for ever, unless their memory is needed. */
+    /** Whether the queue stays loaded. An unused queue with dead records stays to retry their copies, unless memory is scarce. */
     private boolean isWanted(long unusedMs) {
         if (state == null) {
             return unusedMs <= Confirmation.TIMEOUT_MS;
@@ -404,7 +410,7 @@ final class LeaderQueue {
         }
     }
 
-    /** Drops the queue, and ends all that waits for it. */
+    /** Drops the queue, and fails the requests that wait for it. */
     void fail(BrokerException failure) {
         if (!isDropped) {
             drop(failure);

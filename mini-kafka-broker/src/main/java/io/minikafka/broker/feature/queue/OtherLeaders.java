@@ -23,12 +23,15 @@ public interface OtherLeaders {
         public void release(String group, String member) {}
     };
 
-    /** False if there are none, and while one of them is of a version without reservations. */
+    /** False if there are no other brokers, or if one of them runs a release without reservations. */
     boolean canReserve();
 
-    /** Asks all to give a member no records for {@link #LEASE_MS}. Completes with whether all agree, and it holds none of theirs. */
+    /**
+     * Asks all other brokers to give a member no records for {@link #LEASE_MS}. Completes with true if all agree and the member
+     * holds no records at any of them.
+     */
     CompletableFuture<Boolean> reserve(String group, String member);
 
-    /** Ends that early. */
+    /** Ends the member's reservation at the other brokers before its lease expires. */
     void release(String group, String member);
 }

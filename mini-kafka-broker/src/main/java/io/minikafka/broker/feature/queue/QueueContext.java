@@ -14,7 +14,7 @@ import java.util.concurrent.Executor;
  * What the queues need of their broker.
  *
  * @param owner the thread {@code mini-kafka-queues}
- * @param worker the thread that may decompress records
+ * @param worker the broker's worker thread, which may decompress records; unrelated to {@link Worker}
  * @param maxBytes {@code queue.memory.max.bytes}
  */
 public record QueueContext(

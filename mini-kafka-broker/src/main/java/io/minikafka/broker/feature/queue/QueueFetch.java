@@ -57,7 +57,7 @@ final class QueueFetch {
         find(delivery);
         long nowMs = group.thread.steadyMs();
         for (LeaderQueue queue : queues) {
-            queue.serveWaiting(); // they have come first
+            queue.serveWaiting(); // earlier fetches are served first
             if (worker.isNew || queue.hasPaused(nowMs)) {
                 stamp = stamp == 0 ? group.writer.nextStamp() : stamp;
                 queue.checkOwner();
@@ -95,7 +95,10 @@ final class QueueFetch {
         return group.thread.later(this::end, Confirmation.TIMEOUT_MS);
     }
 
-    /** One of its partitions is prepared now. It looks once for all that become so together. */
+    /**
+     * Called when a partition of this fetch is prepared. If the wait is over, it schedules one {@link #lookAgain} for all
+     * partitions that become prepared together.
+     */
     void lookSoonIfLate() {
         if (isLate && !looksSoon) {
             looksSoon = true;
@@ -115,7 +118,7 @@ final class QueueFetch {
         return group.reservations.isReserved(worker);
     }
 
-    /** Something has happened in one of its partitions. */
+    /** Tries again to complete the fetch, after a change in one of its partitions. */
     void lookAgain() {
         if (!result.isDone()) {
             List<LeaderQueue> before = List.copyOf(queues);
@@ -129,7 +132,7 @@ final class QueueFetch {
         }
     }
 
-    /** Ends it without records. */
+    /** Ends the fetch without records. */
     void end() {
         if (!result.isDone()) {
             complete(newDelivery());
@@ -148,7 +151,7 @@ final class QueueFetch {
         return new Delivery(worker, group.thread, group.settings().lockMs());
     }
 
-    /** Permissions and leaders may change while it waits. */
+    /** Looks up the queue of each partition. Each attempt does so, because permissions and leaders may change while the fetch waits. */
     private void find(Delivery delivery) {
         Access access = client.access();
         boolean isMember = timer == null || access.allows(AclOperation.READ, ResourceType.GROUP, worker.group);
@@ -166,7 +169,7 @@ final class QueueFetch {
         }
     }
 
-    /** Returns false if it has to wait. */
+    /** Acquires records and completes the fetch. Returns false if the fetch has to wait instead. */
     private boolean answer(Delivery delivery) {
         boolean isGone = worker.hasLeft || !client.isOpen();
         if (!isGone) {

@@ -22,9 +22,9 @@ final class QueueReports {
     private Optional<QueueStore.Report> underWay = Optional.empty();
 
     /**
-     * Makes a report for the next write, and returns whether it has.
+     * Makes a report for the next write, and returns false if none is needed.
      *
-     * @param evenIfSame a new coordinator does not have the last one
+     * @param evenIfSame reports unchanged counts too, because a new coordinator does not have them
      * @param isCoordinatorFull whether it is the coordinator that lacks memory
      */
     boolean update(QueueCounts now, boolean evenIfSame, boolean isCoordinatorFull) {
@@ -62,7 +62,7 @@ final class QueueReports {
         };
     }
 
-    /** The report for a write; again for its repetition, unless there is a newer one. */
+    /** Returns the report to send with a write. A retry gets the same report, unless there is a newer one. */
     Optional<QueueStore.Report> take() {
         underWay = unstored.isPresent() ? unstored : underWay;
         unstored = Optional.empty();

@@ -21,20 +21,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The thread that owns all queues, and its clocks. Addresses take turns with their requests.
+ * The thread that owns all queues, and its clocks. The requests of different client addresses take turns.
  *
  * <p>Threads: any may hand over tasks; the timers are for the owner.
  */
 final class QueueThread implements Executor {
     private static final Logger LOG = LoggerFactory.getLogger(QueueThread.class);
 
-    /** Half of what a thread of the broker takes, so that there is always room for events. */
+    /** Half the capacity of the executor's task queue, so that there is always room for events. */
     private static final int MAX_REQUESTS = 50_000;
 
-    /** Ends locks, and what else waits for a client. */
+    /** Runs the timers that expire record locks and time out acknowledgements, on the clock of clients. */
     final CoordinatorClock clientTimers;
 
-    /** Ends backoffs and delays. */
+    /** Runs the timers that end the backoffs and delays of records, on the clock of the broker. */
     final CoordinatorClock brokerTimers;
 
     private final EventExecutor owner;
@@ -67,7 +67,7 @@ final class QueueThread implements Executor {
         return TimeUnit.NANOSECONDS.toMillis(clientTimers.nanos() - startNanos);
     }
 
-    /** The time of {@link #clientTimers} for one of {@link #steadyMs}. */
+    /** Converts a value of {@link #steadyMs} to a time of {@link #clientTimers}. */
     long nanosAt(long steadyMs) {
         return startNanos + TimeUnit.MILLISECONDS.toNanos(steadyMs);
     }
@@ -95,7 +95,7 @@ final class QueueThread implements Executor {
         }
     }
 
-    /** Makes an event of the outcome of some work, which may also throw instead of beginning. */
+    /** Starts {@code work}, and later runs {@code done} or {@code failed} on this thread. If {@code work} throws, that is a failure too. */
     <T> void after(Supplier<CompletableFuture<T>> work, Consumer<T> done, Consumer<BrokerException> failed) {
         CompletableFuture.completedFuture(work)
                 .thenCompose(Supplier::get)
@@ -113,14 +113,14 @@ final class QueueThread implements Executor {
         }
     }
 
-    /** Requests have their turn before the events that these cause. */
+    /** Runs the events that are queued now. Events that they add run in a later task, so that requests are not starved. */
     private void runEvents() {
         assert owner.inEventLoop();
         int count = eventCount.get();
         for (int i = 0; i < count; i++) {
             try {
                 events.remove().run();
-            } catch (Throwable t) { // errors too: memory that ran out is there for the next event
+            } catch (Throwable t) { // errors too: the next event may succeed after an OutOfMemoryError
                 LOG.error("An event of the queues failed", t);
             }
         }
@@ -129,7 +129,7 @@ final class QueueThread implements Executor {
         }
     }
 
-    /** Runs {@code task} after a time of the machine. */
+    /** Runs {@code task} after a delay in real time, even if a test moves the broker's clock. */
     Future<?> later(Runnable task, long delayMs) {
         try {
             return owner.schedule(task, delayMs, TimeUnit.MILLISECONDS);

@@ -5,13 +5,16 @@ import io.minikafka.broker.feature.queue.core.QueuePartition;
 import io.minikafka.broker.feature.queue.core.QueueTime;
 import java.util.concurrent.TimeUnit;
 
-/** Wakes a queue when a lock ends, in the time of clients, or a wait, in that of the broker. On the thread of the queues. */
+/**
+ * Wakes a queue when a record lock expires, or when a backoff or delay ends. Locks use the clock of clients; backoffs and delays
+ * use that of the broker. On the thread of the queues.
+ */
 final class QueueTimers {
     private final QueueThread thread;
     private final Runnable wake;
     private final DeadlineTimer locks;
     private final DeadlineTimer waits;
-    private long dueMs = Long.MAX_VALUE; // for which waits is set
+    private long dueMs = Long.MAX_VALUE; // the deadline of the timer for waits
 
     QueueTimers(QueueThread thread, Runnable wake) {
         this.thread = thread;

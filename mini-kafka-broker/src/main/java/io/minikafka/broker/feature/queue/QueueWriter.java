@@ -10,14 +10,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Group commit: one write of a group is under way, and all that happens meanwhile shares the next. A write that fails is repeated.
+ * Group commit: a share group has one write to its coordinator in flight, and the next write carries all changes made meanwhile.
+ * A failed write is retried.
  *
  * <p>Threads: that of the queues.
  */
 final class QueueWriter {
     static final int RETRY_MS = 100;
 
-    /** The counts for {@code describeQueues} are at most so old, while they change. */
+    /** How often changing counts are reported to the coordinator, for {@code describeQueues}. */
     private static final int REPORT_MS = 50;
 
     static final int MAX_PARTITIONS = 1_000;
@@ -37,7 +38,7 @@ final class QueueWriter {
         this.reportedMs = nowMs - REPORT_MS;
     }
 
-    /** Numbers that say in which order fetches, loads and writes have begun. */
+    /** Returns the next stamp: a sequence number that shows in which order fetches, loads and writes have begun. */
     long nextStamp() {
         return ++stamps;
     }
@@ -66,7 +67,7 @@ final class QueueWriter {
         }
     }
 
-    /** The counts of a queue may have changed. */
+    /** Schedules a report for a queue whose counts may have changed. */
     void report(LeaderQueue queue, long nowMs) {
         if (unreported.add(queue) && unreported.size() == 1) {
             group.thread.later(this::report, Math.max(0, reportedMs + REPORT_MS - nowMs));

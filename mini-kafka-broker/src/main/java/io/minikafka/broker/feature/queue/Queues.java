@@ -38,8 +38,8 @@ public final class Queues {
     }
 
     /**
-     * A worker for a share session or a connection, whose owner has to call {@link Worker#leave}. One for a single request never
-     * leaves: only receipts acknowledge its records.
+     * Creates a worker. For a share session or a connection, the caller has to call {@link Worker#leave} at its end. A worker for
+     * a single request never leaves: the client acknowledges its records with receipts.
      *
      * @throws BrokerException GROUP_AUTHORIZATION_FAILED, INVALID_GROUP_ID
      */
@@ -57,7 +57,7 @@ public final class Queues {
         return new Worker(group, member, ClientKey.of(access.host()), holders.nextLong(), this::leave);
     }
 
-    /** If the thread takes no more requests, the locks end by their time. */
+    /** If the thread refuses the request, the worker's locks remain until they expire. */
     private void leave(Worker worker) {
         if (!isStopping) {
             thread.request(worker.address, () -> groups.leave(worker));
@@ -195,7 +195,7 @@ public final class Queues {
                 thread);
     }
 
-    /** What the loaded partitions take of {@link #maxBytes}. */
+    /** The memory that the loaded partitions use, which counts against {@link #maxBytes}. */
     public long usedBytes() {
         return groups.bytes();
     }
@@ -204,7 +204,7 @@ public final class Queues {
         return context.maxBytes();
     }
 
-    /** The broker is about to close all connections. That is no failure of their workers. */
+    /** Called before the broker closes all connections, so that these disconnects do not count as failed deliveries. */
     public void stop() {
         isStopping = true;
     }

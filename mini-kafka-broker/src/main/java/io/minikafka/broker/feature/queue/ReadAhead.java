@@ -20,9 +20,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Finds the keys and due times of a queue's next records. Groups take turns on the worker's thread.
+ * Finds the keys and due times of a queue's next records. Groups take turns on the worker thread.
  *
- * <p>Threads: that of the queues; a {@link Turn} runs on the worker's.
+ * <p>Threads: that of the queues; a {@link Turn} runs on the worker thread.
  */
 final class ReadAhead {
     private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
@@ -39,7 +39,7 @@ final class ReadAhead {
         this.queue = queue;
     }
 
-    /** Workers learn why they get nothing. */
+    /** Throws the failure of the last read, if any, so that workers learn why they get no records. */
     void requireWorking() {
         if (failure != null) {
             throw failure;
@@ -123,7 +123,7 @@ final class ReadAhead {
             return records.size() >= Queues.MAX_RECORDS;
         }
 
-        /** Returns whether it has got to the end. What cannot be read is due at once, so that a worker reports it. */
+        /** Returns whether the whole batch was read. Unreadable records are due at once, so that a worker gets them and reports the error. */
         private boolean read(RecordBatch batch) {
             try {
                 if (batch.isCrcValid()) {

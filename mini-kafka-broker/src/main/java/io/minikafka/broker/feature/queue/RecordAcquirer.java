@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 final class RecordAcquirer {
     static final Acquired NOTHING = new Acquired(List.of(), 0, false);
 
-    /** So many regions of markers and aborted batches one claim passes; then other requests have their turn. */
+    /** The most regions that one claim reads while it skips markers and aborted batches. Then other requests have their turn. */
     private static final int MAX_READS = 4;
 
     private static final long NONE = -1;

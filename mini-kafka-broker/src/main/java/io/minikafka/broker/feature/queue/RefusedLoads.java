@@ -26,10 +26,10 @@ import java.util.function.Function;
  * <p>Threads: that of the queues.
  */
 final class RefusedLoads {
-    /** Of all groups of a broker. They take no share of its memory for queues, which is used up. */
+    /** The most refused partitions that a broker remembers, over all groups. They do not count against the memory for queues. */
     private static final int MAX_PARTITIONS = 10_000;
 
-    /** A new coordinator does not have the report. */
+    /** How often a report is repeated, because a new coordinator does not have it. */
     private static final int REPORT_AGAIN_MS = 5_000;
 
     private static final QueueLimit LIMIT = new QueueLimit(QueueReports.MEMORY_SETTING, OptionalLong.empty());
@@ -103,7 +103,7 @@ final class RefusedLoads {
         }
     }
 
-    /** Makes one call at a time. When there is memory again, it takes the reports back. */
+    /** Reports refused partitions to the coordinator, one call at a time. It withdraws the reports when memory is available again. */
     private void report() {
         if (isReporting) {
             return;

@@ -170,7 +170,7 @@ final class Reservations {
         }
     }
 
-    /** Ends what is over, and renews the rest. Returns whether anything is left. */
+    /** Ends finished reservations and expired leases, and renews this broker's other reservations. Returns whether any remain. */
     boolean tick(long nowMs) {
         members.removeIf(worker -> worker.hasLeft);
         for (Reservation one : List.copyOf(own.values())) {

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Who holds records of one share group: a share session, a connection, or the receipts of one response.
+ * A holder of locked records of one share group: a share session, a connection, or the receipts of one response.
  *
  * <p>Threads: the methods are for any; the thread of the queues owns the collections, {@code isNew} and {@code aloneIn}.
  */

@@ -1,6 +1,7 @@
 /**
  * Queues on the leader of a partition: locks records for the workers of share groups, and has the group's coordinator store which
- * are unfinished. {@link io.minikafka.broker.feature.queue.Queues} is the door for all protocols; the rules are in {@code core}.
+ * are unfinished. {@link io.minikafka.broker.feature.queue.Queues} serves all protocols. The rules are in {@code core}, the
+ * coordinator's side is in {@code group}, and the handlers are in {@code api}.
  *
  * <p>The thread {@code mini-kafka-queues} owns the state.
  */

@@ -4,7 +4,7 @@ import io.minikafka.broker.coordinator.StateRecord;
 import java.util.List;
 
 /**
- * What the rules have decided: the result, and the batch that has to be written before it is told.
+ * What the rules have decided: the result, and the batch that has to be written before the client gets the result.
  *
  * @param needsDeclaredIndexes whether release 8d47a080 would misread the records of a schema in the batch
  * @param needsNewParser whether that release could not parse a schema in the batch

@@ -67,7 +67,7 @@ final class CompatibilityCheck {
         return steps.isUsedUp() ? Optional.empty() : Optional.of(reasons);
     }
 
-    /** Returns the reasons of the latest version that has any. This may take seconds. */
+    /** Returns why the schema conflicts with the latest incompatible version; empty if there is none. This may take seconds. */
     List<String> reasons(SchemaParser parser) {
         return reasons(parser, Steps::new);
     }

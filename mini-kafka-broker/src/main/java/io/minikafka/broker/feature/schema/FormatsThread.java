@@ -18,8 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fair queue with two budgets: the way to {@code mini-kafka-formats}. The addresses of clients take turns. Slow compatibility
- * checks have the thread {@code mini-kafka-checks} and at most half of the budgets, so that they hold up nothing else.
+ * Fair queue with two budgets: it passes tasks to the thread {@code mini-kafka-formats}. The addresses of clients take turns.
+ * Slow compatibility checks have the thread {@code mini-kafka-checks} and at most half of the budgets, so that they hold up
+ * nothing else.
  *
  * <p>Threads: any.
  */

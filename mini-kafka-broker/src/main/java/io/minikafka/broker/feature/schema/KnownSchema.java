@@ -56,7 +56,7 @@ public final class KnownSchema implements PayloadDecoder {
         return textBytes(got);
     }
 
-    /** Of the schema's text, its references' texts and its subjects. */
+    /** The size of the schema's text, its references' texts and its subjects. */
     static long textBytes(GetSchema.Result got) {
         return got.found.schema.text.length()
                 + SchemaParser.bytesOf(got.referenced)

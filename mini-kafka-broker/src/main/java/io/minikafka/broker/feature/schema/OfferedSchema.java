@@ -57,7 +57,7 @@ final class OfferedSchema {
                 reads, parser, sent, normalize, parsed, StoredSchema.of(kept, parsed, ParseMode.RECORDS));
     }
 
-    /** Its text is stored byte for byte. */
+    /** Parses a schema that is imported. Its text is stored byte for byte. */
     static OfferedSchema imported(
             SchemaReads reads, SchemaParser parser, Schema schema, boolean normalize, ParseMode mode) {
         Schema sent = resolved(reads, schema, true);
@@ -151,7 +151,7 @@ final class OfferedSchema {
         return parsed;
     }
 
-    /** As it would be stored, but without an id. */
+    /** The schema as it would be stored, but without an id. */
     StoredSchema stored() {
         return stored;
     }
@@ -166,7 +166,7 @@ final class OfferedSchema {
         return parsed.needsNewParser() || StoredSchema.utf8Bytes(stored.schema().text) > MAX_BYTES_OF_OLD_SCHEMAS;
     }
 
-    /** Whether some subject has it. Its references may differ, unless its fingerprint does not show all of them. */
+    /** Whether some subject has this schema. Its references may differ, unless its fingerprint does not show all of them. */
     boolean isStored() {
         return similar()
                 .anyMatch(other -> parsed.usesSeveralVersions()
@@ -179,7 +179,7 @@ final class OfferedSchema {
         return schemaOf(version).hasFormOf(stored, true);
     }
 
-    /** The stored schema whose id it gets in a subject that does not have it. */
+    /** Finds an equal stored schema, whose id is reused when this schema is added to another subject. */
     Optional<StoredSchema> same() {
         return similar()
                 .filter(other -> other.isSameAs(stored, normalize) && hasSameIndexes(other))
@@ -193,7 +193,7 @@ final class OfferedSchema {
                         && parse(other).messagePositions().equals(parsed.messagePositions()));
     }
 
-    /** The latest version of the subject that has it. */
+    /** The latest version of the subject that has this schema. */
     Optional<Version> find(String subject, boolean withDeleted) {
         return latest(versions(subject, withDeleted)
                 .filter(version -> matches(schemaOf(version), stored) && hasSameIndexes(schemaOf(version))));
@@ -212,7 +212,7 @@ final class OfferedSchema {
         return latest(old.stream().filter(version -> matches(schemaOf(version), asThen)));
     }
 
-    /** A version of the subject that has it with other message indexes. */
+    /** A version of the subject that has this schema with other message indexes. */
     Optional<Version> findWithOtherIndexes(String subject, boolean withDeleted) {
         return latest(versions(subject, withDeleted)
                 .filter(version -> !parse(schemaOf(version)).messagePositions().equals(parsed.messagePositions())));

@@ -84,7 +84,7 @@ public final class RecordCodec {
         }
     }
 
-    /** @param before prepares a turn, without the thread */
+    /** @param before prepares each turn, and does not block the thread of the formats */
     private <E, R> CompletableFuture<List<R>> inTurns(
             Access access,
             List<E> elements,

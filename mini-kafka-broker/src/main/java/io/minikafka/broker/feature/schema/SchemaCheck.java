@@ -27,13 +27,13 @@ import java.util.concurrent.CompletionException;
  * Checks the records of one write to a topic that validates schemas. A record whose id the registry has yet to confirm passes, and
  * {@link #endPass} says that the batches need another pass. The answers stay here, so none expires between two passes.
  *
- * <p>Threads: one after the other, as the write.
+ * <p>Threads: one at a time, the one that processes the write.
  */
 final class SchemaCheck implements RecordCheck {
-    /** The ids that one pass asks for. Bytes that only look like a prefix may have another one in each record. */
+    /** The most ids that one pass looks up. Data that only looks like a schema prefix may have a different id in each record. */
     private static final int MAX_QUESTIONS = 100;
 
-    /** A response lists many records. */
+    /** Limits the reason for each refused record, because a response may list many of them. */
     private static final int MAX_REASON_CHARS = 300;
 
     private static final int SLOTS = 16;

@@ -3,9 +3,10 @@ package io.minikafka.broker.feature.schema;
 import java.time.Instant;
 
 /**
- * Decides which id a new schema gets. Ids count up from 1, and none may get a second schema, even if the log has lost the record that says
- * that it is taken. A log that was cut or restored cannot know what it had. So the clock bounds the ids: none is given out before its
- * second, which is {@link #limit}. After a loss, the ids go on above the limit of that moment, which is above all lost ones.
+ * Decides which id a new schema gets. Ids count up from 1, and none may get a second schema, even if the log has lost the record
+ * that says that it is taken. A log that was cut or restored cannot know what it had. So the clock bounds the ids: none is given
+ * out above {@link #limit}, which grows by one each second. After a loss, the ids go on above the limit of that moment, which is
+ * above all lost ones.
  *
  * @param last no id above it is known to have been given out
  * @param clockOffset keeps the limit above ids that did not come from this clock, such as large imported ones
@@ -18,7 +19,10 @@ record SchemaIds(int last, int clockOffset, int jumpedAt, long jumpedMs) {
     /** More ids than another registry gives out after the last one that we know of. */
     static final int GAP = 100_000;
 
-    /** From here up to the clock's ids are those of a registry that has another one's ids or records. Other registries stay below. */
+    /**
+     * Where new ids begin in a registry that has ids or records of another registry. Other registries stay below this range, and
+     * the ids of the clock are above it.
+     */
     static final int FIRST_APART = 10_000_000;
 
     private static final int FIRST_OF_CLOCK = 2 * FIRST_APART;

@@ -24,8 +24,9 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /**
- * Finds the schemas that records name, in any broker of a cluster. It remembers a yes for a minute, and a no or a failure for a second.
- * A write never gets a remembered no, because its schema may have been registered since.
+ * Finds the schemas that records name, in any broker of a cluster. It caches a positive answer for a minute, and a negative
+ * answer or a failure for a second. A write never gets a cached negative answer, because its schema may have been registered
+ * since.
  *
  * <p>Threads: any. A future is done at once if the answer is remembered. It fails with COORDINATOR_NOT_AVAILABLE if the registry
  * cannot be asked.
@@ -101,7 +102,7 @@ public final class SchemaLookup implements RecordSchemas {
                 : lookUp(access, id);
     }
 
-    /** The same for a write. It asks the registry again before it says no. */
+    /** As {@link #known}, for a write: it asks the registry again before it returns empty. */
     public CompletableFuture<Optional<KnownSchema>> knownNow(Access access, SchemaId id) {
         return known(access, id)
                 .thenCompose(

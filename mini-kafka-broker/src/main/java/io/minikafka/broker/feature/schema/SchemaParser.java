@@ -36,7 +36,7 @@ final class SchemaParser {
                 SchemaType type, String text, Map<String, ParsedSchema> references, ParseMode mode, HeapUse heap);
     }
 
-    /** No id is the key, because an import may give a deleted one to another schema. */
+    /** The key of the cache. A schema id cannot be the key, because an import may give a deleted id to another schema. */
     private record Source(Schema schema, List<Referenced> referenced, ParseMode mode) {}
 
     /** The subject and the version decide which reference means the schema, and the client of a dry run chooses them. */

@@ -87,7 +87,7 @@ record SchemaReads(SchemaState state, Access access) {
         return state.versions(subject).stream().filter(state::isLive).toList();
     }
 
-    /** At least one. */
+    /** Returns the versions of a subject, and throws SUBJECT_NOT_FOUND if it has none. */
     List<Version> versions(String subject, boolean withDeleted) {
         List<Version> versions = withDeleted ? state.versions(subject) : live(subject);
         if (versions.isEmpty()) {
@@ -108,14 +108,14 @@ record SchemaReads(SchemaState state, Access access) {
                                 + latest(versions(subject, withDeleted)).number()));
     }
 
-    /** A deleted version only if none is live. */
+    /** Returns the latest live version, or the latest deleted one if none is live. */
     Version latest(List<Version> versions) {
         return versions.stream()
                 .max(Comparator.comparing(state::isLive).thenComparingInt(Version::number))
                 .orElseThrow();
     }
 
-    /** Each version that the schema needs, once, and after those that this version needs. */
+    /** Returns all direct and indirect references of the schema, each once and after its own references. */
     List<SchemaVersion> referenced(Schema schema) {
         List<SchemaVersion> all = new ArrayList<>();
         addReferenced(schema, new HashSet<>(), all);

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The state of the registry, and the log that keeps it. A change counts when it is appended; {@link Schemas} tells nobody of it
- * before it is settled.
+ * The state of the registry, and the log that keeps it. A change is applied when it is appended, but {@link Schemas} responds
+ * only when the write is settled.
  *
  * <p>Threads: {@code mini-kafka-schemas}.
  */
@@ -78,7 +78,10 @@ final class SchemaShard implements CoordinatorShard {
         stats.accept(state.stats());
     }
 
-    /** The next write stores the jump: after a loss, too few replicas may be in sync for one. Until then each load repeats it. */
+    /**
+     * Skips the ids that lost records may have used. Only the next write stores the jump, because after a loss too few replicas
+     * may be in sync to write now. Until then each load repeats the jump.
+     */
     private void jump(SchemaIds ids) {
         if (ids.last() > state.ids().last()) {
             LOG.info(

@@ -24,7 +24,10 @@ class SchemaState {
     /** What a version, and the settings of a subject, count for {@code schema.registry.max.bytes}. */
     static final int ENTRY_BYTES = 256;
 
-    /** They take about 7 MB, and do not count for {@code schema.registry.max.bytes}, since no delete frees them. */
+    /**
+     * The most deleted ids that are remembered. They take about 7 MB, and do not count for {@code schema.registry.max.bytes},
+     * since no delete frees them.
+     */
     static final int MAX_DELETED_IDS = 100_000;
 
     private final Map<Integer, StoredSchema> schemas = new HashMap<>();
@@ -146,7 +149,7 @@ class SchemaState {
         return Optional.ofNullable(subjects.get(subject)).map(versions -> versions.get(number));
     }
 
-    /** By subject and number, as all other versions here are unless their method says something else. */
+    /** Returns all versions, sorted by subject and number. The other methods use this order too, unless they name another. */
     Stream<Version> versions() {
         return subjects.values().stream().flatMap(versions -> versions.values().stream());
     }
@@ -169,7 +172,10 @@ class SchemaState {
         return versionsById.of(id);
     }
 
-    /** By id. A guid has several ids if an import says so, or if one text is a schema of two types. */
+    /**
+     * Returns the versions with this guid, sorted by id. A guid has several ids if an import says so, or if one text is a schema
+     * of two types.
+     */
     Stream<Version> withGuid(String guid) {
         return idsByGuid.of(guid).flatMap(this::withId);
     }
@@ -179,7 +185,7 @@ class SchemaState {
         return idsByForm.of(schema.normalized()).map(schemas::get);
     }
 
-    /** The versions that refer to this one themselves. */
+    /** The versions that refer to this version directly. */
     Stream<Version> referrers(Version version) {
         return idsByReference
                 .of(new Referenced(version.subject(), version.number()))
@@ -192,7 +198,7 @@ class SchemaState {
         return settings.getOrDefault(subject, SubjectSettings.NONE);
     }
 
-    /** Without the global ones. */
+    /** The settings of each subject that has its own, without the global settings. */
     Map<String, SubjectSettings> settings() {
         return Collections.unmodifiableMap(settings.tailMap("", false));
     }

@@ -29,8 +29,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Serves the methods of the registry, if this broker leads {@code __schemas}. No answer leaves before all that was written is
- * settled, not even a refusal.
+ * Serves the methods of the registry, if this broker leads {@code __schemas}. Every response, even an error, waits until all
+ * earlier writes are settled.
  *
  * <p>Threads: any may call. The futures fail with the errors of the registry, or with those of {@link CoordinatorRuntime}. The
  * shard's thread writes the state, and answers what needs no parser. All other requests, and so all changes, are decided one after the
@@ -366,7 +366,7 @@ public final class Schemas {
         });
     }
 
-    /** This broker leads {@code __schemas} in a new epoch. A request finds that out, too. */
+    /** Loads the registry when this broker leads {@code __schemas} in a new epoch. A request that notices a new epoch calls this too. */
     public CompletableFuture<Void> elected(int leaderEpoch) {
         Load next = new Load(leaderEpoch, runtime.load(0, leaderEpoch));
         load = next;

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * What an id means. It never changes, and exists as long as a version has it.
+ * The schema that an id stands for. It never changes, and exists as long as a version has it.
  *
  * @param normalized the fingerprint with the option NORMALIZE
  * @param declaredIndexes see {@link SchemaVersion#declaredIndexes}
@@ -23,7 +23,7 @@ record StoredSchema(
         int id, Schema schema, String guid, String fingerprint, String normalized, boolean declaredIndexes) {
     private static final int HASH_DIGITS = 13;
 
-    /** It has no id yet. */
+    /** Creates a schema that has no id yet. */
     static StoredSchema of(Schema schema, ParsedSchema parsed, ParseMode mode) {
         return new StoredSchema(
                 0,
@@ -58,7 +58,7 @@ record StoredSchema(
         return new StoredSchema(newId, schema, guid, fingerprint, normalized, declaredIndexes);
     }
 
-    /** The recipe of Confluent's registry, so that guids survive an import. */
+    /** Computes the guid as Confluent's registry does, so that guids survive an import. */
     private static String guidOf(Schema schema) {
         try {
             MessageDigest md5 = MessageDigest.getInstance("MD5");
@@ -87,7 +87,7 @@ record StoredSchema(
         return hasFormOf(other, normalize) && Set.copyOf(schema.references).equals(Set.copyOf(other.schema.references));
     }
 
-    /** Of the text, and of the names in its references. */
+    /** The size of the text, and of the names in its references. */
     static long bytesOf(Schema schema) {
         long bytes = utf8Bytes(schema.text);
         for (SchemaReference reference : schema.references) {

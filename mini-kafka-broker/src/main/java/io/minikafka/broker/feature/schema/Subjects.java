@@ -129,7 +129,7 @@ final class Subjects {
         return refusingRead(access, subject, knownOwners(state, subject)).isEmpty();
     }
 
-    /** Refuses what is certain before the registry has answered. */
+    /** Refuses a read if the subject's name alone shows that it is forbidden. This needs no answer of the registry. */
     static void requireReadByName(Access access, String subject) {
         requireRead(Map.of(), access, subject);
     }
@@ -150,7 +150,10 @@ final class Subjects {
         }
     }
 
-    /** A registration tells whether the subject has a schema. */
+    /**
+     * A registration reveals whether the subject has a schema. So the client needs the permission to read the subject, or a WRITE
+     * ACL that matches its whole name.
+     */
     static void requireMayOffer(SchemaState state, Access access, String subject) {
         checkName(subject);
         if (!hasOwnAcl(access, WRITE, subject) || !access.allows(WRITE, TOPIC, subject)) {

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
  * <p>Threads: the client's event loop.
  */
 final class JsonReceive {
-    /** While one leader waits, the others may have records. */
+    /** The longest wait at one leader, because the others may have records meanwhile. */
     private static final int TURN_MS = 100;
 
     private final JsonObject params;
@@ -97,7 +97,10 @@ final class JsonReceive {
         }
     }
 
-    /** The leader cannot see that the client has gone. Its records need not wait for the end of their locks. */
+    /**
+     * Completes the request. If the client has disconnected, it releases the records, because the leader cannot see the
+     * disconnect and would keep them until their locks expire.
+     */
     private void deliver(int leader, JsonObject result) {
         if (!client.isOpen()) {
             JsonObject release = JsonObject.EMPTY

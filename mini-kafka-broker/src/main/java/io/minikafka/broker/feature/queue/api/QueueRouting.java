@@ -65,7 +65,7 @@ public final class QueueRouting {
         return method == ApiMethod.RECEIVE ? params.bool("untilDisconnect", false) : params.has("partitions");
     }
 
-    /** This broker serves it if it leads all partitions, or can say what is wrong. */
+    /** Returns empty if this broker serves the request itself: it leads all partitions, or it can report the request's error. */
     private Optional<Forwarded> receive(JsonObject params) {
         Set<Integer> all = new TreeSet<>();
         for (String topic : Set.copyOf(params.strings("topics"))) {

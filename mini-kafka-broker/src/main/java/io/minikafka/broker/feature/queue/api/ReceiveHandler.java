@@ -143,7 +143,7 @@ final class ReceiveHandler implements Handler<Receive.Request, Receive.Result> {
             exchange.reply(new Receive.Result(List.of(), elements, delivery.lockMs()), delivery.send());
         }
 
-        /** A script that asks again and again has to notice what no further request can mend. */
+        /** A script that polls has to notice an error that retries cannot fix. */
         private void replyWithNothing(Delivery delivery) {
             delivery.failures().values().stream()
                     .filter(failure -> !failure.retriable())
@@ -151,7 +151,7 @@ final class ReceiveHandler implements Handler<Receive.Request, Receive.Result> {
                     .ifPresentOrElse(exchange::fail, () -> replyWithBatches(delivery));
         }
 
-        /** On the worker's thread. It changes nothing, since it may be called again. */
+        /** On the worker thread. It changes nothing, since it may be called again. */
         private void read(Delivery delivery) {
             Runnable replying;
             try {
@@ -162,7 +162,7 @@ final class ReceiveHandler implements Handler<Receive.Request, Receive.Result> {
                 replying = () -> replyWithJson(delivery, jsonDeliveries);
             } catch (YieldException e) {
                 throw e;
-            } catch (Throwable t) { // errors too: memory that ran out for one request is there for the next
+            } catch (Throwable t) { // errors too: the next request may succeed after an OutOfMemoryError
                 replying = () -> exchange.fail(BrokerException.of(t));
             }
             Runnable reply = replying;

@@ -100,7 +100,7 @@ final class ShareAcknowledgements {
         return BrokerException.ofElement(ErrorCode.KAFKA_INVALID_REQUEST, message);
     }
 
-    /** What goes to the queues. */
+    /** The acknowledgements that have passed the checks, for the queues to apply. */
     List<Acknowledgements> accepted() {
         return accepted;
     }

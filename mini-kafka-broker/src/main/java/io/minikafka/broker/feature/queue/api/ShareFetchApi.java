@@ -32,7 +32,10 @@ final class ShareFetchApi {
     private static final byte BATCH_OPTIMIZED = 0;
     private static final byte RECORD_LIMIT = 1;
 
-    /** Clients fetch again at once after an error, so it waits: but not long, because it may name a new leader. */
+    /**
+     * The longest delay of a response with an error. Clients fetch again at once after an error, so the response waits. The wait
+     * is short, because the response may name a new leader.
+     */
     private static final int MAX_WAIT_WITH_ERROR_MS = 100;
 
     private final TopicRegistry topics;

@@ -31,7 +31,7 @@ final class ShareSessions {
     static final int OPENING_EPOCH = 0;
     static final int FINAL_EPOCH = -1;
 
-    /** Each fetch looks at all of them. */
+    /** Limits the partitions of a session, because each fetch checks all of them. */
     static final int MAX_PARTITIONS = 10_000;
 
     private static final int MAX_MEMBER_ID_CHARS = 36;
@@ -42,7 +42,7 @@ final class ShareSessions {
     private final Map<Member, Session> sessions = new HashMap<>();
     private final Map<ClientKey, Integer> countsByAddress = new HashMap<>();
 
-    /** Whose session a request means. */
+    /** Identifies the session to which a request belongs. */
     record Member(String principal, String groupId, String memberId) {
         /** @throws BrokerException INVALID_REQUEST, GROUP_AUTHORIZATION_FAILED */
         static Member of(Client client, String groupId, String memberId) {
@@ -109,7 +109,7 @@ final class ShareSessions {
             return fits;
         }
 
-        /** Its records fail, after the acknowledgements that are under way. */
+        /** Ends the session. Acknowledgements in progress are applied first; then the records that the member still holds fail. */
         void end() {
             synchronized (sessions) {
                 if (sessions.remove(member, this)) {

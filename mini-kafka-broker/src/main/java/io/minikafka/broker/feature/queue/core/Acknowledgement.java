@@ -29,7 +29,7 @@ public record Acknowledgement(long first, long last, AcknowledgeType type, long 
         }
     }
 
-    /** As Kafka's protocol has it. */
+    /** An acknowledgement of Kafka's protocol, which has neither a delay nor a reason. */
     public static Acknowledgement of(long first, long last, AcknowledgeType type, long holder) {
         return new Acknowledgement(first, last, type, holder, BACKOFF, "");
     }

@@ -15,7 +15,7 @@ final class Acquisition {
     private final List<Range> ranges = new ArrayList<>();
     private int records;
     private boolean isAlone;
-    private boolean isThrottled; // then it has only throttled records, and else none
+    private boolean isThrottled; // either all records of a claim are throttled, or none
     private int maxThrottled = Integer.MAX_VALUE;
     private boolean isOver;
 

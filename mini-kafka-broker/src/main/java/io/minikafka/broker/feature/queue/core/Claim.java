@@ -4,7 +4,7 @@ package io.minikafka.broker.feature.queue.core;
  * A worker's request for records of one partition.
  *
  * @param holder a random number for whoever may acknowledge them: a share session, or the receipts of one response
- * @param wholeBatches whether it goes on from {@code maxRecords} to the end of that batch ({@code batch_optimized})
+ * @param wholeBatches whether the claim continues from {@code maxRecords} to the end of that batch ({@code batch_optimized})
  * @param isMember whether the worker uses Kafka's protocol
  */
 public record Claim(long holder, int maxRecords, boolean wholeBatches, Others others, boolean isMember) {

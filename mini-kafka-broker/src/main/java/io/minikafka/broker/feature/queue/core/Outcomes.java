@@ -6,7 +6,7 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.List;
 
-/** How a delivery ends, and how often each has happened. */
+/** Applies the outcome of a delivery to its records, and counts the outcomes of each kind. */
 final class Outcomes {
     private final Unfinished runs;
     private final Settlement settlement;

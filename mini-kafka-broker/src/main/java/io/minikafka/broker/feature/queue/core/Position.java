@@ -13,7 +13,7 @@ public record Position(long start, long next, int epoch, long unfinished) {
     /** No leader has applied {@code share.auto.offset.reset} yet. */
     public static final Position NOT_BEGUN = at(-1);
 
-    /** Only for offsets that no lost record can be before; others need their epoch. */
+    /** A position without a leader epoch. Use it only if the log cannot lose a record before {@code offset}. */
     public static Position at(long offset) {
         return at(offset, -1);
     }

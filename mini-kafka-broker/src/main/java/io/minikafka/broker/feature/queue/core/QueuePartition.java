@@ -13,7 +13,7 @@ import java.util.function.LongPredicate;
 
 /**
  * One partition as one share group sees it, at the leader: {@code next}, the first new offset, and the unfinished records before
- * it. Nothing follows from a change before it is settled, so nothing is ever rolled back.
+ * it. A change has no side effect before it is settled (stored durably by the coordinator), so nothing is ever rolled back.
  *
  * <p>After any call that takes the time, the owner looks at {@link #hasChanges}, {@link #firstAvailable}, {@link #readAheadFrom},
  * {@link #takeDead}, {@link #nextDueMs} and {@link #nextLockEndMs}. If a write is refused, it drops this object.
@@ -21,7 +21,7 @@ import java.util.function.LongPredicate;
  * <p>Threads: one owner.
  */
 public final class QueuePartition {
-    /** A response rather ends than carries more records in a row than this that its worker does not get. */
+    /** The most consecutive records that a response carries although they are not locked for its worker. It ends before a longer gap. */
     private static final int MAX_PASSED_OVER = 256;
 
     private static final long COPY_RETRY_MS = 1_000;
@@ -148,7 +148,7 @@ public final class QueuePartition {
         return runs.held.copy().stream().anyMatch(run -> run.isHeldBy(holder));
     }
 
-    /** A worker may have got other records since its claims here. */
+    /** Notes that a worker may have got other records since it acquired those of this partition. */
     public void holdsOthers(long holder) {
         for (LiveRun run : runs.held.copy()) {
             if (run.isHeldBy(holder)) {

@@ -174,7 +174,7 @@ public final class StoredQueue {
         return head;
     }
 
-    /** By slot. */
+    /** Returns the pages in the order of their slots. */
     public Collection<Page> pages() {
         return Collections.unmodifiableCollection(pages.values());
     }

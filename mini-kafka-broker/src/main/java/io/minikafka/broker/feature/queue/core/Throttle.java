@@ -7,7 +7,10 @@ package io.minikafka.broker.feature.queue.core;
 final class Throttle {
     private static final int MIN_FULL_DELIVERIES = 2;
 
-    /** The largest of the deliveries that were the last full one of a record; 0 if there was none since the load or the reset. */
+    /**
+     * The size that the throttle halves: the largest delivery that was a record's last unthrottled one. It is 0 if there was none
+     * since the load or the reset.
+     */
     private int fullSize;
 
     /** Whether a record with so many failures gets a smaller delivery. */

@@ -177,7 +177,7 @@ final class Unfinished {
         return runBytes + pages.bytes() + keys.bytes();
     }
 
-    /** Says what fills a limit; {@code oldest} stands in where no other record is the cause. */
+    /** Finds the records that use up a limit. It names the offset {@code oldest} if no other record is the cause. */
     Bound explain(Limit limit, long oldest) {
         long firstDue = waiting.isEmpty() ? oldest : waiting.first().first;
         Stream<Bound> causes = limit == Limit.LOCKS || limit == Limit.UNSETTLED

@@ -41,7 +41,7 @@ import java.util.stream.Collectors;
  * and begins at its first record.
  */
 final class GroupQueues implements StartOffsets {
-    /** Share groups never expire, so one without state has to count too. */
+    /** Share groups never expire, so even a group without state counts against the memory limit. */
     private static final int GROUP_BYTES = 2_000;
 
     private final String groupId;
@@ -119,7 +119,7 @@ final class GroupQueues implements StartOffsets {
                         queues.containsKey(new GroupQueue.Key(id.topicId, 0)) ? Position.at(0) : Position.NOT_BEGUN);
     }
 
-    /** Those that exist, and for which the group has state. */
+    /** The existing topics for which the group has state. */
     SortedSet<String> topics() {
         SortedSet<String> names = new TreeSet<>();
         queues.values().stream().filter(queue -> queue.existsIn(topics.get())).forEach(queue -> names.add(queue.topic));
@@ -159,7 +159,7 @@ final class GroupQueues implements StartOffsets {
         return new QueueStore.Loaded(queue.state.head(), pages, more);
     }
 
-    /** Is never refused for its memory: workers have done the work. */
+    /** Stores the writes of a leader. The memory limit never refuses them, because workers have processed the records already. */
     QueueStore.Written write(List<QueueStore.Write> writes) {
         Map<GroupQueue, StoredQueue.Change> changes = new LinkedHashMap<>();
         List<Boolean> stored = new ArrayList<>();
@@ -230,7 +230,7 @@ final class GroupQueues implements StartOffsets {
                 .collect(Collectors.toMap(GroupQueue::partition, queue -> offset(queue.state.head())));
     }
 
-    /** No release has copied the start offset of a share group without saying so. */
+    /** Every release marks a start offset that a mirror has copied, so an offset without the mark is not a copy. */
     private static MirroredGroups.Offset offset(Head head) {
         return new MirroredGroups.Offset(
                 head.position().start(),

@@ -92,7 +92,10 @@ public interface QueueStore {
         });
     }
 
-    /** Creates nothing, and leaves the owner. {@link Position#NOT_BEGUN} if there is no such share group, or no state. */
+    /**
+     * Reads the position without creating the group or changing the owner. It is {@link Position#NOT_BEGUN} if there is no such
+     * share group, or no state.
+     */
     default CompletableFuture<Position> position(String group, TopicIdPartition partition) {
         return loadPart(new Load(group, partition, "", Load.PEEK, Head.NO_OWNER, 0))
                 .thenApply(loaded -> loaded.head().position());

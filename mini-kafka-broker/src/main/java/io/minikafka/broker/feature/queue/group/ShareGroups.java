@@ -120,7 +120,7 @@ public final class ShareGroups implements QueueStore {
                 .toList();
     }
 
-    /** With {@code lag}, which knows the ends of partitions. A group that is missing, or of another type, has an error. */
+    /** Describes share groups; {@code lag} looks up the ends of partitions. A group that is missing, or of another type, has an error. */
     public CompletableFuture<DescribeQueues.Result> describe(Access access, List<String> groupIds, GroupLag lag) {
         return groups.describe(
                         access,

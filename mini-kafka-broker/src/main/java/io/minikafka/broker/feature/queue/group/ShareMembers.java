@@ -283,7 +283,7 @@ final class ShareMembers implements Members {
         return Optional.of("simple");
     }
 
-    /** Without partitions: a thousand members would have the same thousands. */
+    /** Leaves out the assignments, because each member would repeat all partitions of its topics. */
     @Override
     public List<GroupDescription.Member> described() {
         return members.values().stream()

@@ -13,7 +13,10 @@ import java.util.function.Predicate;
  * field of their classes.
  */
 final class RegistryFields {
-    /** They pass on each route, because franz-go adds them to all requests of a client. They cannot change a route that does not read them. */
+    /**
+     * These parameters are accepted on each route, because franz-go adds them to all requests of a client. They cannot change a
+     * route that does not read them.
+     */
     private static final List<String> OF_ALL_ROUTES =
             List.of("normalize", "verbose", "format", "deleted", "defaultToGlobal", "force");
 

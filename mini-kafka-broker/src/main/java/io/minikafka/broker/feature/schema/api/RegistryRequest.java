@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * code. {@link RegistryFields} says which parameters and fields a request may have.
  */
 final class RegistryRequest {
-    /** A page of another site can send none of these without asking first. */
+    /** The allowed content types. A page of another site can send none of them without a CORS preflight. */
     static final List<String> TYPES = List.of(
             RegistryApi.CONTENT_TYPE,
             "application/vnd.schemaregistry+json",
@@ -144,7 +144,7 @@ final class RegistryRequest {
         return query.getOrDefault(name, List.of()).stream().findFirst().filter(value -> !value.isEmpty());
     }
 
-    /** In any case: Python sends {@code True}. */
+    /** Reads a boolean parameter and ignores its case, because Python's client sends {@code True}. */
     boolean flag(String name) {
         String text = parameter(name).orElse("false");
         if (!text.equalsIgnoreCase("true") && !text.equalsIgnoreCase("false")) {
@@ -161,12 +161,15 @@ final class RegistryRequest {
                 .orElse(absent);
     }
 
-    /** UIs put all contexts, or the default one, before it. There is only that one. */
+    /**
+     * Returns the prefix without a context. UIs put the default context or a wildcard before it, and this registry has only the
+     * default context.
+     */
     String subjectPrefix() {
         return parameter("subjectPrefix").orElse("").replaceFirst("^:[*.]:", "");
     }
 
-    /** Those of the query, and {@code more}. */
+    /** The options in the query, and {@code more}. */
     SchemaOption[] options(SchemaOption... more) {
         List<SchemaOption> options = new ArrayList<>(List.of(more));
         IN_QUERY.stream().filter(option -> flag(option.wireName())).forEach(options::add);

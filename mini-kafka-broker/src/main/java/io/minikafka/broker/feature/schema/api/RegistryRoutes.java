@@ -110,7 +110,7 @@ final class RegistryRoutes {
             new Row(GET, OtherRegistries.CONFIGURED_SUBJECTS, "", in -> configuredSubjects()),
             new Row(GET, "/v1/metadata/id", "", in -> clusterId()));
 
-    /** What needs no method, by path. */
+    /** The constant responses, by path. They need no JSON-RPC method. */
     private static final Map<List<String>, Constant> CONSTANTS = Map.of(
             List.of("schemas", "types"),
             new Constant(
