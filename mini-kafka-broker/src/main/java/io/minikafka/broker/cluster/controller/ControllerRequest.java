@@ -38,11 +38,6 @@ public sealed interface ControllerRequest {
             NodeRole role,
             long previousEpoch)
             implements ControllerRequest {
-        /** Of a broker with one address for brokers and clients. */
-        public RegisterBroker(
-                int id, String folderId, String host, int port, String rack, int format, boolean tailLost) {
-            this(id, folderId, host, port, rack, format, tailLost, List.of(), NodeRole.COMBINED, 0);
-        }
 
         @Override
         public void decide(Controller controller, Draft draft) {
@@ -68,7 +63,7 @@ public sealed interface ControllerRequest {
         @Override
         public void decide(Controller controller, Draft draft) {
             controller.brokers.heartbeat(this, draft);
-            controller.lostTails.report(this);
+            controller.uncleanElections.report(this);
         }
     }
 
@@ -136,7 +131,7 @@ public sealed interface ControllerRequest {
     record ElectUnclean(TopicPartition partition) implements ControllerRequest {
         @Override
         public void decide(Controller controller, Draft draft) {
-            controller.lostTails.electUnclean(partition, draft);
+            controller.uncleanElections.electUnclean(partition, draft);
         }
     }
 }

@@ -38,8 +38,8 @@ public final class Queues {
     }
 
     /**
-     * A worker for a share session or a connection, whose owner has to call {@link Worker#leave}. One for a single request never
-     * leaves: only receipts acknowledge its records.
+     * Creates a worker. For a share session or a connection, the caller has to call {@link Worker#leave} at its end. A worker for
+     * a single request never leaves: the client acknowledges its records with receipts.
      *
      * @throws BrokerException GROUP_AUTHORIZATION_FAILED, INVALID_GROUP_ID
      */
@@ -57,7 +57,7 @@ public final class Queues {
         return new Worker(group, member, ClientKey.of(access.host()), holders.nextLong(), this::leave);
     }
 
-    /** If the thread takes no more requests, the locks end by their time. */
+    /** If the thread refuses the request, the worker's locks remain until they expire. */
     private void leave(Worker worker) {
         if (!isStopping) {
             thread.request(worker.address, () -> groups.leave(worker));
@@ -71,9 +71,10 @@ public final class Queues {
      * @throws BrokerException as {@link #acknowledge}
      */
     public CompletableFuture<Delivery> fetch(
-            Client client, Worker worker, List<Acknowledgements> first, FetchParams wanted) {
+            Client client, Worker worker, List<Acknowledgements> first, FetchParams params) {
+        assert client.loop().inEventLoop();
         Access access = check(client, worker, first);
-        QueueFetch fetch = new QueueFetch(client, worker, wanted);
+        QueueFetch fetch = new QueueFetch(client, worker, params);
         CompletableFuture<Delivery> found = request(worker, group -> {
             Confirmation confirmation = group.acknowledge(access, first);
             fetch.begin(group);
@@ -151,7 +152,8 @@ public final class Queues {
     /** Serves {@link OtherLeaders#release} for another broker. */
     public void release(Access access, int broker, String group, String member) {
         access.requireCluster(AclOperation.CLUSTER_ACTION);
-        thread.execute(() -> groups.find(group).ifPresent(led -> led.reservations.releaseFor(broker, member)));
+        thread.execute(
+                () -> groups.find(group).ifPresent(leaderGroup -> leaderGroup.reservations.releaseFor(broker, member)));
     }
 
     /** How long the locks of a group last. */
@@ -188,10 +190,12 @@ public final class Queues {
 
     private CompletableFuture<Void> forEach(String group, Consumer<LeaderQueue> action) {
         return CompletableFuture.runAsync(
-                () -> groups.find(group).ifPresent(led -> led.queues().forEach(action)), thread);
+                () -> groups.find(group)
+                        .ifPresent(leaderGroup -> leaderGroup.queues().forEach(action)),
+                thread);
     }
 
-    /** What the loaded partitions take of {@link #maxBytes}. */
+    /** The memory that the loaded partitions use, which counts against {@link #maxBytes}. */
     public long usedBytes() {
         return groups.bytes();
     }
@@ -200,7 +204,7 @@ public final class Queues {
         return context.maxBytes();
     }
 
-    /** The broker is about to close all connections. That is no failure of their workers. */
+    /** Called before the broker closes all connections, so that these disconnects do not count as failed deliveries. */
     public void stop() {
         isStopping = true;
     }

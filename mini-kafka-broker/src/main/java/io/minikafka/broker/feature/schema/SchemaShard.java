@@ -4,6 +4,7 @@ import io.minikafka.broker.coordinator.CoordinatorShard;
 import io.minikafka.broker.coordinator.ShardLog;
 import io.minikafka.broker.coordinator.StateRecord;
 import io.minikafka.common.error.BrokerException;
+import io.netty.util.concurrent.EventExecutor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The state of the registry, and the log that keeps it. A change counts when it is appended; {@link Schemas} tells nobody of it
- * before it is settled.
+ * The state of the registry, and the log that keeps it. A change is applied when it is appended, but {@link Schemas} responds
+ * only when the write is settled.
  *
  * <p>Threads: {@code mini-kafka-schemas}.
  */
@@ -23,23 +24,32 @@ final class SchemaShard implements CoordinatorShard {
     private final ShardLog log;
     private final SchemaState state;
     private final SchemaHost host;
+    private final EventExecutor owner;
     private final Consumer<SchemaStats> stats;
     private int skipped;
     private boolean isJumpUnwritten;
 
-    SchemaShard(ShardLog log, SchemaState state, SchemaHost host, Consumer<SchemaStats> stats) {
+    SchemaShard(ShardLog log, SchemaState state, SchemaHost host, EventExecutor owner, Consumer<SchemaStats> stats) {
         this.log = log;
         this.state = state;
         this.host = host;
+        this.owner = owner;
         this.stats = stats;
     }
 
     SchemaState state() {
+        assert owner.inEventLoop();
+        return state;
+    }
+
+    /** Returns the state to the thread of the formats, which only reads it. {@link Schemas} explains why that is safe. */
+    SchemaState stateForDecision() {
         return state;
     }
 
     @Override
     public void replay(byte[] key, byte[] value) {
+        assert owner.inEventLoop();
         try {
             SchemaRecords.apply(key, value, state);
         } catch (BrokerException e) {
@@ -49,6 +59,7 @@ final class SchemaShard implements CoordinatorShard {
 
     @Override
     public void loaded() {
+        assert owner.inEventLoop();
         List<Version> broken = state.versions()
                 .filter(version -> state.schema(version.id()).isEmpty())
                 .toList();
@@ -67,7 +78,10 @@ final class SchemaShard implements CoordinatorShard {
         stats.accept(state.stats());
     }
 
-    /** The next write stores the jump: after a loss, too few replicas may be in sync for one. Until then each load repeats it. */
+    /**
+     * Skips the ids that lost records may have used. Only the next write stores the jump, because after a loss too few replicas
+     * may be in sync to write now. Until then each load repeats the jump.
+     */
     private void jump(SchemaIds ids) {
         if (ids.last() > state.ids().last()) {
             LOG.info(
@@ -81,6 +95,7 @@ final class SchemaShard implements CoordinatorShard {
 
     /** Appends the records as one batch. If that throws, nothing has changed. */
     void write(List<StateRecord> records) {
+        assert owner.inEventLoop();
         if (records.isEmpty()) {
             return;
         }
@@ -96,6 +111,7 @@ final class SchemaShard implements CoordinatorShard {
 
     @Override
     public void close(BrokerException reason) {
+        assert owner.inEventLoop();
         stats.accept(SchemaStats.NONE);
     }
 }

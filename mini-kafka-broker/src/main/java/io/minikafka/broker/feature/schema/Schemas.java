@@ -29,8 +29,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Serves the methods of the registry, if this broker leads {@code __schemas}. No answer leaves before all that was written is
- * settled, not even a refusal.
+ * Serves the methods of the registry, if this broker leads {@code __schemas}. Every response, even an error, waits until all
+ * earlier writes are settled.
  *
  * <p>Threads: any may call. The futures fail with the errors of the registry, or with those of {@link CoordinatorRuntime}. The
  * shard's thread writes the state, and answers what needs no parser. All other requests, and so all changes, are decided one after the
@@ -102,7 +102,7 @@ public final class Schemas {
         this.runtime = new CoordinatorRuntime<>(
                 "schema registry",
                 topic.logs(),
-                log -> new SchemaShard(log, states.get(), host, now -> stats = now),
+                log -> new SchemaShard(log, states.get(), host, owner, now -> stats = now),
                 owner);
     }
 
@@ -271,7 +271,7 @@ public final class Schemas {
     private <T> Optional<CompletableFuture<T>> decideNow(
             Request<T> request, SchemaParser parser, Verdicts verdicts, boolean isBehind) {
         SchemaShard shard = runtime.call(() -> runtime.shard("")).join();
-        Supplier<Change<T>> decided = outcome(() -> request.rule.decide(shard.state(), parser, verdicts));
+        Supplier<Change<T>> decided = outcome(() -> request.rule.decide(shard.stateForDecision(), parser, verdicts));
         if (isBehind && request.turn.isNeededFor(decided)) {
             return Optional.empty();
         }
@@ -366,7 +366,7 @@ public final class Schemas {
         });
     }
 
-    /** This broker leads {@code __schemas} in a new epoch. A request finds that out, too. */
+    /** Loads the registry when this broker leads {@code __schemas} in a new epoch. A request that notices a new epoch calls this too. */
     public CompletableFuture<Void> elected(int leaderEpoch) {
         Load next = new Load(leaderEpoch, runtime.load(0, leaderEpoch));
         load = next;

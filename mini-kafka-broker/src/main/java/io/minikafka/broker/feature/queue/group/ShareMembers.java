@@ -106,6 +106,7 @@ final class ShareMembers implements Members {
     }
 
     ConsumerGroupHeartbeat.Result shareHeartbeat(ShareHeartbeat heartbeat) {
+        context.assertOwner();
         String id = heartbeat.member().memberId();
         ShareMember before = members.get(id);
         if (before == null && heartbeat.topics().isEmpty()) {
@@ -292,7 +293,7 @@ final class ShareMembers implements Members {
         return Optional.of("simple");
     }
 
-    /** Without partitions: a thousand members would have the same thousands. */
+    /** Leaves out the assignments, because each member would repeat all partitions of its topics. */
     @Override
     public List<GroupDescription.Member> described() {
         return members.values().stream()
