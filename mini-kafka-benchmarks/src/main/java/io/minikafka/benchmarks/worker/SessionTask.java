@@ -47,8 +47,7 @@ final class SessionTask implements AutoCloseable {
     }
 
     static Map<String, Double> run(Parameters parameters) throws IOException {
-        ByteBuffer record = new KafkaWire()
-                .produce(parameters.topic(), 0, Wire.batch(1, parameters.number("size")));
+        ByteBuffer record = new KafkaWire().produce(parameters.topic(), 0, Wire.batch(1, parameters.number("size")));
         try (SessionTask task = new SessionTask(parameters)) {
             task.open(parameters.number("partitions"), record);
             long offset = 1;
@@ -93,10 +92,12 @@ final class SessionTask implements AutoCloseable {
                 .metadata(session)
                 .build(VERSION)
                 .serializeWithHeader(new RequestHeader(ApiKeys.FETCH, VERSION, "session", 1));
-        send(reading, ByteBuffer.allocate(Integer.BYTES + request.remaining())
-                .putInt(request.remaining())
-                .put(request)
-                .flip());
+        send(
+                reading,
+                ByteBuffer.allocate(Integer.BYTES + request.remaining())
+                        .putInt(request.remaining())
+                        .put(request)
+                        .flip());
     }
 
     private void write(ByteBuffer record) throws IOException {

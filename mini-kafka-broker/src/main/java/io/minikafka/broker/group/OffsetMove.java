@@ -23,7 +23,7 @@ public record OffsetMove(
         BY
     }
 
-    /** @throws BrokerException if the change needs a committed offset and there is none */
+    /** Returns the new offset. Throws a {@link BrokerException} if the change needs a committed offset and there is none. */
     public long from(long committed) {
         if (how == How.TO) {
             return clamped(value);

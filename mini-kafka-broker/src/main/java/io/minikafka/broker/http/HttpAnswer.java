@@ -41,7 +41,7 @@ public record HttpAnswer(HttpResponseStatus status, Map<CharSequence, String> he
         return this;
     }
 
-    /** @throws LongJsonException if there are more than {@code maxBytes} */
+    /** Writes JSON, or throws a {@link LongJsonException} if it has more than {@code maxBytes}. */
     public static ByteBuf bytes(Json.Writer value, int maxBytes) {
         ByteBuf out = Unpooled.buffer(256);
         try {

@@ -71,7 +71,7 @@ public final class Router {
         return new RouteMatch(route, route.match(path).orElseThrow());
     }
 
-    /** @throws HttpRefusal 404 if the path of the call has no routes, 405 if none of them takes its method */
+    /** Returns the route for the method of the call. Refuses with 404 if there are no routes, and with 405 if none takes the method. */
     public static Route byMethod(HttpCall call, List<Route> ofPath) {
         if (ofPath.isEmpty()) {
             throw HttpRefusal.notFound(call.path());

@@ -45,7 +45,7 @@ public class RpcOverHttp implements JsonRpc.Incoming, JsonRpc.Outgoing, Ongoing 
         serve(rpc, bytes);
     }
 
-    /** @param bytes how much {@link #envelope} reads */
+    /** Serves a request for which {@link #envelope} reads this number of bytes. */
     protected final void serve(JsonRpc rpc, int bytes) {
         if (JsonRpc.isLarge(bytes)) {
             rpc.serveLarge(client, bytes, this, this, () -> {});
@@ -122,7 +122,7 @@ public class RpcOverHttp implements JsonRpc.Incoming, JsonRpc.Outgoing, Ongoing 
         answers.write(client, maxBytes -> body(envelope, maxBytes), this::send);
     }
 
-    /** @param body returns or throws what {@link #body} did */
+    /** Sends the response. The supplier returns or throws what {@link #body} did. */
     protected void send(Supplier<ByteBuf> body) {
         call.answerWith(() -> {
             HttpAnswer answer = HttpAnswer.of(status(), contentType(), body.get());

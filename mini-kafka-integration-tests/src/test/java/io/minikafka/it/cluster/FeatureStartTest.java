@@ -7,6 +7,7 @@ import io.minikafka.broker.Broker;
 import io.minikafka.broker.TestCluster;
 import io.minikafka.doubles.RawClient;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +33,8 @@ final class FeatureStartTest {
                     .until(() -> Files.exists(cluster.dataFolder(1).resolve("first-0")));
 
             try (RawClient client = new RawClient(new InetSocketAddress(
-                    "127.0.0.1", cluster.config(1).network().port()))) {
+                    InetAddress.getLoopbackAddress(),
+                    cluster.config(1).network().port()))) {
                 assertThat(List.of(
                                 client.call("describeMirrors", "{}"),
                                 client.call("listSchemas", "{forwardTo:1}"),

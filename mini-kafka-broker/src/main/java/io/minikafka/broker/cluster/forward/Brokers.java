@@ -102,7 +102,7 @@ public record Brokers(
         return ask(client, broker, method, params, 0);
     }
 
-    /** @param waitMs how long the request lets the broker wait before it answers */
+    /** Sends a request that lets the broker wait for {@code waitMs} before it responds. */
     public CompletableFuture<JsonObject> ask(
             Client client, int broker, ApiMethod method, JsonObject params, int waitMs) {
         return send(client, broker, method, params, waitMs)

@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
  * change here. ACLs on the cluster resource, except IDEMPOTENT_WRITE, are not copied, so that the source's operators cannot make
  * themselves operators here. On the mirror thread.
  */
-public record AclCopy(boolean hasAcls, TargetCluster cluster) {
+record AclCopy(boolean hasAcls, TargetCluster cluster) {
     private static final int ACLS_PER_CHANGE = 500;
     private static final int MAX_NAMED = 3;
 

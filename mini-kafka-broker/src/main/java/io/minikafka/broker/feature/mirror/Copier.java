@@ -30,7 +30,7 @@ import java.util.function.Function;
  *
  * <p>Threads: {@code loop} owns the state, and may wait for the disk. The metadata thread tells it what to copy.
  */
-public final class Copier implements AutoCloseable {
+final class Copier implements AutoCloseable {
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final EventLoop loop;
@@ -53,7 +53,7 @@ public final class Copier implements AutoCloseable {
         }
     }
 
-    public Copier(TargetCluster cluster) {
+    Copier(TargetCluster cluster) {
         this(
                 cluster.loop(),
                 cluster.registry(),

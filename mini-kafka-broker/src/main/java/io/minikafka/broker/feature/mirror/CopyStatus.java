@@ -18,7 +18,7 @@ import io.minikafka.common.TopicPartition;
  * @param error why the partition is not copied now; empty if nothing is wrong
  * @param sealed whether the end of the copy is committed and on the disk, with no transaction open
  */
-public record CopyStatus(
+record CopyStatus(
         String mirror,
         TopicPartition partition,
         long startOffset,

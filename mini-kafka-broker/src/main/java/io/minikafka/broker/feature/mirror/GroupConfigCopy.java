@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /** Gives groups of every type the configs that they have at the source. On the mirror thread. */
-public record GroupConfigCopy(TargetCluster cluster, GroupChanges changes, GroupSettings settings) {
+record GroupConfigCopy(TargetCluster cluster, GroupChanges changes, GroupSettings settings) {
     CompletableFuture<?> copy(
             MirrorImage mirror,
             Source source,

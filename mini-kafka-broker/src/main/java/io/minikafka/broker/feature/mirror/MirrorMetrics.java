@@ -17,13 +17,12 @@ import java.util.stream.Collectors;
  * The state of each mirror, and the lag of the mirrored partitions that this broker leads. Threads: any may call {@link #ready}; one
  * scrapes at a time.
  */
-public final class MirrorMetrics implements MetricSet {
+final class MirrorMetrics implements MetricSet {
     private final Supplier<Map<String, MirrorImage>> mirrors;
     private final Supplier<CompletableFuture<List<CopyStatus>>> copier;
     private volatile List<CopyStatus> latest = List.of(); // written when the copier has answered
 
-    public MirrorMetrics(
-            Supplier<Map<String, MirrorImage>> mirrors, Supplier<CompletableFuture<List<CopyStatus>>> copier) {
+    MirrorMetrics(Supplier<Map<String, MirrorImage>> mirrors, Supplier<CompletableFuture<List<CopyStatus>>> copier) {
         this.mirrors = mirrors;
         this.copier = copier;
     }

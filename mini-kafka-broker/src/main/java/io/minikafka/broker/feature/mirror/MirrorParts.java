@@ -3,7 +3,7 @@ package io.minikafka.broker.feature.mirror;
 import java.time.InstantSource;
 
 /** What all mirrors of a broker share. */
-public record MirrorParts(
+record MirrorParts(
         TargetCluster cluster,
         Copier copier,
         TopicCopy topics,

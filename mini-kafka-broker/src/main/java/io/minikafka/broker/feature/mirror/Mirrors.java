@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Threads: any. The mirror thread owns the state.
  */
-public final class Mirrors implements AutoCloseable {
+final class Mirrors implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Mirrors.class);
 
     /** How far a client's clock may be ahead of the broker's. */
@@ -47,7 +47,7 @@ public final class Mirrors implements AutoCloseable {
     /** Includes the creation time, so that a mirror that is deleted and created again gets a new controller. */
     private record Key(String name, long createdMs) {}
 
-    public Mirrors(MirrorParts parts, String clusterId) {
+    Mirrors(MirrorParts parts, String clusterId) {
         this.parts = parts;
         this.cluster = parts.cluster();
         this.clusterId = clusterId;

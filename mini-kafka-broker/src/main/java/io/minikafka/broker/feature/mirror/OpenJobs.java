@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
  * {@code retention.consumed.by} has not finished, if it is used here. On the mirror thread, where the futures complete, too.
  */
 @FunctionalInterface
-public interface OpenJobs {
+interface OpenJobs {
     /** The offset of the first such record, or {@link Long#MAX_VALUE}. Fails if a coordinator cannot answer. */
     CompletableFuture<Long> first(MirrorImage mirror, TopicPartition partition);
 

@@ -36,7 +36,7 @@ import java.util.function.Supplier;
  *
  * @param peers null for a single broker
  */
-public record TargetCluster(
+record TargetCluster(
         int brokerId,
         MetadataStore metadata,
         TopicRegistry registry,

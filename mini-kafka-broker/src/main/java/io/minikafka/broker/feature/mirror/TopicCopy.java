@@ -30,7 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /** Gives this cluster the topics, partitions and configs of the sources. Writes nothing if nothing differs. On the mirror thread. */
-public final class TopicCopy {
+final class TopicCopy {
     /** A source marks these topics as internal, but only for a user who may describe them. */
     private static final Set<String> INTERNAL_AT_SOURCES = Set.of(
             TopicNames.CONSUMER_OFFSETS, TopicNames.TRANSACTION_STATE, TopicNames.SCHEMAS, "__share_group_state");
@@ -42,7 +42,7 @@ public final class TopicCopy {
     private final TopicChanges changes;
     private final TopicDefaults defaults;
 
-    public TopicCopy(TargetCluster cluster, Topics topics, TopicChanges changes, TopicDefaults defaults) {
+    TopicCopy(TargetCluster cluster, Topics topics, TopicChanges changes, TopicDefaults defaults) {
         this.cluster = cluster;
         this.topics = topics;
         this.changes = changes;

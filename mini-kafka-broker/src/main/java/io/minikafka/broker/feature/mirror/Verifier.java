@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>Threads: any. Its thread starts with the first request, owns the connections, and may wait for the disk.
  */
-public final class Verifier implements AutoCloseable {
+final class Verifier implements AutoCloseable {
     static final int MAX_REQUESTS = 4;
 
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -54,7 +54,7 @@ public final class Verifier implements AutoCloseable {
         }
     }
 
-    public Verifier(TargetCluster cluster) {
+    Verifier(TargetCluster cluster) {
         this.cluster = cluster;
     }
 

@@ -6,7 +6,7 @@ package io.minikafka.broker.feature.mirror;
  * @param lastSecond since the epoch
  * @param seconds bit n is set if there were records n seconds before {@code lastSecond}
  */
-public record WriteTimes(long lastSecond, long seconds) {
+record WriteTimes(long lastSecond, long seconds) {
     public static final WriteTimes NONE = new WriteTimes(0, 0);
 
     /** The longest silence after which another write is still expected. */

@@ -22,8 +22,7 @@ import java.util.concurrent.CompletableFuture;
  * Sends a dead letter to the leader of its partition. If this broker is the leader, {@code own} appends the record. If the
  * partition has no leader, {@code own} reports that error.
  */
-public record ClusterAppender(
-        PartitionLeaders leaders, MetadataStore metadata, Peers peers, Appender own, int maxRequestBytes)
+record ClusterAppender(PartitionLeaders leaders, MetadataStore metadata, Peers peers, Appender own, int maxRequestBytes)
         implements Appender {
     private static final Duration TIMEOUT = Duration.ofMillis(2 * TIMEOUT_MS);
 

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Sends {@code reserveWorker} to all other brokers that may lead partitions. Threads: any. */
-public record ClusterLeaders(int brokerId, MetadataStore metadata, Peers peers) implements OtherLeaders {
+record ClusterLeaders(int brokerId, MetadataStore metadata, Peers peers) implements OtherLeaders {
     /** A renewal has to succeed or fail well within the lease. */
     private static final Duration TIMEOUT = Duration.ofMillis(LEASE_MS / 3);
 

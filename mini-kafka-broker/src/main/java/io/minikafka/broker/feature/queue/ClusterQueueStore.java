@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  *
  * @param own the coordinator of this broker
  */
-public record ClusterQueueStore(PartitionLeaders leaders, Peers peers, QueueStore own) implements QueueStore {
+record ClusterQueueStore(PartitionLeaders leaders, Peers peers, QueueStore own) implements QueueStore {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     /** The coordinator asks the leaders of the partitions before it answers. */

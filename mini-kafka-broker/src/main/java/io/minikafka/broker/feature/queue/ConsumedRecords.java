@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Threads: {@code cleaner}, the only one that deletes segments.
  */
-public final class ConsumedRecords {
+final class ConsumedRecords {
     private static final Logger LOG = LoggerFactory.getLogger(ConsumedRecords.class);
     private static final Duration INTERVAL = Duration.ofSeconds(5);
 
@@ -41,7 +41,7 @@ public final class ConsumedRecords {
     private final Set<TopicPartition> failing = new HashSet<>(); // already logged
     private final Map<Partition, CompletableFuture<?>> underWay = new HashMap<>();
 
-    public ConsumedRecords(MetadataStore metadata, TopicRegistry registry, QueueStore store, EventExecutor cleaner) {
+    ConsumedRecords(MetadataStore metadata, TopicRegistry registry, QueueStore store, EventExecutor cleaner) {
         this.metadata = metadata;
         this.registry = registry;
         this.store = store;

@@ -20,8 +20,7 @@ import java.util.concurrent.TimeUnit;
  * Writes to the partitions that this broker leads, and syncs them: the original of a dead letter is deleted next, and a power cut
  * must not take both.
  */
-public record LocalAppender(TopicRegistry registry, BatchWriter writer, ScheduledExecutorService timers)
-        implements Appender {
+record LocalAppender(TopicRegistry registry, BatchWriter writer, ScheduledExecutorService timers) implements Appender {
     @Override
     public CompletableFuture<Void> append(TopicIdPartition id, ByteBuffer batch) {
         Partition partition =

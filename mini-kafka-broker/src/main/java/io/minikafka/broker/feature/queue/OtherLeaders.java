@@ -3,7 +3,7 @@ package io.minikafka.broker.feature.queue;
 import java.util.concurrent.CompletableFuture;
 
 /** The other brokers of a cluster, at which a member of a share group may hold records too. Threads: any. */
-public interface OtherLeaders {
+interface OtherLeaders {
     /** How long a broker keeps a reservation that is not renewed. */
     int LEASE_MS = 5_000;
 

@@ -17,7 +17,7 @@ import java.util.concurrent.Executor;
  * @param worker the broker's worker thread, which may decompress records; unrelated to {@link Worker}
  * @param maxBytes {@code queue.memory.max.bytes}
  */
-public record QueueContext(
+record QueueContext(
         TopicRegistry registry,
         MetadataStore metadata,
         PartitionLeaders leaders,

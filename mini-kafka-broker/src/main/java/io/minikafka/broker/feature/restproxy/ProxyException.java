@@ -6,7 +6,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.Optional;
 
 /** Refuses a request with an error code of Confluent's REST Proxy. The first three digits of a code are the HTTP status. */
-public final class ProxyException extends RuntimeException {
+final class ProxyException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     static final int PARTITION_NOT_FOUND = 40402;

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param parameters the names in the query
  * @param accept the values of the header {@code Accept}, with commas between them; empty if there is none
  */
-public record ProxyRequest(
+record ProxyRequest(
         HttpMethod method,
         String path,
         Set<String> parameters,

@@ -9,7 +9,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.function.Function;
 
 /** What a request does next. The functions of a step run on any thread, perhaps twice, and may throw a {@link ProxyException}. */
-public sealed interface Step {
+sealed interface Step {
     /** Ends the request. */
     record Respond(HttpResponseStatus status, Json.Writer body) implements Step {
         Respond(Json.Writer body) {

@@ -12,7 +12,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /** What the registry learns from the data directory and the metadata of a running broker. */
-public record BrokerAsHost(DataFolder folder, MetadataStore metadata, EventExecutor timer) implements SchemaHost {
+record BrokerAsHost(DataFolder folder, MetadataStore metadata, EventExecutor timer) implements SchemaHost {
     private static final long PAUSE_MS = 250;
 
     /** The brokers of a new cluster all start within this time. */

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Threads: any.
  */
-public final class FormatsThread {
+final class FormatsThread {
     static final int MAX_TASKS = 1_000;
     static final int MAX_BYTES = 16 << 20;
     static final int MAX_SLOW_TASKS = MAX_TASKS / 2;
@@ -63,7 +63,7 @@ public final class FormatsThread {
         }
     }
 
-    public FormatsThread(Executor thread, Executor checks) {
+    FormatsThread(Executor thread, Executor checks) {
         this(
                 thread,
                 checks,

@@ -3,7 +3,7 @@ package io.minikafka.broker.feature.schema;
 import java.util.OptionalLong;
 
 /** What the registry has to know of its broker and its cluster. Any thread may ask. */
-public interface SchemaHost {
+interface SchemaHost {
     /** The time of the machine, also in a broker whose clock a test moves. */
     long nowMs();
 

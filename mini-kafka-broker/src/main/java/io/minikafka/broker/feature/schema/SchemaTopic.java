@@ -11,5 +11,5 @@ import java.util.function.Supplier;
  * @param creation creates it unless it exists
  * @param isForeign whether a user has a topic of that name, from a version without a registry
  */
-public record SchemaTopic(
+record SchemaTopic(
         InternalTopic logs, boolean isCluster, Supplier<CompletableFuture<Void>> creation, BooleanSupplier isForeign) {}

@@ -11,7 +11,7 @@ import java.util.UUID;
  *
  * @param lock the random number under which the record was locked
  */
-public record Receipt(UUID topicId, int partition, long offset, long lock) {
+record Receipt(UUID topicId, int partition, long offset, long lock) {
     private static final int BYTES = 36;
     private static final int CHARS = BYTES / 3 * 4;
 
