@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a consumer sees of transactions, and what it asks the broker for. */
@@ -127,6 +128,7 @@ final class ReadCommittedTest extends ConsumerTestBase {
     }
 
     @Test
+    @Tag("slow")
     void aMemberThatWasRemovedHasNoEpochForItsOldRecords() {
         broker.appendNumbers("orders", 0, 0, 1);
         var consumer = member();

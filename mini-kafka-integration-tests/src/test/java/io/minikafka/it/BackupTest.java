@@ -43,6 +43,7 @@ final class BackupTest {
     private volatile boolean enough;
 
     @Test
+    @Tag("slow")
     void aCopyOfARunningBrokerHasAllThatWasAcknowledgedBefore() throws Exception {
         Path data = folder.resolve("data");
         try (BrokerProcess broker = BrokerProcess.start(
@@ -175,6 +176,7 @@ final class BackupTest {
     }
 
     @Test
+    @Tag("slow")
     void aSecondBackupWaitsInsteadOfDeletingTheLinksOfTheFirst() throws Exception {
         Path data = stoppedBroker();
         String second = "[ -n \"${SECOND:-}\" ] || [ $1 != -a ] || SECOND=yes timeout 1 %s %s %s/second || true";

@@ -164,6 +164,7 @@ final class HttpLoginTest {
                 "Cookie: a=b",
                 "Cookie: mini-kafka=YWRtaW4.1.99999999999999.abc",
             })
+    @Tag("slow")
     void whatProvesNothingIsRefusedAndTheNextRequestServed(String header) throws IOException {
         assertThat(http.get("/metrics", header).status()).isEqualTo(401);
 

@@ -13,6 +13,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -44,6 +45,7 @@ final class HttpRpcTest extends HttpTestBase {
 
     @ParameterizedTest
     @EnumSource(ApiMethod.class)
+    @Tag("slow")
     void eachMethodIsServedAsOverTcp(ApiMethod method) throws IOException {
         JsonNode overTcp = connect().call(method.wireName(), "{}").envelope();
 

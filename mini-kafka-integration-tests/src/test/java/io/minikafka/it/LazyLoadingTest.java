@@ -16,12 +16,14 @@ import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The start of a broker pays only for what is used: classes of other features are loaded when somebody needs them. */
 @Timeout(60)
+@Tag("slow")
 final class LazyLoadingTest {
     private static final List<String> HTTP = List.of(
             "io.netty.handler.codec.http.", "io.minikafka.broker.http.HttpServer", "io.minikafka.broker.http.Router");

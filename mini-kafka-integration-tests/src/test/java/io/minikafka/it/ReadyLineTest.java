@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The line that a broker prints when it is ready tells a person more than a script. */
 @Timeout(120)
 @EnabledOnOs(value = OS.LINUX, disabledReason = "it needs the script command of util-linux")
+@Tag("slow")
 final class ReadyLineTest {
     @TempDir
     Path folder;

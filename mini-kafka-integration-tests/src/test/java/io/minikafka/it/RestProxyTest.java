@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Confluent's REST Proxy v2 API. */
@@ -129,6 +130,7 @@ final class RestProxyTest extends HttpTestBase {
     }
 
     @Test
+    @Tag("slow")
     void aRequestMayHaveAHundredThousandRecordsAndBeLargerThanABatch() throws IOException {
         startWithOrders();
         List<String> records = new ArrayList<>(Collections.nCopies(100_000, "{'value':'one line of a log'}"));

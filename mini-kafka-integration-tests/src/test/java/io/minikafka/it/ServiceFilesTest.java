@@ -11,12 +11,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The systemd unit starts a broker with words that it takes. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
+@Tag("slow")
 final class ServiceFilesTest {
     private static final Path CONFIG = Path.of("..", "config");
 

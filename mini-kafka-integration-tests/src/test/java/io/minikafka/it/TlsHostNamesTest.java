@@ -18,12 +18,14 @@ import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.StandardConstants;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A broker as in a container of Docker Compose: its name has a {@code _}, and that of its machine does not resolve. */
 @Timeout(120)
+@Tag("slow")
 final class TlsHostNamesTest {
     private static final String NAME = "kafka_1";
 

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,6 +52,7 @@ final class TestTopicTest {
     }
 
     @Test
+    @Tag("slow")
     void keysGoWhereKafkasProducerSendsThem(MiniKafka kafka) throws Exception {
         try (KafkaProducer<String, String> producer =
                 new KafkaProducer<>(kafka.properties("compression.type", "zstd"))) {

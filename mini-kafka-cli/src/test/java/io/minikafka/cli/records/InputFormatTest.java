@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -257,6 +258,7 @@ final class InputFormatTest {
     }
 
     @Test
+    @Tag("slow")
     void eachMixOfFormsGivesTheRecordsOfTheCleanFile() throws IOException {
         long seed = new Random().nextLong();
         System.out.println("seed " + seed);

@@ -57,6 +57,7 @@ final class CodecTest {
 
     @ParameterizedTest
     @MethodSource("everyLevel")
+    @Tag("slow")
     void kafkaReadsWhatWeCompressAndWeReadWhatKafkaCompresses(Compression compression, int level) throws IOException {
         byte[] content = text(70_000);
 

@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -136,6 +137,7 @@ final class JsonSchemaTest {
     }
 
     @Test
+    @Tag("slow")
     void validationAndComparisonEndAfterTheirSteps() {
         ParsedSchema doubling = jsonSchema("{'$ref':'#/definitions/d40','definitions':{'d0':{},"
                 + joined(

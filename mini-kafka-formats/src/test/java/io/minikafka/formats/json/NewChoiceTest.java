@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -74,6 +75,7 @@ final class NewChoiceTest {
     }
 
     @Test
+    @Tag("slow")
     void anAcceptedChoiceMakesNoRecordInvalid() {
         List<String> records = new ArrayList<>(List.of("1", "null"));
         List<String> values = List.of("", "1", "2", "'x'");

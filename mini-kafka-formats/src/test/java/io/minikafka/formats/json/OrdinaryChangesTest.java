@@ -10,6 +10,7 @@ import io.minikafka.common.formats.ParsedSchema;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,6 +47,7 @@ final class OrdinaryChangesTest {
     }
 
     @Test
+    @Tag("slow")
     void aSchemaOf630KilobytesGetsAnotherProperty() {
         String closed = "{'type':'object','additionalProperties':false,'properties':{%s}}";
         IntFunction<String> property = i -> "'p" + i + "':{'type':'string'}";

@@ -10,6 +10,7 @@ import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import io.minikafka.common.formats.ParsedSchema;
 import java.nio.ByteBuffer;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An index counts the messages that the text of an id declares. */
@@ -69,6 +70,7 @@ final class MessageIndexesTest {
     }
 
     @Test
+    @Tag("slow")
     void eachFormOfAFileKeepsItsIndexesWhenItIsPrinted() {
         forSeeds(200, random -> {
             String text = "syntax = 'proto2'; message M { " + body(random, 2) + " }";

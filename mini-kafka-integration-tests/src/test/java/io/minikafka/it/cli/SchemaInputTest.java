@@ -124,6 +124,7 @@ final class SchemaInputTest extends CliTestBase {
     }
 
     @Test
+    @Tag("slow")
     void aWrongMessageOrFieldGetsTheRightName() throws IOException {
         topic("bills", "proto", "syntax='proto3'; package s; message Line {} message Bill { string bill_id = 1; }");
 

@@ -14,12 +14,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The broker is killed between the end of the one topic and the beginning of the other. */
 @Timeout(120)
+@Tag("slow")
 final class RecreatedTopicAfterKillTest {
     @TempDir
     private Path folder;

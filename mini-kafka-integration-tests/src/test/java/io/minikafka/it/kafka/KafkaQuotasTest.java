@@ -21,6 +21,7 @@ import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients get no more than their quotas, and learn how long they have to wait. */
@@ -93,6 +94,7 @@ final class KafkaQuotasTest extends KafkaTestBase {
     }
 
     @Test
+    @Tag("slow")
     void aConsumerGetsNoMoreThanItsQuotaAndKeepsItsPartitions() throws ExecutionException, InterruptedException {
         produce("quick", "orders");
         limit("slow", "consumer_byte_rate", RATE);

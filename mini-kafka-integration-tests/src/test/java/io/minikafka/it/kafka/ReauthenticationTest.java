@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code connections.max.reauth.ms} (KIP-368). */
+@Tag("slow")
 final class ReauthenticationTest extends KafkaTestBase {
     private static final String PASSWORD = "correct horse battery";
     private static final long LIMIT_MS = 2000;
@@ -89,7 +90,6 @@ final class ReauthenticationTest extends KafkaTestBase {
     }
 
     @Test
-    @Tag("slow")
     void kafkasProducerLogsInAgain() {
         Map<String, Object> settings = Map.of(
                 "bootstrap.servers",

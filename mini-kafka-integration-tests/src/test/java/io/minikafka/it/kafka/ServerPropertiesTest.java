@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Broker processes start with what people have for Apache Kafka: a file as in its release, and variables as for its image. */
+@Tag("slow")
 final class ServerPropertiesTest {
     private static final String SHARED = """
             controller.listener.names=CONTROLLER
@@ -173,7 +174,6 @@ final class ServerPropertiesTest {
     }
 
     @Test
-    @Tag("slow")
     void theOffsetsGetTheirOwnNumberOfReplicas() throws Exception {
         int port = freePort();
         int controllerPort = freePort();

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a mirror copies from a registry: from another broker's, or from a server that the test plays. */
 @Timeout(120)
+@Tag("slow")
 final class SchemaCopyTest {
     private static final String COLOR = "schema:'{\"type\":\"enum\",\"name\":\"Color\",\"symbols\":[\"RED\"]}'";
     private static final String REFERS = "schema:'[\"Color\"]',references:[{name:'Color',subject:'z/color',version:1}]";
@@ -90,7 +91,6 @@ final class SchemaCopyTest {
     }
 
     @Test
-    @Tag("slow")
     void eachBrokerOfAClusterCopiesThroughTheLeaderOfTheRegistry() throws IOException {
         try (TestCluster cluster = TestCluster.start(folder.resolve("cluster"), 3)) {
             for (int id = 1; id <= 3; id++) {
