@@ -139,6 +139,7 @@
                                 <include>io/minikafka/broker/TestCluster*.class</include>
                                 <include>io/minikafka/broker/clock/**</include>
                                 <include>io/minikafka/broker/cluster/*</include>
+                                <include>io/minikafka/broker/connection/TestPeer*.class</include>
                                 <include>io/minikafka/broker/disk/**</include>
                                 <include>io/minikafka/broker/log/Batches*.class</include>
                                 <include>io/minikafka/broker/log/CapturedLog.class</include>
