@@ -11,7 +11,7 @@
 
     <artifactId>mini-kafka-wire-generator</artifactId>
     <name>Mini Kafka: wire generator</name>
-    <description>Build tool: Apache Kafka's message specifications in, Java classes out.</description>
+    <description>Build tool that generates the message classes of Kafka's protocol and of JSON-RPC.</description>
 
     <dependencies>
         <dependency>

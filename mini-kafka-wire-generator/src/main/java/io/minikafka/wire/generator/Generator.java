@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** Turns Apache Kafka's message specifications, which are in the kafka-clients jar, into Java classes. */
 public final class Generator {
@@ -37,13 +36,7 @@ public final class Generator {
 
     private static void write(String root, Side side, Set<String> apiKeys, Set<String> names)
             throws IOException, URISyntaxException {
-        Path folder = Path.of(root, side.javaPackage.split("\\.", -1));
-        Map<String, String> sources = sources(specs(side), apiKeys, names);
-        Files.createDirectories(folder);
-        deleteOthers(folder, sources.keySet());
-        for (Map.Entry<String, String> source : sources.entrySet()) {
-            writeIfChanged(folder.resolve(source.getKey()), source.getValue());
-        }
+        SourceFolder.replace(root, side.javaPackage, sources(specs(side), apiKeys, names));
     }
 
     private static Set<String> wordsOf(String list) {
@@ -113,22 +106,5 @@ public final class Generator {
         out.line("private ApiSpecs() {}");
         out.line("}");
         return out.toString();
-    }
-
-    private static void deleteOthers(Path folder, Set<String> names) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
-            for (Path file : files.toList()) {
-                if (!names.contains(file.getFileName().toString())) {
-                    Files.delete(file);
-                }
-            }
-        }
-    }
-
-    /** A file that stays as it is keeps its time, so that the compiler has nothing to do. */
-    private static void writeIfChanged(Path file, String source) throws IOException {
-        if (!Files.exists(file) || !Files.readString(file).equals(source)) {
-            Files.writeString(file, source);
-        }
     }
 }

@@ -1,11 +1,13 @@
 package io.minikafka.wire.generator;
 
+import java.util.List;
+
 /** Java source text that grows line by line. Braces at the ends of lines decide the indentation. */
-final class JavaSource {
+public final class JavaSource {
     private final StringBuilder text = new StringBuilder();
     private int depth;
 
-    void line(String line) {
+    public void line(String line) {
         if (line.startsWith("}")) {
             depth--;
         }
@@ -15,7 +17,15 @@ final class JavaSource {
         }
     }
 
-    void emptyLine() {
+    /** Adds a member of a class, after an empty line. The heading may have several lines. */
+    public void member(String heading, List<String> body) {
+        emptyLine();
+        (heading + " {").lines().forEach(this::line);
+        body.forEach(this::line);
+        line("}");
+    }
+
+    public void emptyLine() {
         text.append('\n');
     }
 

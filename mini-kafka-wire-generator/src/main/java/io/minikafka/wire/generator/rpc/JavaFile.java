@@ -1,0 +1,54 @@
+package io.minikafka.wire.generator.rpc;
+
+import io.minikafka.wire.generator.JavaSource;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The parts of a generated file that are not code of a message: the package, the imports and the comments. */
+final class JavaFile {
+    static final String PACKAGE = "io.minikafka.common.api";
+
+    /** The classes of other packages that generated code may use, by package. */
+    private static final Map<String, String> IMPORTS = new TreeMap<>(Map.of(
+            "com.fasterxml.jackson.core", "JsonGenerator",
+            "io.minikafka.common", "IsolationLevel TopicPartition",
+            "io.minikafka.common.acl", "Acl AclFilter AclOperation ResourceType",
+            "io.minikafka.common.config", "Secret",
+            "io.minikafka.common.error", "ErrorCode",
+            "io.minikafka.common.formats", "SchemaType",
+            "io.minikafka.common.rpc", "Json JsonObject RpcError",
+            "java.io", "IOException",
+            "java.util", "Collections LinkedHashMap LinkedHashSet List Map Optional OptionalInt OptionalLong",
+            "javax.annotation.processing", "Generated"));
+
+    private JavaFile() {}
+
+    /** Puts the package and the imports that a class needs before its source. */
+    static String of(String classSource) {
+        Set<String> words = new HashSet<>(List.of(classSource.split("\\W+")));
+        StringBuilder file = new StringBuilder("package " + PACKAGE + ";\n\n");
+        IMPORTS.forEach((javaPackage, classes) -> Stream.of(classes.split(" "))
+                .filter(words::contains)
+                .forEach(name -> file.append("import " + javaPackage + "." + name + ";\n")));
+        return file + "\n" + classSource.stripLeading();
+    }
+
+    /** Writes the {@code about} text, if there is one. It is plain text in which backticks mark code. */
+    static void javadoc(JavaSource out, SpecNode spec) {
+        if (spec.has("about")) {
+            String html = Pattern.compile("[&<>@*\\\\]")
+                    .matcher(spec.text("about"))
+                    .replaceAll(special -> "&#" + special.group().codePointAt(0) + ";");
+            out.line("/** " + html.replaceAll("`([^`]*)`", "<code>$1</code>") + " */");
+        }
+    }
+
+    static String capitalized(String name) {
+        return Character.toUpperCase(name.charAt(0)) + name.substring(1);
+    }
+}

@@ -1,0 +1,71 @@
+package io.minikafka.wire.generator.rpc;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The specification of one message class. Its fields are in the order of the constructor. */
+record Message(SpecNode spec, String name, List<Field> fields) {
+    private static final String KEYS = "name about fields constants classes constructorsWithout defaultInstance"
+            + " checkBefore checkAfter firstError allFailed";
+
+    static Message of(SpecNode spec) {
+        spec.allowOnly(KEYS);
+        spec.needs("allFailed", spec.has("firstError"), "firstError");
+        List<Field> fields = spec.list("fields").stream().map(Field::of).toList();
+        return new Message(spec, spec.text("name"), fields);
+    }
+
+    /** The fields that a JSON list names. */
+    List<Field> named(JsonNode names) {
+        spec.require(names.isArray() && !names.isEmpty(), names + " must be a list of field names");
+        return names.valueStream().map(element -> field(element.asText())).toList();
+    }
+
+    private Field field(String fieldName) {
+        Optional<Field> found = fields.stream()
+                .filter(field -> field.spec().text("name").equals(fieldName))
+                .findFirst();
+        spec.require(found.isPresent(), "there is no field " + fieldName);
+        return found.orElseThrow();
+    }
+
+    /** The fields in the order in which they are read, which decides the error if several are invalid. */
+    List<Field> read() {
+        return fields.stream()
+                .sorted(Comparator.comparing(field -> !field.spec().flag("readFirst")))
+                .toList();
+    }
+
+    /** The fields that are sent, in their order in JSON. */
+    List<Field> written() {
+        List<Field> written = new ArrayList<>(fields);
+        for (Field field : fields) {
+            if (field.spec().has("writeAfter")) {
+                written.remove(field);
+                int previous = written.indexOf(field(field.spec().text("writeAfter")));
+                field.spec().needs("writeAfter", previous >= 0, "the name of another field");
+                written.add(previous + 1, field);
+            }
+        }
+        written.removeIf(field -> field.spec().has("transient"));
+        return written;
+    }
+
+    /** The arguments of the full constructor, with defaults in place of the omitted fields. */
+    String argumentsWithout(List<Field> omitted) {
+        for (Field field : omitted) {
+            field.spec().require(field.defaultValue().isPresent(), "a constructor omits it, so it needs a default");
+        }
+        return join(
+                fields, field -> omitted.contains(field) ? field.defaultValue().orElseThrow() : field.javaName());
+    }
+
+    static String join(List<Field> fields, Function<Field, String> code) {
+        return fields.stream().map(code).collect(Collectors.joining(", "));
+    }
+}
