@@ -86,6 +86,36 @@
     <build>
         <plugins>
             <plugin>
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>exec-maven-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>generate-messages</id>
+                        <phase>generate-sources</phase>
+                        <goals>
+                            <goal>java</goal>
+                        </goals>
+                        <configuration>
+                            <mainClass>io.minikafka.wire.generator.rpc.RpcGenerator</mainClass>
+                            <arguments>
+                                <argument>${project.basedir}/src/main/messages</argument>
+                                <argument>${project.build.directory}/generated-sources/messages</argument>
+                            </arguments>
+                            <sourceRoot>${project.build.directory}/generated-sources/messages</sourceRoot>
+                            <includeProjectDependencies>false</includeProjectDependencies>
+                            <includePluginDependencies>true</includePluginDependencies>
+                        </configuration>
+                    </execution>
+                </executions>
+                <dependencies>
+                    <dependency>
+                        <groupId>io.minikafka</groupId>
+                        <artifactId>mini-kafka-wire-generator</artifactId>
+                        <version>${project.version}</version>
+                    </dependency>
+                </dependencies>
+            </plugin>
+            <plugin>
                 <!-- Compiles rpc.BrokerException from src/main/deprecated, after its subclass. Its stand-in in
                      src/main/java says why. The first step reads that stand-in, and writes no class for it. -->
                 <groupId>org.apache.maven.plugins</groupId>

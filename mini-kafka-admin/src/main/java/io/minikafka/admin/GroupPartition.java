@@ -1,7 +1,7 @@
 package io.minikafka.admin;
 
 import io.minikafka.common.TopicPartition;
-import io.minikafka.common.api.DescribeGroups;
+import io.minikafka.common.api.PartitionLag;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -16,7 +16,7 @@ public final class GroupPartition {
     private final long stableLag;
     private final Optional<Duration> lagTime;
 
-    GroupPartition(DescribeGroups.Partition told) {
+    GroupPartition(PartitionLag told) {
         this.partition = told.partition;
         this.owner = told.owner;
         this.committedOffset = told.committedOffset < 0 ? OptionalLong.empty() : OptionalLong.of(told.committedOffset);

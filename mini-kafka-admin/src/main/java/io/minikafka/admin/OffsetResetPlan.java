@@ -3,7 +3,7 @@ package io.minikafka.admin;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.AlterOffsets;
 import io.minikafka.common.api.AlterOffsets.Moved;
-import io.minikafka.common.api.AlterOffsets.To;
+import io.minikafka.common.api.OffsetTarget;
 import io.minikafka.common.client.CoordinatorKey;
 import io.minikafka.common.rpc.RpcError;
 import java.util.ArrayList;
@@ -59,7 +59,7 @@ final class OffsetResetPlan {
             return send(elements, Execution.DRY_RUN).thenApply(this::steps);
         }
         List<AlterOffsets.Partition> unknown = elements.stream()
-                .filter(element -> element.to.kind == To.Kind.SHIFT && !shifts.containsKey(element.partition))
+                .filter(element -> element.to.kind == OffsetTarget.Kind.SHIFT && !shifts.containsKey(element.partition))
                 .collect(Collectors.toUnmodifiableList());
         if (unknown.isEmpty()) {
             return apply(elements);
@@ -80,7 +80,8 @@ final class OffsetResetPlan {
         Moved shift = shifts.get(element.partition);
         return shift == null || shift.error.isPresent()
                 ? element
-                : new AlterOffsets.Partition(element.partition, new To(To.Kind.OFFSET, shift.offset));
+                : new AlterOffsets.Partition(
+                        element.partition, new OffsetTarget(OffsetTarget.Kind.OFFSET, shift.offset));
     }
 
     private CompletableFuture<List<Moved>> send(List<AlterOffsets.Partition> elements, Execution how) {

@@ -26,7 +26,7 @@ import io.minikafka.broker.security.UsersOnly;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.tls.ClusterKey;
 import io.minikafka.broker.tls.TlsConfig;
-import io.minikafka.common.api.DescribeUsers.ConfiguredUser;
+import io.minikafka.common.api.ConfiguredUser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

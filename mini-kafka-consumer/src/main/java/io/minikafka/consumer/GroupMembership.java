@@ -318,18 +318,19 @@ final class GroupMembership {
     }
 
     private CompletableFuture<Void> sendLeave(String cause, String reason) {
-        return send(heartbeat(LEAVE, List.of()).leavingBecause(cause, reason)).handle((result, failure) -> {
-            if (failure != null) {
-                LOG.info(
-                        "group {}: the broker did not confirm that this member left: {}",
-                        coordinator.groupId(),
-                        failure.toString());
-            }
-            if (isActive() && inFlight == 0) {
-                sendHeartbeat();
-            }
-            return null;
-        });
+        return send(heartbeat(LEAVE, List.of()).withLeaveCause(cause).withLeaveReason(reason))
+                .handle((result, failure) -> {
+                    if (failure != null) {
+                        LOG.info(
+                                "group {}: the broker did not confirm that this member left: {}",
+                                coordinator.groupId(),
+                                failure.toString());
+                    }
+                    if (isActive() && inFlight == 0) {
+                        sendHeartbeat();
+                    }
+                    return null;
+                });
     }
 
     private void checkPollInterval() {

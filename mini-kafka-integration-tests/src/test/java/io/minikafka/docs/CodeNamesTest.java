@@ -32,7 +32,8 @@ final class CodeNamesTest {
     @BeforeAll
     static void findSources() throws IOException {
         try (Stream<Path> modules = Files.list(Papers.file("."))) {
-            for (Path sources : modules.map(module -> module.resolve("src"))
+            for (Path sources : modules.flatMap(module -> Stream.of("src", "target/generated-sources/messages")
+                            .map(module::resolve))
                     .filter(Files::isDirectory)
                     .toList()) {
                 try (Stream<Path> files = Files.walk(sources)) {

@@ -5,6 +5,7 @@ import io.minikafka.common.QueueCount;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.api.ListGroups;
+import io.minikafka.common.api.PartitionLag;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -94,7 +95,7 @@ final class BrokerReport {
     private void group(DescribeGroups.Group group) {
         line("Group " + group.groupId + " is " + group.state + ", members: "
                 + group.members.stream().map(this::member).toList());
-        for (DescribeGroups.Partition partition : group.partitions) {
+        for (PartitionLag partition : group.partitions) {
             line("  " + partition.partition + " of "
                     + partition.owner.map(owner -> clientId(group, owner)).orElse("nobody") + ", committed "
                     + (partition.committedOffset < 0 ? "nothing" : partition.committedOffset) + " of "

@@ -71,7 +71,7 @@ final class FailedResults {
         add(
                 CreateTopics.Request.class,
                 (request, error) -> new CreateTopics.Result(
-                        each(request.topics, asked -> CreateTopics.Created.failed(asked.name, error.orElseThrow()))));
+                        each(request.topics, asked -> new CreateTopics.Created(asked.name, error))));
         add(
                 DeleteTopics.Request.class,
                 (request, error) -> new TopicOutcomes(each(request.topics, asked -> new NamedOutcome(asked, error))));
@@ -83,7 +83,10 @@ final class FailedResults {
                 AlterConfigs.Request.class,
                 (request, error) -> new AlterConfigs.Result(
                         each(request.topics, asked -> new NamedOutcome(asked.name, error)),
-                        each(request.brokers, asked -> new NamedOutcome(asked.name(), error)),
+                        each(
+                                request.brokers,
+                                asked -> new NamedOutcome(
+                                        asked.id.isPresent() ? Integer.toString(asked.id.getAsInt()) : "", error)),
                         each(request.groups, asked -> new NamedOutcome(asked.name, error))));
         add(
                 DeleteGroups.Request.class,

@@ -7,6 +7,7 @@ import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.DescribeGroups;
+import io.minikafka.common.api.PartitionLag;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -34,7 +35,7 @@ public final class TestGroup {
         Set<String> subscribed = group.members.stream()
                 .flatMap(member -> member.subscribedTopics.stream())
                 .collect(Collectors.toSet());
-        List<DescribeGroups.Partition> wanted = group.partitions.stream()
+        List<PartitionLag> wanted = group.partitions.stream()
                 .filter(partition -> partition.owner.isPresent() || subscribed.contains(partition.partition.topic()))
                 .toList();
         return group.state.equals("stable")
@@ -71,7 +72,7 @@ public final class TestGroup {
         return !group.partitions.isEmpty() && group.partitions.stream().allMatch(this::isCommitted);
     }
 
-    private boolean isCommitted(DescribeGroups.Partition partition) {
+    private boolean isCommitted(PartitionLag partition) {
         long first = kafka.broker()
                 .registry()
                 .find(Access.BROKER, AclOperation.READ, partition.partition.topic(), partition.partition.partition())

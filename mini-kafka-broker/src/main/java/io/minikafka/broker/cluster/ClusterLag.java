@@ -2,8 +2,8 @@ package io.minikafka.broker.cluster;
 
 import io.minikafka.broker.group.LeaderLag;
 import io.minikafka.broker.metadata.PartitionLeaders;
-import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.DescribeLag;
+import io.minikafka.common.api.PartitionLag;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,7 @@ public record ClusterLag(PartitionLeaders leaders, Peers peers) implements Leade
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     @Override
-    public CompletableFuture<List<DescribeGroups.Partition>> complete(List<DescribeGroups.Partition> partitions) {
+    public CompletableFuture<List<PartitionLag>> complete(List<PartitionLag> partitions) {
         Map<Integer, List<Integer>> byLeader = new TreeMap<>(); // indexes of partitions
         for (int i = 0; i < partitions.size(); i++) {
             OptionalInt leader = leaders.of(partitions.get(i).partition);
@@ -27,11 +27,10 @@ public record ClusterLag(PartitionLeaders leaders, Peers peers) implements Leade
                         .add(i);
             }
         }
-        CompletableFuture<List<DescribeGroups.Partition>> complete =
-                CompletableFuture.completedFuture(new ArrayList<>(partitions));
+        CompletableFuture<List<PartitionLag>> complete = CompletableFuture.completedFuture(new ArrayList<>(partitions));
         for (Map.Entry<Integer, List<Integer>> led : byLeader.entrySet()) {
             List<Integer> indexes = led.getValue();
-            CompletableFuture<List<DescribeGroups.Partition>> answer =
+            CompletableFuture<List<PartitionLag>> answer =
                     ask(led.getKey(), indexes.stream().map(partitions::get).toList());
             complete = complete.thenCombine(answer, (all, some) -> {
                 for (int i = 0; i < some.size(); i++) {
@@ -43,8 +42,7 @@ public record ClusterLag(PartitionLeaders leaders, Peers peers) implements Leade
         return complete;
     }
 
-    private CompletableFuture<List<DescribeGroups.Partition>> ask(
-            int leader, List<DescribeGroups.Partition> partitions) {
+    private CompletableFuture<List<PartitionLag>> ask(int leader, List<PartitionLag> partitions) {
         return peers.ask(leader, new DescribeLag.Request(partitions), TIMEOUT)
                 .handle((answer, failure) -> failure == null && answer.partitions.size() == partitions.size()
                         ? answer.partitions

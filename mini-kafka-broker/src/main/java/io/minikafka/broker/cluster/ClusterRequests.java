@@ -28,6 +28,7 @@ import io.minikafka.common.api.RemoveBroker;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Json;
+import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.rpc.RpcError;
 import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
@@ -85,7 +86,7 @@ public final class ClusterRequests {
             return CompletableFuture.completedFuture(describe());
         }
         return quorum().handle((state, failure) ->
-                failure == null && state.isPresent() ? describe().withQuorum(state.get()) : describe());
+                failure == null && state.isPresent() ? describe().withQuorum(state) : describe());
     }
 
     /** Only a broker that knows another one as the controller asks it, so a request cannot go round for long. */
@@ -199,7 +200,7 @@ public final class ClusterRequests {
 
     public CompletableFuture<ChangeMetadata.Result> change(ChangeMetadata.Request request) {
         requireCluster(request.clusterId);
-        MetadataCommand command = withDefaults(CommandJson.read(request.command()));
+        MetadataCommand command = withDefaults(CommandJson.read((JsonObject) request.command));
         if (context.key().isEmpty()) {
             SourceSecrets.requireNone(command); // a broker of an earlier release sends them
         }
@@ -254,7 +255,7 @@ public final class ClusterRequests {
 
     public CompletableFuture<PartitionOutcomes> electLeaders(ElectLeaders.Request request) {
         if (!request.forwarded && !voter.isController()) {
-            return forwarder.ask(request.forward());
+            return forwarder.ask(request.withForwarded(true));
         }
         Function<TopicPartition, ControllerRequest> election =
                 request.preferred ? ControllerRequest.ElectPreferred::new : ControllerRequest.ElectUnclean::new;
@@ -283,7 +284,7 @@ public final class ClusterRequests {
 
     public CompletableFuture<PartitionOutcomes> reassign(ReassignPartitions.Request request) {
         if (!request.forwarded && !voter.isController()) {
-            return forwarder.ask(request.forward());
+            return forwarder.ask(request.withForwarded(true));
         }
         List<ControllerRequest.ReassignPartition> moves = request.partitions.stream()
                 .map(move -> new ControllerRequest.ReassignPartition(move.partition, move.replicas))
@@ -295,7 +296,7 @@ public final class ClusterRequests {
 
     public CompletableFuture<RemoveBroker.Result> removeBroker(RemoveBroker.Request request) {
         if (!request.forwarded && !voter.isController()) {
-            return forwarder.ask(request.forward());
+            return forwarder.ask(request.withForwarded(true));
         }
         return voter.service()
                 .askAndSpread(new ControllerRequest.RemoveBroker(request.brokerId))

@@ -4,6 +4,7 @@ import io.minikafka.broker.health.FailureLog;
 import io.minikafka.broker.metadata.MetadataJson;
 import io.minikafka.common.api.FollowMetadata;
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.rpc.JsonObject;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -58,8 +59,10 @@ final class MetadataFollower {
         CompletableFuture.completedFuture(metadata.newest().version()) // so that an exception fails this attempt only
                 .thenCompose(version ->
                         link.ask(new FollowMetadata.Request(clusterId.get(), version, MAX_WAIT_MS, true), TIMEOUT))
-                .thenAccept(
-                        answer -> answer.image().map(MetadataJson::readImage).ifPresent(metadata::received))
+                .thenAccept(answer -> answer.image
+                        .map(JsonObject.class::cast)
+                        .map(MetadataJson::readImage)
+                        .ifPresent(metadata::received))
                 .whenComplete((done, failure) -> {
                     if (failure == null) {
                         failures.succeeded(() -> LOG.info("The controller sends the metadata again"));

@@ -24,6 +24,7 @@ import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.ListGroups;
 import io.minikafka.common.api.OffsetCommit;
 import io.minikafka.common.api.OffsetFetch;
+import io.minikafka.common.api.PartitionLag;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.RpcError;
@@ -459,7 +460,7 @@ public final class GroupCoordinator {
     }
 
     /** The same partition with the lag behind its log now. */
-    DescribeGroups.Partition withLag(DescribeGroups.Partition of) {
+    PartitionLag withLag(PartitionLag of) {
         return GroupView.partition(of.partition, of.owner, of.committedOffset, logEnds.offsets(of.partition));
     }
 

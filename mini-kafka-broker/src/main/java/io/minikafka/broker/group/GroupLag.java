@@ -5,6 +5,7 @@ import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.DescribeLag;
 import io.minikafka.common.api.DescribeQueues;
+import io.minikafka.common.api.PartitionLag;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.Iterator;
@@ -50,7 +51,7 @@ public final class GroupLag {
                         .flatMap(group -> group.partitions.stream())
                         .toList())
                 .thenApply(all -> {
-                    Iterator<DescribeGroups.Partition> next = all.iterator();
+                    Iterator<PartitionLag> next = all.iterator();
                     return new DescribeGroups.Result(result.groups.stream()
                             .map(group -> group.withPartitions(group.partitions.stream()
                                     .map(partition -> next.next())
@@ -67,8 +68,7 @@ public final class GroupLag {
     }
 
     /** Finds the lag behind these offsets. {@code result} gets it with the time, on the reader, because it may take long. */
-    <T> CompletableFuture<T> behind(
-            List<DescribeGroups.Partition> offsets, BiFunction<Iterator<DescribeGroups.Partition>, Long, T> result) {
+    <T> CompletableFuture<T> behind(List<PartitionLag> offsets, BiFunction<Iterator<PartitionLag>, Long, T> result) {
         return onReader(() -> withTimes(offsets.stream().map(groups::withLag).toList()))
                 .thenCompose(others::complete)
                 .thenCompose(all -> onReader(() -> result.apply(all.iterator(), epochMillis.getAsLong())));
@@ -95,8 +95,7 @@ public final class GroupLag {
     }
 
     /** @param next the partitions of all groups */
-    private static List<GroupObservation> observations(
-            List<GroupView.Observed> groups, Iterator<DescribeGroups.Partition> next) {
+    private static List<GroupObservation> observations(List<GroupView.Observed> groups, Iterator<PartitionLag> next) {
         return groups.stream()
                 .map(group -> new GroupObservation(
                         group.groupId(),
@@ -130,17 +129,17 @@ public final class GroupLag {
         }
     }
 
-    private List<DescribeGroups.Partition> withTimes(List<DescribeGroups.Partition> partitions) {
+    private List<PartitionLag> withTimes(List<PartitionLag> partitions) {
         return partitions.stream()
                 .map(partition -> hasLag(partition) ? partition.withLagMs(lagMs(partition)) : partition)
                 .toList();
     }
 
-    private static boolean hasLag(DescribeGroups.Partition partition) {
+    private static boolean hasLag(PartitionLag partition) {
         return partition.lag > 0;
     }
 
-    private Optional<Long> lagMs(DescribeGroups.Partition partition) {
+    private Optional<Long> lagMs(PartitionLag partition) {
         OptionalLong time = times.firstFrom(partition.partition, partition.committedOffset);
         return time.isPresent()
                 ? Optional.of(Math.max(0, epochMillis.getAsLong() - time.getAsLong()))

@@ -1,6 +1,6 @@
 package io.minikafka.broker.group;
 
-import io.minikafka.common.api.DescribeGroups;
+import io.minikafka.common.api.PartitionLag;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -35,9 +35,9 @@ public record GroupObservation(String groupId, int members, Map<String, Long> re
         }
     }
 
-    static Map<String, Lag> lags(List<DescribeGroups.Partition> partitions) {
+    static Map<String, Lag> lags(List<PartitionLag> partitions) {
         Map<String, Lag> lags = new TreeMap<>();
-        for (DescribeGroups.Partition partition : partitions) {
+        for (PartitionLag partition : partitions) {
             lags.merge(
                     partition.partition.topic(),
                     new Lag(partition.lag, Math.max(0, partition.committedOffset), partition.lagMs),

@@ -4,6 +4,7 @@ import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.Fetch;
 import io.minikafka.common.api.ListGroups;
+import io.minikafka.common.api.PartitionLag;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.RpcError;
 import java.util.List;
@@ -120,8 +121,7 @@ final class GroupView {
     }
 
     /** The source of a {@link GroupObservation}. */
-    record Observed(
-            String groupId, int members, Map<String, Long> rebalances, List<DescribeGroups.Partition> partitions) {}
+    record Observed(String groupId, int members, Map<String, Long> rebalances, List<PartitionLag> partitions) {}
 
     private static DescribeGroups.Rebalance rebalance(Rebalance rebalance) {
         return new DescribeGroups.Rebalance(
@@ -152,7 +152,7 @@ final class GroupView {
     }
 
     /** Those that are owned or have a commit, and all others of their topics and of the subscribed topics. */
-    private List<DescribeGroups.Partition> partitions() {
+    private List<PartitionLag> partitions() {
         Map<TopicPartition, String> owners = group.members().owners();
         SortedSet<TopicPartition> partitions = group.offsets().partitions();
         partitions.addAll(owners.keySet());
@@ -171,15 +171,14 @@ final class GroupView {
                 .toList();
     }
 
-    private DescribeGroups.Partition partition(TopicPartition partition, Optional<String> owner) {
+    private PartitionLag partition(TopicPartition partition, Optional<String> owner) {
         return partition(partition, owner, group.offsets().offsetOf(partition), logEnds.offsets(partition));
     }
 
-    static DescribeGroups.Partition partition(
-            TopicPartition partition, Optional<String> owner, long committed, Fetch.Offsets log) {
+    static PartitionLag partition(TopicPartition partition, Optional<String> owner, long committed, Fetch.Offsets log) {
         long end = log.highWatermark;
         long lag = Math.max(0, end - Math.max(committed, log.logStartOffset)); // deleted records are no lag
-        return new DescribeGroups.Partition(
+        return new PartitionLag(
                 partition,
                 owner,
                 committed,

@@ -1,6 +1,6 @@
 package io.minikafka.broker.group;
 
-import io.minikafka.common.api.DescribeGroups;
+import io.minikafka.common.api.PartitionLag;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -14,5 +14,5 @@ public interface LeaderLag {
      * Returns the same partitions in the same order. Those of other brokers have their numbers; without lag and its age if their
      * leader does not answer soon. Never fails.
      */
-    CompletableFuture<List<DescribeGroups.Partition>> complete(List<DescribeGroups.Partition> partitions);
+    CompletableFuture<List<PartitionLag>> complete(List<PartitionLag> partitions);
 }

@@ -11,6 +11,7 @@ import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.DescribeQueues;
+import io.minikafka.common.api.PartitionLag;
 import io.minikafka.common.api.TopicIdPartition;
 import io.minikafka.common.rpc.RpcError;
 import java.util.ArrayList;
@@ -41,7 +42,7 @@ record QueueView(
         }
 
         /** @param behind the lag of a consumer that has committed the start */
-        DescribeQueues.Partition described(DescribeGroups.Partition behind, long nowMs) {
+        DescribeQueues.Partition described(PartitionLag behind, long nowMs) {
             long next = stored.head().position().next();
             boolean isKnown = behind.logEndOffset > 0; // the leader may not have answered
             long end = isKnown ? behind.logEndOffset : Math.max(0, next);
@@ -115,7 +116,7 @@ record QueueView(
     }
 
     /** @param behind continues with the partitions of this group */
-    DescribeQueues.Group described(Iterator<DescribeGroups.Partition> behind, long nowMs) {
+    DescribeQueues.Group described(Iterator<PartitionLag> behind, long nowMs) {
         return new DescribeQueues.Group(
                 groupId,
                 state.wireName(),

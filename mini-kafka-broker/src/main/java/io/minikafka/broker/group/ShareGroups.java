@@ -10,9 +10,9 @@ import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.api.AlterOffsets;
 import io.minikafka.common.api.ConsumerGroupHeartbeat;
 import io.minikafka.common.api.DeleteShareGroupOffsets;
-import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.api.NamedOutcome;
+import io.minikafka.common.api.PartitionLag;
 import io.minikafka.common.api.TopicIdPartition;
 import io.minikafka.common.api.TopicOutcomes;
 import io.minikafka.common.error.BrokerException;
@@ -225,10 +225,9 @@ public final class ShareGroups implements QueueStore {
     }
 
     private static CompletableFuture<DescribeQueues.Result> withLag(List<QueueView> views, GroupLag lag) {
-        List<DescribeGroups.Partition> starts = views.stream()
+        List<PartitionLag> starts = views.stream()
                 .flatMap(view -> view.partitions().stream())
-                .map(each -> new DescribeGroups.Partition(
-                        each.id(), Optional.empty(), each.start(), 0, 0, 0, Optional.empty()))
+                .map(each -> new PartitionLag(each.id(), Optional.empty(), each.start(), 0, 0, 0, Optional.empty()))
                 .toList();
         return lag.behind(
                 starts,

@@ -18,6 +18,7 @@ import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.api.AlterOffsets;
 import io.minikafka.common.api.AlterOffsets.Moved;
+import io.minikafka.common.api.OffsetTarget;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.RpcError;
 import java.util.ArrayList;
@@ -107,7 +108,7 @@ public final class AlterOffsetsHandler implements Handler<AlterOffsets.Request, 
         int epoch = partition.leaderEpoch();
         long logStart = partition.logStartOffset();
         long logEnd = partition.latestOffset(IsolationLevel.READ_UNCOMMITTED);
-        OffsetMove.How how = asked.to.kind == AlterOffsets.To.Kind.SHIFT ? OffsetMove.How.BY : OffsetMove.How.TO;
+        OffsetMove.How how = asked.to.kind == OffsetTarget.Kind.SHIFT ? OffsetMove.How.BY : OffsetMove.How.TO;
         long value = switch (asked.to.kind) {
             case EARLIEST -> logStart;
             case LATEST -> logEnd;

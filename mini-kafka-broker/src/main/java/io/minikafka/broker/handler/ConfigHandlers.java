@@ -75,7 +75,7 @@ public final class ConfigHandlers implements HandlerSet {
                 one.name, () -> changes.alterConfigs(access, one.name, one.set, Set.copyOf(one.unset), mode));
         Function<AlterConfigs.Broker, CompletableFuture<NamedOutcome>> broker = one -> alterBroker(access, one, mode)
                 .handle((done, failure) -> new NamedOutcome(
-                        one.name(),
+                        one.id.isPresent() ? Integer.toString(one.id.getAsInt()) : "",
                         Optional.ofNullable(failure).map(BrokerException::of).map(RpcError::of)));
         Function<AlterConfigs.Topic, CompletableFuture<NamedOutcome>> group = one -> TopicHandlers.errorOf(
                         () -> groupChanges.alterConfigs(access, one.name, one.set, Set.copyOf(one.unset), mode))

@@ -190,8 +190,14 @@ public final class MetadataHandler implements HandlerSet {
         List<Integer> offline =
                 image.replicas().stream().filter(id -> !running.contains(id)).toList();
         int leader = addresses.isOutOfReach(image.leader(), client) ? PartitionImage.NO_LEADER : image.leader();
-        return new Metadata.Partition(partition, leader, image.leaderEpoch(), image.replicas(), image.isr(), offline)
-                .with(new Metadata.SpecialReplicas(image.elr(), image.lastIsr(), image.adding(), image.removing()));
+        return new Metadata.Partition(
+                partition,
+                leader,
+                image.leaderEpoch(),
+                image.replicas(),
+                image.isr(),
+                offline,
+                new Metadata.SpecialReplicas(image.elr(), image.lastIsr(), image.adding(), image.removing()));
     }
 
     /** As many as there are now, if the topic follows the size of the cluster. */

@@ -110,6 +110,6 @@ public final class ProducerHandlers implements HandlerSet {
 
     private static DescribeProducers.Producer described(OpenTransaction open) {
         return new DescribeProducers.Producer(
-                open.producerId(), open.producerEpoch(), -1, open.sinceMs(), -1, open.firstOffset());
+                open.producerId(), open.producerEpoch(), -1, open.sinceMs(), open.sinceMs(), -1, open.firstOffset());
     }
 }

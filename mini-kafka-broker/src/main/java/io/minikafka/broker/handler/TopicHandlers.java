@@ -66,7 +66,7 @@ public final class TopicHandlers implements HandlerSet {
                             image.partitionCount(),
                             image.replicationFactor(),
                             Optional.empty())
-                    : CreateTopics.Created.failed(topic.name, RpcError.of(BrokerException.of(failure))));
+                    : new CreateTopics.Created(topic.name, Optional.of(RpcError.of(BrokerException.of(failure)))));
         };
         exchange.replyWith(
                 EachElement.all(exchange.client(), request.topics, one).thenApply(CreateTopics.Result::new));

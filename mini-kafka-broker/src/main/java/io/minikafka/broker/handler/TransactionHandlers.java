@@ -166,7 +166,9 @@ public final class TransactionHandlers implements HandlerSet {
             }
             return described(found.join());
         } catch (CompletionException | BrokerException e) {
-            return DescribeTransactions.Transaction.failed(transactionalId, RpcError.of(BrokerException.of(e)));
+            TransactionalProducer unknown = new TransactionalProducer(transactionalId, -1, -1);
+            Optional<RpcError> error = Optional.of(RpcError.of(BrokerException.of(e)));
+            return new DescribeTransactions.Transaction(unknown, "", -1, -1, List.of(), Optional.empty(), error);
         }
     }
 

@@ -15,6 +15,7 @@ import io.minikafka.broker.security.Users;
 import io.minikafka.common.api.AlterScramCredentials;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.ChangePassword;
+import io.minikafka.common.api.ConfiguredUser;
 import io.minikafka.common.api.CreateToken;
 import io.minikafka.common.api.CreateUser;
 import io.minikafka.common.api.DeleteToken;
@@ -42,10 +43,10 @@ public final class UserHandlers implements HandlerSet {
     private static final int MIN_ITERATIONS = 4096;
 
     private final Users users;
-    private final Map<String, DescribeUsers.ConfiguredUser> configured;
+    private final Map<String, ConfiguredUser> configured;
 
     /** @param configured the users of this broker's listeners, in the order of their names */
-    public UserHandlers(Users users, Map<String, DescribeUsers.ConfiguredUser> configured) {
+    public UserHandlers(Users users, Map<String, ConfiguredUser> configured) {
         this.users = users;
         this.configured = configured;
     }

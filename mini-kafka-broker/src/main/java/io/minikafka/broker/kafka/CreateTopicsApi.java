@@ -90,7 +90,7 @@ final class CreateTopicsApi {
         CreateTopicsResponse answer = new CreateTopicsResponse();
         answer.topics = topics.answers(
                 results,
-                (topic, refusal) -> CreateTopics.Created.failed(topic.name, refusal),
+                (topic, refusal) -> new CreateTopics.Created(topic.name, Optional.of(refusal)),
                 (topic, created) -> answer(created, call));
         return answer;
     }

@@ -9,6 +9,7 @@ import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.DeleteShareGroupOffsets;
 import io.minikafka.common.api.DescribeQueues;
 import io.minikafka.common.api.NamedOutcome;
+import io.minikafka.common.api.OffsetTarget;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.RpcError;
@@ -148,7 +149,7 @@ final class ShareOffsetsApi {
                 .flatMap(topic -> topic.partitions.stream()
                         .map(partition -> new AlterOffsets.Partition(
                                 new TopicPartition(topic.topicName, partition.partitionIndex),
-                                new AlterOffsets.To(AlterOffsets.To.Kind.OFFSET, partition.startOffset))))
+                                new OffsetTarget(OffsetTarget.Kind.OFFSET, partition.startOffset))))
                 .toList();
         call.ask(ApiMethod.ALTER_OFFSETS, new AlterOffsets.Request(request.groupId, false, moves, true), result -> {
             Map<String, AlterShareGroupOffsetsResponseTopic> byName = new LinkedHashMap<>();

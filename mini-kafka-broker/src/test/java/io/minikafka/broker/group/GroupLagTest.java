@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.DescribeGroups;
+import io.minikafka.common.api.PartitionLag;
 import io.minikafka.common.error.BrokerException;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,7 @@ final class GroupLagTest {
                 : OptionalLong.of(harness.clock.millis() - 5_000L * (partition.partition() + 1));
     }
 
-    private List<DescribeGroups.Partition> described(GroupLag by) {
+    private List<PartitionLag> described(GroupLag by) {
         return GroupHarness.outcome(by.describe(Access.BROKER, new DescribeGroups.Request(List.of(GroupHarness.GROUP))))
                 .groups
                 .get(0)
@@ -43,7 +44,7 @@ final class GroupLagTest {
         TestMember a = harness.joined("a");
         assertThat(a.assigned).hasSize(4);
 
-        List<DescribeGroups.Partition> partitions = described(lag);
+        List<PartitionLag> partitions = described(lag);
 
         assertThat(asked).containsExactly("orders-0@60", "orders-2@60", "orders-3@-1");
         assertThat(partitions.get(0).lagMs).contains(5_000L);
@@ -73,7 +74,7 @@ final class GroupLagTest {
         harness.commit("", -1, 3, order(0), order(1));
         harness.logStart = 100;
 
-        List<DescribeGroups.Partition> partitions = described(lag);
+        List<PartitionLag> partitions = described(lag);
 
         assertThat(partitions).extracting(partition -> partition.lag).containsExactly(0L, 1L);
         assertThat(partitions).extracting(partition -> partition.stableLag).containsExactly(0L, 1L);

@@ -5,6 +5,7 @@ import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.ConsumerGroupHeartbeat;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.OffsetCommit;
+import io.minikafka.common.api.PartitionLag;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.ArrayList;
@@ -247,7 +248,7 @@ final class GroupSimulation extends Simulation {
         }
         excused.clear();
         brokerView = view;
-        for (DescribeGroups.Partition partition : harness.described().partitions) {
+        for (PartitionLag partition : harness.described().partitions) {
             if (partition.committedOffset >= 0) {
                 String of = topicIdOfCommit.get(partition.committedOffset);
                 String now = harness.topics.get(partition.partition.topic()).id();

@@ -62,7 +62,9 @@ final class RebalanceHistoryTest {
     void aLeaveSaysWhy() {
         TestMember a = harness.joined("a").beat();
         harness.send(
-                a.request(-1, List.of()).leavingBecause(ConsumerGroupHeartbeat.CAUSE_LEFT, "the consumer was\nclosed"),
+                a.request(-1, List.of())
+                        .withLeaveCause(ConsumerGroupHeartbeat.CAUSE_LEFT)
+                        .withLeaveReason("the consumer was\nclosed"),
                 a.connection);
 
         assertThat(last().cause).isEqualTo("left");
@@ -74,7 +76,9 @@ final class RebalanceHistoryTest {
     void aLeaveForTooLongAPollIntervalIsACauseOfItsOwn() {
         TestMember a = harness.joined("a").beat();
         harness.send(
-                a.request(-1, List.of()).leavingBecause(ConsumerGroupHeartbeat.CAUSE_MAX_POLL_INTERVAL, "7 ms"),
+                a.request(-1, List.of())
+                        .withLeaveCause(ConsumerGroupHeartbeat.CAUSE_MAX_POLL_INTERVAL)
+                        .withLeaveReason("7 ms"),
                 a.connection);
 
         assertThat(last().cause).isEqualTo("max poll interval");

@@ -11,6 +11,7 @@ import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.stats.RequestStats;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.AlterOffsets;
+import io.minikafka.common.api.OffsetTarget;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Json;
@@ -172,7 +173,7 @@ final class OffloadTest {
     @Test
     void offsetsByTimeAreNotSearchedOnTheEventLoop() {
         AlterOffsets.Partition asked = new AlterOffsets.Partition(
-                new TopicPartition("orders", 0), new AlterOffsets.To(AlterOffsets.To.Kind.TIME, 1));
+                new TopicPartition("orders", 0), new OffsetTarget(OffsetTarget.Kind.TIME, 1));
 
         new AlterOffsetsHandler(null, null, null, offload)
                 .handle(new AlterOffsets.Request("group", false, List.of(asked)), exchange());

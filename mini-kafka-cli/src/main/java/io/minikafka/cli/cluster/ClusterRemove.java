@@ -63,7 +63,7 @@ public final class ClusterRemove implements Callable<Integer> {
                             ExitCode.NOT_FOUND,
                             "the cluster has no broker " + broker,
                             "mini-kafka cluster describe shows its brokers"));
-            boolean isDead = !leaving.isRunning();
+            boolean isDead = !ClusterView.isRunning(leaving);
             List<Replicated> lost = isDead ? view.onlyOn(broker) : List.of();
             if (!lost.isEmpty() && !loseData) {
                 throw new CliException(

@@ -66,6 +66,11 @@ public record ClusterView(DescribeCluster.Result cluster, List<Replicated> parti
         return new ClusterView(cluster, partitions);
     }
 
+    /** Whether the broker is neither fenced nor unreachable. */
+    public static boolean isRunning(DescribeCluster.Broker broker) {
+        return !broker.state.equals("fenced") && !broker.state.equals(DescribeCluster.Broker.UNREACHABLE);
+    }
+
     /** The broker with this id; empty if the cluster has none. */
     Optional<DescribeCluster.Broker> broker(int id) {
         return cluster.brokers.stream().filter(broker -> broker.id == id).findFirst();
@@ -74,7 +79,7 @@ public record ClusterView(DescribeCluster.Result cluster, List<Replicated> parti
     /** Of the other brokers that run, for {@code --bootstrap-server}. */
     String addressesWithout(int broker) {
         return cluster.brokers.stream()
-                .filter(other -> other.id != broker && other.isRunning())
+                .filter(other -> other.id != broker && isRunning(other))
                 .map(other -> (other.host.contains(":") ? "[" + other.host + "]" : other.host) + ":" + other.port)
                 .collect(Collectors.joining(","));
     }

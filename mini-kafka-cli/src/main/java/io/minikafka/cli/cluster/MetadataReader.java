@@ -32,7 +32,8 @@ final class MetadataReader {
     /** Waits for a change. Returns empty if there was none. */
     Optional<MetadataTree> next(int maxWaitMs) {
         Optional<JsonObject> image = session.call(new FollowMetadata.Request(clusterId, version, maxWaitMs, false))
-                .image();
+                .image
+                .map(JsonObject.class::cast);
         image.ifPresent(changed -> version = changed.int64("version", 0, Long.MAX_VALUE, 0));
         return image.map(changed -> new MetadataTree(changed, clusterId, ClusterView.require(session).controller));
     }

@@ -1,6 +1,7 @@
 package io.minikafka.cli.demo;
 
 import io.minikafka.common.api.DescribeGroups;
+import io.minikafka.common.api.PartitionLag;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
@@ -18,7 +19,7 @@ record GroupView(List<String> owners, List<Long> lags) {
         Arrays.fill(owners, "");
         Long[] lags = new Long[partitions];
         Arrays.fill(lags, 0L);
-        for (DescribeGroups.Partition partition : group.partitions) {
+        for (PartitionLag partition : group.partitions) {
             int number = partition.partition.partition();
             owners[number] =
                     partition.owner.map(id -> names.getOrDefault(id, id)).orElse("");

@@ -43,7 +43,7 @@ final class ClusterChecks {
                             + (cluster.voters.isEmpty() ? "they are among " + mayVote : cluster.voters)));
         }
         String dead = cluster.brokers.stream()
-                .filter(broker -> !broker.isRunning())
+                .filter(broker -> !ClusterView.isRunning(broker))
                 .map(broker -> (broker.role.hasPartitions() ? "broker " : "controller ") + broker.id + " ("
                         + broker.host + ":" + broker.port + ")")
                 .collect(Collectors.joining(", "));

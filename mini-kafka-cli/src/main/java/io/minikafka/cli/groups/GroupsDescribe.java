@@ -13,6 +13,7 @@ import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.MemberName;
+import io.minikafka.common.api.PartitionLag;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -107,7 +108,7 @@ public final class GroupsDescribe implements Callable<Integer> {
         Map<String, String> names = new HashMap<>();
         group.members.forEach(member -> names.put(member.memberId, name(member)));
         TextTable table = new TextTable("TOPIC", ">PARTITION", ">COMMITTED", ">END", ">LAG", ">LAG TIME", "OWNER");
-        for (DescribeGroups.Partition partition : group.partitions) {
+        for (PartitionLag partition : group.partitions) {
             table.row(
                     partition.partition.topic(),
                     partition.partition.partition(),
@@ -119,7 +120,7 @@ public final class GroupsDescribe implements Callable<Integer> {
         }
         table.printTo(streams.out());
         String waiting = group.partitions.stream()
-                .filter(DescribeGroups.Partition::waitsForTransaction)
+                .filter(PartitionLag::waitsForTransaction)
                 .map(partition -> partition.partition.toString())
                 .collect(Collectors.joining(", "));
         if (!waiting.isEmpty()) {

@@ -6,6 +6,7 @@ import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.SafeText;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
+import io.minikafka.common.api.ConfiguredUser;
 import io.minikafka.common.api.DescribeUsers;
 import java.time.Instant;
 import java.util.List;
@@ -52,7 +53,7 @@ public final class UsersList implements Callable<Integer> {
     }
 
     /** On standard error, because scripts expect only stored users in the table. */
-    private void mention(List<DescribeUsers.ConfiguredUser> users) {
+    private void mention(List<ConfiguredUser> users) {
         if (!users.isEmpty()) {
             String names = users.stream().map(user -> user.name).collect(Collectors.joining(", "));
             streams.err()
@@ -61,7 +62,7 @@ public final class UsersList implements Callable<Integer> {
         }
     }
 
-    private void printConfigured(List<DescribeUsers.ConfiguredUser> users) {
+    private void printConfigured(List<ConfiguredUser> users) {
         if (common.json()) {
             users.forEach(streams.out()::json);
         } else if (users.isEmpty()) {

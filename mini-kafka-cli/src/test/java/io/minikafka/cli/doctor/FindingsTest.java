@@ -110,7 +110,7 @@ final class FindingsTest {
     }
 
     private static DescribeProducers.Producer producer(long producerId, long lastMs, long openFrom) {
-        return new DescribeProducers.Producer(producerId, 0, 0, lastMs, -1, openFrom);
+        return new DescribeProducers.Producer(producerId, 0, 0, lastMs, lastMs, -1, openFrom);
     }
 
     @Test

@@ -59,6 +59,16 @@ public final class Acls {
                 optional(in, "permission", AclPermission.class));
     }
 
+    static void writeFilters(JsonGenerator out, String field, Collection<AclFilter> filters) throws IOException {
+        out.writeArrayFieldStart(field);
+        for (AclFilter filter : filters) {
+            out.writeStartObject();
+            writeFields(out, filter);
+            out.writeEndObject();
+        }
+        out.writeEndArray();
+    }
+
     static void writeFields(JsonGenerator out, AclFilter filter) throws IOException {
         write(out, "type", filter.type.map(Enum::name));
         out.writeStringField("pattern", filter.pattern.name());

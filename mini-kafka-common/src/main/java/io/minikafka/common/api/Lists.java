@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Reads and writes the lists that several messages have. */
 final class Lists {
@@ -60,15 +61,10 @@ final class Lists {
     }
 
     /**
-     * Checks that no topic is named twice, for requests that take time for each.
+     * Checks that no name occurs twice, for requests that take time for each.
      *
      * @throws BrokerException {@link ErrorCode#INVALID_PARAMS}
      */
-    static <T> List<T> checkTopics(List<T> elements, Function<T, String> name) {
-        return checkNames("params.topics", elements, name);
-    }
-
-    /** As {@link #checkTopics}, for any field. */
     static <T> List<T> checkNames(String field, List<T> elements, Function<T, String> name) {
         Set<String> names = new HashSet<>();
         for (T element : elements) {
@@ -79,6 +75,17 @@ final class Lists {
             }
         }
         return elements;
+    }
+
+    static void checkSize(String field, List<?> elements, int max) {
+        if (elements.size() > max) {
+            throw new BrokerException(
+                    ErrorCode.INVALID_PARAMS, field + " has " + elements.size() + " elements; allowed: " + max);
+        }
+    }
+
+    static <T> List<T> concat(List<List<T>> lists) {
+        return lists.stream().flatMap(List::stream).collect(Collectors.toList());
     }
 
     static void write(JsonGenerator out, String name, List<? extends Json.Writer> elements) throws IOException {

@@ -35,4 +35,9 @@ public enum NodeRole {
             out.writeStringField(FIELD, name().toLowerCase(Locale.ROOT));
         }
     }
+
+    /** The form of {@link #writeField} that generated messages call. */
+    static void write(JsonGenerator out, NodeRole role) throws IOException {
+        role.writeField(out);
+    }
 }

@@ -12,6 +12,10 @@ import java.io.IOException;
 public final class QueueState {
     private QueueState() {}
 
+    static Request read(ApiMethod method, JsonObject params) {
+        return new Request(method, new Fields(params));
+    }
+
     /** The params of any of these methods. */
     public static final class Request implements ApiRequest<Fields> {
         private final ApiMethod method;

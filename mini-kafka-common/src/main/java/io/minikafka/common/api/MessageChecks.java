@@ -1,0 +1,45 @@
+package io.minikafka.common.api;
+
+import io.minikafka.common.rpc.JsonObject;
+
+/** The hand-written checks and conditions that specifications name. A check throws INVALID_PARAMS if it fails. */
+final class MessageChecks {
+    private MessageChecks() {}
+
+    static void hasCommitted(JsonObject in) {
+        if (!in.has("committed")) {
+            throw in.wrong("committed", "true or false");
+        }
+    }
+
+    /** The object is required, although all its fields are optional. */
+    static void hasClient(JsonObject in) {
+        in.object("client");
+    }
+
+    static void hasProducerIdWithEpoch(JsonObject in) {
+        if (in.has("producerId") != in.has("producerEpoch")) {
+            throw in.wrong("producerEpoch", "producerId and producerEpoch together, or neither");
+        }
+    }
+
+    static void purgesToLatest(JsonObject in, AlterOffsets.Request request) {
+        if (request.purge && request.partitions.stream().anyMatch(one -> one.to.kind != OffsetTarget.Kind.LATEST)) {
+            throw in.wrong("purge", "false, unless each partition has \"to\":\"latest\"");
+        }
+    }
+
+    static void deletesOrValidates(JsonObject in, DeleteTopics.Request request) {
+        if (!request.topics.isEmpty() && !request.validate.isEmpty()) {
+            throw in.wrong("validate", "none, unless topics is empty");
+        }
+    }
+
+    static boolean isTransactional(InitProducerId.Request request) {
+        return request.transactionalId.isPresent();
+    }
+
+    static boolean explainsLeaving(ConsumerGroupHeartbeat.Request request) {
+        return !request.leaveCause.equals(ConsumerGroupHeartbeat.CAUSE_LEFT) || !request.leaveReason.isEmpty();
+    }
+}

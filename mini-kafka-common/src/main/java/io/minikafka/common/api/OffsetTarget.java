@@ -1,0 +1,90 @@
+package io.minikafka.common.api;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.minikafka.common.rpc.JsonObject;
+import java.io.IOException;
+import java.util.stream.Stream;
+
+/** The new offset in {@link AlterOffsets}, as a kind and a value. */
+public final class OffsetTarget {
+    /** Says what {@link #value} means. */
+    public enum Kind {
+        EARLIEST,
+        LATEST,
+        /** An offset. */
+        OFFSET,
+        /**
+         * Milliseconds since the epoch: the first record at or after this time, or the end of the log if there is
+         * none.
+         */
+        TIME,
+        /** A number of records to add to the committed offset. It may be negative. */
+        SHIFT
+    }
+
+    public final Kind kind;
+    /** 0 for {@link Kind#EARLIEST} and {@link Kind#LATEST}. */
+    public final long value;
+
+    public OffsetTarget(Kind kind, long value) {
+        this.kind = kind;
+        this.value = value;
+    }
+
+    static OffsetTarget read(JsonObject in) {
+        if (in.isString("to")) {
+            switch (in.string("to")) {
+                case "earliest":
+                    return new OffsetTarget(Kind.EARLIEST, 0);
+                case "latest":
+                    return new OffsetTarget(Kind.LATEST, 0);
+                default:
+                    throw wrong(in);
+            }
+        }
+        if (!in.has("to")) {
+            throw wrong(in);
+        }
+        JsonObject to = in.object("to");
+        if (Stream.of("offset", "time", "shift").filter(to::has).count() != 1) {
+            throw wrong(in);
+        }
+        if (to.has("offset")) {
+            return new OffsetTarget(Kind.OFFSET, to.int64("offset", 0, Long.MAX_VALUE));
+        }
+        if (to.has("time")) {
+            return new OffsetTarget(Kind.TIME, to.int64("time", 0, Long.MAX_VALUE));
+        }
+        return new OffsetTarget(Kind.SHIFT, to.int64("shift"));
+    }
+
+    private static RuntimeException wrong(JsonObject in) {
+        return in.wrong("to", "\"earliest\", \"latest\", {\"offset\":N}, {\"time\":MS} or {\"shift\":N}");
+    }
+
+    void writeFields(JsonGenerator out) throws IOException {
+        switch (kind) {
+            case EARLIEST:
+                out.writeStringField("to", "earliest");
+                return;
+            case LATEST:
+                out.writeStringField("to", "latest");
+                return;
+            case OFFSET:
+                write(out, "offset");
+                return;
+            case TIME:
+                write(out, "time");
+                return;
+            case SHIFT:
+                write(out, "shift");
+                return;
+        }
+    }
+
+    private void write(JsonGenerator out, String name) throws IOException {
+        out.writeObjectFieldStart("to");
+        out.writeNumberField(name, value);
+        out.writeEndObject();
+    }
+}
