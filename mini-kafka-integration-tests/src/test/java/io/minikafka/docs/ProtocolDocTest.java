@@ -2,6 +2,8 @@ package io.minikafka.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minikafka.broker.Broker;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.error.ErrorCode;
@@ -89,6 +91,44 @@ final class ProtocolDocTest {
         chapters.addAll(rows(BETWEEN_BROKERS, "#### ([a-zA-Z]+)"));
 
         assertThat(chapters).containsAll(ApiMethod.wireNames()).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void eachFieldOfASpecificationIsNamedInTheChapterOfItsMethod() throws IOException {
+        String pages = Papers.read(FILE) + Papers.read(BETWEEN_BROKERS);
+        List<String> specified = ApiMethod.wireNames().stream()
+                .filter(method -> Files.exists(specification(method)))
+                .toList();
+
+        List<String> missing = new ArrayList<>();
+        for (String method : specified) {
+            String chapter = pages.split("\n#### " + method + "\n", 2)[1].split("\n#{1,4} ", 2)[0];
+            List<String> words = List.of(chapter.split("\\W+"));
+            fieldsOf(method).stream()
+                    .filter(field -> !words.contains(field))
+                    .forEach(field -> missing.add(method + ": " + field));
+        }
+
+        assertThat(specified).isNotEmpty();
+        assertThat(missing).isEmpty();
+    }
+
+    private static Path specification(String method) {
+        String name = Character.toUpperCase(method.charAt(0)) + method.substring(1);
+        return Papers.file("mini-kafka-common/src/main/messages/" + name + ".json");
+    }
+
+    /** The names that occur in JSON. Those of inline and transient fields exist only in Java. */
+    private static List<String> fieldsOf(String method) throws IOException {
+        return new ObjectMapper()
+                .readTree(specification(method).toFile()).findValues("fields").stream()
+                        .flatMap(JsonNode::valueStream)
+                        .filter(field -> !field.has("inline") && !field.has("transient"))
+                        .flatMap(field ->
+                                Arrays.stream(field.get("name").asText().split("\\.")))
+                        .filter(name -> !name.equals("error")) // described once, for the elements of all results
+                        .distinct()
+                        .toList();
     }
 
     @Test
