@@ -62,6 +62,7 @@
                 <excludedGroups/>
                 <minikafka.onlyTotals>false</minikafka.onlyTotals>
                 <minikafka.slowPackages>none</minikafka.slowPackages>
+                <minikafka.forks>2</minikafka.forks>
                 <spotless.phase>process-sources</spotless.phase>
             </properties>
             <build>
@@ -148,6 +149,8 @@
         <minikafka.slowPackages>**/it/attacks/**,**/it/containers/**,**/it/soak/**</minikafka.slowPackages>
         <!-- No line for each test class. The results of a module name each failure, with its message and line. -->
         <minikafka.onlyTotals>true</minikafka.onlyTotals>
+        <!-- Test processes for each module. A second one pays for its start only where tests run or wait for long. -->
+        <minikafka.forks>1</minikafka.forks>
         <!-- Broker, command line and tests; the modules that applications embed set 11. -->
         <maven.compiler.release>17</maven.compiler.release>
         <maven.compiler.testRelease>17</maven.compiler.testRelease>
@@ -714,8 +717,7 @@
                         <statelessTestsetInfoReporter>
                             <disable>${minikafka.onlyTotals}</disable>
                         </statelessTestsetInfoReporter>
-                        <!-- Many tests wait more than they compute: two machines side by side halve that. -->
-                        <forkCount>2</forkCount>
+                        <forkCount>${minikafka.forks}</forkCount>
                         <!-- The same everywhere. The longest tests come first, so that no machine waits for them at the end. -->
                         <runOrder>reversealphabetical</runOrder>
                     </configuration>

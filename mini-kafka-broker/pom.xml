@@ -13,6 +13,10 @@
     <name>Mini Kafka: broker</name>
     <description>The server: partition logs, groups, metadata, network. One runnable jar.</description>
 
+    <properties>
+        <minikafka.forks>2</minikafka.forks>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.minikafka</groupId>

@@ -341,8 +341,6 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
-                    <!-- They wait more than others, for processes of their own. -->
-                    <forkCount>${minikafka.forks}</forkCount>
                     <excludes>
                         <exclude>**/*$*</exclude> <!-- Surefire's default -->
                         <exclude>${minikafka.slowPackages}</exclude>

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The script at the root, with a folder that looks like this project's and programs that only say how they were called. */
 @Timeout(60)
+@Tag("slow")
 final class LauncherTest {
     private static final Path SCRIPT =
             Path.of("..", "mini-kafka").toAbsolutePath().normalize();
@@ -421,7 +422,6 @@ final class LauncherTest {
     }
 
     @Test
-    @Tag("slow")
     void aFileInPlaceOfTheLockIsNamed() throws Exception {
         Path home = project(BUILDS);
         Files.createDirectory(home.resolve(".build"));

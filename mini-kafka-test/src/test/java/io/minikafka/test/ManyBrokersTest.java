@@ -11,11 +11,13 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Test classes that run in parallel have a broker each. */
 @Timeout(120)
+@Tag("slow")
 final class ManyBrokersTest {
     private static final int BROKERS = 50;
     private static final int MAX_THREADS = 5; // of each

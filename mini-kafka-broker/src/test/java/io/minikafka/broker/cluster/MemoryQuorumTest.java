@@ -5,7 +5,9 @@ import io.minikafka.broker.metadata.QuorumLog;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 
+@Tag("slow")
 final class MemoryQuorumTest extends QuorumLogContract {
     @Override
     protected Machines machines(Path folder) {

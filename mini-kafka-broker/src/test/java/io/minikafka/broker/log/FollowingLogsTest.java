@@ -6,6 +6,7 @@ import io.minikafka.common.record.TimestampType;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Two logs take turns in leading, and often the new leader has not all records of the old one. The follower fetches and
  * truncates by leader epochs. In the end both are equal.
  */
+@Tag("slow")
 final class FollowingLogsTest {
     private static final LogConfig CONFIG = new LogConfig(8192, 500_000, 300, 1 << 20, TimestampType.CREATE_TIME)
             .with(new RetentionConfig(RetentionConfig.UNLIMITED, 60_000));

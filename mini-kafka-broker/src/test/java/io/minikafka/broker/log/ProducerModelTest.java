@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Numbered producers write, repeat and err at random, while the log is stopped, killed, torn, and robbed of its
  * snapshots. After each step a list of all that was written says what the log has to answer.
  */
+@Tag("slow")
 final class ProducerModelTest {
     private static final LogConfig CONFIG = new LogConfig(2048, 500_000, 300, 1 << 20, TimestampType.CREATE_TIME);
     private static final int PRODUCERS = 6;

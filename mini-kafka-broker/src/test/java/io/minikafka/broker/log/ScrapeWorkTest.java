@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a scrape costs a broker with many partitions. */
 @Timeout(120)
+@Tag("slow")
 final class ScrapeWorkTest {
     private static final int TOPICS = 10;
     private static final int PARTITIONS = 100;

@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A coordinator gets all batches of its log or an error, and after {@link LogRepair} all that are intact. */
+@Tag("slow")
 final class StateLogReaderTest {
     private static final LogConfig CONFIG = new LogConfig(1 << 20, 600_000, 100, 4 << 20, TimestampType.CREATE_TIME)
             .with(new CompactionConfig(1000, 0, 0, Long.MAX_VALUE));

@@ -30,12 +30,14 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two of three brokers are lost for good. */
 @Timeout(120)
+@Tag("slow")
 final class LeaveClusterTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

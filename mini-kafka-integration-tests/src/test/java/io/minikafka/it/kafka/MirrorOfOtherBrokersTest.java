@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A mirror whose source says what a single broker of ours never does. A relay edits the responses of such a broker. */
 @Timeout(60)
+@Tag("slow")
 final class MirrorOfOtherBrokersTest {
     private static final String TAB = "with\ta tab";
 
@@ -144,7 +145,6 @@ final class MirrorOfOtherBrokersTest {
 
     /** The relay acts as if the permission were granted just after the last sync before a promotion has listed the topics. */
     @Test
-    @Tag("slow")
     void aTopicThatBecomesVisibleDuringASyncHoldsUpAPromotion(@TempDir Path folder) throws Exception {
         AtomicBoolean probed = new AtomicBoolean();
         try (Broker source = TestBroker.start(folder.resolve("source"), "offsets.topic.num.partitions=1");

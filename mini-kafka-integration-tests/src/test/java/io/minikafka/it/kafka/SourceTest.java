@@ -55,6 +55,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a mirror reads from a source without logins, and what it says about one that fails. */
 @Timeout(60)
+@Tag("slow")
 final class SourceTest {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final long WRITTEN_MS = System.currentTimeMillis();
@@ -260,7 +261,6 @@ final class SourceTest {
     }
 
     @Test
-    @Tag("slow")
     void theTimeOfAThrottleIsNoTimeout() throws IOException {
         AtomicBoolean throttled = new AtomicBoolean();
         try (EditingRelay relay = relay(MetadataResponseData.class, response -> {

@@ -3,11 +3,13 @@ package io.minikafka.broker.feature.mirror;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code -Dcopy.simulation.seeds=1000000} runs as many, {@code -Dcopy.simulation.seed=N} runs one. */
+@Tag("slow")
 final class CopySimulationTest {
     private static final int SEEDS = 300;
 

@@ -10,10 +10,12 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is said of damaged segments of a broker that is stopped, and how much is shown all the same. */
+@Tag("slow")
 final class DamageTest {
     private static final String LOG = "00000000000000000000.log";
 
