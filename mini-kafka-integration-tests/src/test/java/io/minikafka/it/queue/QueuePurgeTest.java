@@ -107,7 +107,7 @@ final class QueuePurgeTest {
                 queue.call("deleteTopics", "{topics:['dlq.$']}");
                 queue.produce("dead");
                 queue.acknowledge("reject", queue.receive(1));
-                // A leader whose workers are idle checks only every few seconds that it still owns the queue.
+                // For a second after a worker's request, the leader would learn of the purge from its reports.
                 await().during(Duration.ofMillis(1_500)).untilAsserted(() -> queue.awaitDescribed("dead:1"));
 
                 assertThat(alter(queue, "groupId:'jobs',purge:true", "latest").findValue("error"))

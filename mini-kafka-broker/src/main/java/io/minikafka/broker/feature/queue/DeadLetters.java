@@ -49,7 +49,7 @@ final class DeadLetters {
                 queue.checkOwner();
             }
         }
-        if (!taken.isEmpty() && queue.isCheckedSince(takenStamp)) {
+        if (!taken.isEmpty() && queue.isConfirmedSince(takenStamp)) {
             DeadLetterCopy copy = new DeadLetterCopy(group.context, group.id, group.settings(), queue.log, taken);
             taken = List.of();
             copy(copy);

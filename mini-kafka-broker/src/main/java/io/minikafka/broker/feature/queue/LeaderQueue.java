@@ -225,7 +225,12 @@ final class LeaderQueue {
     }
 
     boolean isCheckedSince(long stamp) {
-        return checkedStamp >= stamp || group.writer.isStalled();
+        return isConfirmedSince(stamp) || group.writer.isStalled();
+    }
+
+    /** Whether the coordinator has accepted a load or write of this leader that began at {@code stamp} or later. */
+    boolean isConfirmedSince(long stamp) {
+        return checkedStamp >= stamp;
     }
 
     /** Whether the queue is loaded and has nothing left to read ahead or deliver. Only then is an empty response correct. */

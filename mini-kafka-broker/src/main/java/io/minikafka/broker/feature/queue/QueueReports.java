@@ -38,8 +38,10 @@ final class QueueReports {
                 QueueCount.DROPPED, now.totals().dropped(),
                 QueueCount.EXPIRED, now.totals().expired(),
                 QueueCount.UNREADABLE_DELAYS, unreadableDelays);
-        Optional<String> error = now.dead() == 0 ? Optional.empty() : deadLetterError;
-        List<Object> shown = List.of(counts, now.bound(), error);
+        if (now.dead() == 0) {
+            deadLetterError = Optional.empty();
+        }
+        List<Object> shown = List.of(counts, now.bound(), deadLetterError);
         if (!evenIfSame && shown.equals(last)) {
             return false;
         }
@@ -49,7 +51,7 @@ final class QueueReports {
                         .map(name -> new QueueLimit(name, OptionalLong.of(bound.offset())))
                         .stream())
                 .toList();
-        unstored = Optional.of(new QueueStore.Report(counts, limits, error));
+        unstored = Optional.of(new QueueStore.Report(counts, limits, deadLetterError));
         return true;
     }
 
