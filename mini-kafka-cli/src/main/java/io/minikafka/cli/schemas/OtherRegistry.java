@@ -69,7 +69,7 @@ final class OtherRegistry {
     private final List<String> leftOut = new ArrayList<>(); // the configs that this registry does not have
     private String unseen = ""; // says which settings that registry could not list
     private RegistryHttpClient http; // set by read
-    private String policy; // of the last response, or null
+    private String policy; // of the last successful response
 
     boolean isNamed() {
         if (url == null && configFile != null) {

@@ -36,7 +36,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How a user checks a move before the promotion: {@code mirror verify}, the offsets in {@code describe}, and dry runs. */
-@Tag("slow")
 final class MirrorVerifyTest extends CliTestBase {
     private static Broker source;
 
@@ -51,6 +50,7 @@ final class MirrorVerifyTest extends CliTestBase {
     }
 
     @Test
+    @Tag("slow")
     void anEqualCopyIsShownAndVerifiedAndAPromotedMirrorKeepsItsTopics() throws IOException {
         write(source, "orders", ("x".repeat(10_000) + "\n").repeat(1_000)); // several steps
         ok(at(source, "topics", "trim", "orders", "--before", "3", "--yes"));
@@ -121,6 +121,7 @@ final class MirrorVerifyTest extends CliTestBase {
     }
 
     @Test
+    @Tag("slow")
     void aCopyMayBeginLaterThanItsSourceOnlyWithSince() throws IOException {
         write(source, "whole", "a\nb\nc\n");
         write(source, "recent", "a\nb\nc\n");
@@ -149,6 +150,7 @@ final class MirrorVerifyTest extends CliTestBase {
     }
 
     @Test
+    @Tag("slow")
     void aDamagedFileAndALostSourceFail() throws IOException {
         try (Broker lost = TestBroker.start(folder.resolve("lost"))) {
             write(lost, "stock", "first\n");
@@ -181,6 +183,7 @@ final class MirrorVerifyTest extends CliTestBase {
     }
 
     @Test
+    @Tag("slow")
     void aLostRecordOfACompactedTopicIsNotTakenForCompacted() throws IOException {
         ok(at(source, "topics", "create", "prices", "-p", "1", "--config", "cleanup.policy=compact"));
         for (String key : List.of("a", "b", "c")) {
@@ -208,6 +211,7 @@ final class MirrorVerifyTest extends CliTestBase {
     }
 
     @Test
+    @Tag("slow")
     void aStepEndsAfter64MiBDecompressedAndTheNextGoesOn() throws Exception {
         ok(at(source, "topics", "create", "packed", "-p", "1", "--config", "cleanup.policy=compact"));
         try (MiniKafkaProducer<String, String> producer =
@@ -234,6 +238,7 @@ final class MirrorVerifyTest extends CliTestBase {
     }
 
     @Test
+    @Tag("slow")
     void aFifthStepAtOnceIsRefusedAndTheCommandTriesAgain() throws Exception {
         write(source, "patient", "a\n");
         List<RawClient> clients = new ArrayList<>();
@@ -277,6 +282,7 @@ final class MirrorVerifyTest extends CliTestBase {
     }
 
     @Test
+    @Tag("slow")
     void onlyATerminalShowsAProgressBar() {
         write(source, "paced", "x".repeat(30_000) + "\n"); // takes 0.3 s at this rate, and the bar appears after 0.1 s
         run(
@@ -298,6 +304,7 @@ final class MirrorVerifyTest extends CliTestBase {
     }
 
     @Test
+    @Tag("slow")
     void aCreationThatTimesOutMayHaveSucceeded() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
             Ran ran =
@@ -309,6 +316,7 @@ final class MirrorVerifyTest extends CliTestBase {
     }
 
     @Test
+    @Tag("slow")
     void eachLeaderOfAClusterComparesItsPartitions() {
         ok(at(source, "topics", "create", "spread", "-p", "4"));
         for (int partition = 0; partition < 4; partition++) {
@@ -330,6 +338,7 @@ final class MirrorVerifyTest extends CliTestBase {
     }
 
     @Test
+    @Tag("slow")
     void aShellPatternThatFindsNothingGetsItsRegularExpression() {
         write(source, "shop.carts", "a\n");
 

@@ -23,12 +23,12 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("slow")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the jobs are scripts for sh")
 final class QueuesCommandsTest extends CliTestBase {
     private static final Duration LONG = Duration.ofSeconds(60);
 
     @Test
+    @Tag("slow")
     void createMakesTopicsGroupAndConfigsAndCanBeRepeated() {
         Ran created = ok(run("queues", "create", "mailers", "mails", "--backoff", "1s,10s,1m", "-p", "2"));
 
@@ -56,6 +56,7 @@ final class QueuesCommandsTest extends CliTestBase {
     }
 
     @Test
+    @Tag("slow")
     void anExistingTopicKeepsItsRecords() {
         create("audit", 1);
 
@@ -67,6 +68,7 @@ final class QueuesCommandsTest extends CliTestBase {
     }
 
     @Test
+    @Tag("slow")
     void createSaysHowAnExistingTopicCanDeleteFinishedRecords() {
         create("invoices", 1);
 
@@ -80,6 +82,7 @@ final class QueuesCommandsTest extends CliTestBase {
     }
 
     @Test
+    @Tag("slow")
     void wrongInputIsNamedAndCreatesNothing() {
         create("read", 1);
         ok(run("groups", "reset-offsets", "readers", "-t", "read", "--to", "earliest", "--yes"));
@@ -110,6 +113,7 @@ final class QueuesCommandsTest extends CliTestBase {
     }
 
     @Test
+    @Tag("slow")
     void aScriptThatCannotStartCostsNoDeliveryAndAProgramKeepsItsOptions() throws IOException {
         ok(run("queues", "create", "scripters", "scripts"));
         produce("scripts", "a\n");
@@ -127,6 +131,7 @@ final class QueuesCommandsTest extends CliTestBase {
     }
 
     @Test
+    @Tag("slow")
     void aMistypedQueueAndAnUnreadableDelayGetAWarning() {
         ok(run("queues", "create", "typists", "texts"));
         ok(run("configs", "set", "--group", "typist", "share.auto.offset.reset=earliest"));
@@ -139,6 +144,7 @@ final class QueuesCommandsTest extends CliTestBase {
     }
 
     @Test
+    @Tag("slow")
     void aResetAsksBeforeRecordsAreLost() {
         ok(run("queues", "create", "skippers", "skips"));
         produce("skips", "a\n");
@@ -152,6 +158,7 @@ final class QueuesCommandsTest extends CliTestBase {
     }
 
     @Test
+    @Tag("slow")
     void aJobGetsItsRecordAsDataAndNeverAsACommand() throws IOException {
         ok(run("queues", "create", "printers", "prints"));
         Path touched = folder.resolve("touched");
@@ -207,6 +214,7 @@ final class QueuesCommandsTest extends CliTestBase {
     }
 
     @Test
+    @Tag("slow")
     void redriveMindsOtherReadersAndOnlyWritesToTheTopicsOfTheQueue() {
         ok(run("queues", "create", "payers", "bills"));
         create("secrets", 1);
@@ -232,6 +240,7 @@ final class QueuesCommandsTest extends CliTestBase {
 
     @ParameterizedTest
     @CsvSource({"5000000, none", "100000, lz4"})
+    @Tag("slow")
     void aJobThatIsTooLargeForTheDeadLetterTopicDiesAndIsRedriven(String limit, String codec) {
         String queue = "large-" + codec;
         ok(run("queues", "create", queue, queue));
@@ -249,6 +258,7 @@ final class QueuesCommandsTest extends CliTestBase {
     }
 
     @Test
+    @Tag("slow")
     void theTopicsOfAQueueTakeNoRetentionFromTheBrokerAndDeadLettersAreNeverCompacted() {
         ok(run("queues", "create", "keepers", "kept"));
         ok(run("topics", "create", "latest-only", "--config", "cleanup.policy=compact"));
@@ -265,6 +275,7 @@ final class QueuesCommandsTest extends CliTestBase {
     }
 
     @Test
+    @Tag("slow")
     void laterRecordsPassADelayedOne() {
         ok(run("queues", "create", "timers", "timed"));
         produce("timed", "tomorrow\n", "-H", "x-delay=86400000");
@@ -275,6 +286,7 @@ final class QueuesCommandsTest extends CliTestBase {
     }
 
     @Test
+    @Tag("slow")
     void aWorkerRenewsAndAfterCtrlCFinishesItsJobAndTakesNoOther() throws Exception {
         ok(run("queues", "create", "slowers", "slow", "--lock", "3s"));
         produce("slow", "a\nb\n");
@@ -316,6 +328,7 @@ final class QueuesCommandsTest extends CliTestBase {
     }
 
     @Test
+    @Tag("slow")
     void setResetAndDeleteChangeAQueue() {
         ok(run("queues", "create", "movers", "moves"));
         ok(run("queues", "create", "stayers", "moves"));

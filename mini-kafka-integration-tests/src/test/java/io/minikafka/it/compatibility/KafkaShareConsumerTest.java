@@ -31,7 +31,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** {@code KafkaShareConsumer} and the tools for share groups, with what Apache Kafka has too. */
 @ExtendWith(SharedBroker.class)
-@Tag("slow")
 @Timeout(90)
 final class KafkaShareConsumerTest {
     private static final String LONG_LOCKS = "share.record.lock.duration.ms=60000";
@@ -52,6 +51,7 @@ final class KafkaShareConsumerTest {
     }
 
     @Test
+    @Tag("slow")
     void theNextPollAcceptsImplicitly() throws Exception {
         String topic = jobs(2);
         ShareGroup group = ShareGroup.of(clients, topic);
@@ -83,6 +83,7 @@ final class KafkaShareConsumerTest {
     }
 
     @Test
+    @Tag("slow")
     void workersShareABatchWithARecordLimitAndTakeAllOfItWithout() throws Exception {
         ShareGroup group = ShareGroup.of(clients, jobs(5), LONG_LOCKS);
         try (KafkaShareConsumer<String, String> first = group.worker(RECORD_LIMIT, "max.poll.records=2");
@@ -95,6 +96,7 @@ final class KafkaShareConsumerTest {
     }
 
     @Test
+    @Tag("slow")
     void aRenewedRecordStaysWithItsWorker() throws Exception {
         ShareGroup group = ShareGroup.of(clients, jobs(1), LONG_LOCKS);
         try (KafkaShareConsumer<String, String> worker = group.worker(EXPLICIT)) {
@@ -114,6 +116,7 @@ final class KafkaShareConsumerTest {
     }
 
     @Test
+    @Tag("slow")
     void afterItsLockHasEndedARecordGoesToAnotherWorker() throws Exception {
         ShareGroup group = ShareGroup.of(clients, jobs(1), "share.record.lock.duration.ms=1000");
         try (KafkaShareConsumer<String, String> slow = group.worker(EXPLICIT);
@@ -129,6 +132,7 @@ final class KafkaShareConsumerTest {
     }
 
     @Test
+    @Tag("slow")
     void readCommittedSkipsAbortedRecords() throws Exception {
         String topic = clients.topic("jobs", 1);
         try (KafkaProducer<String, String> producer = clients.producer("transactional.id=" + topic)) {
@@ -151,6 +155,7 @@ final class KafkaShareConsumerTest {
     }
 
     @Test
+    @Tag("slow")
     void theToolsConsumeDescribeResetAndDelete() throws Exception {
         String name = jobs(3);
         ShareGroup group = ShareGroup.of(clients, name);

@@ -32,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a mirror copies from a registry: from another broker's, or from a server that the test plays. */
 @Timeout(120)
-@Tag("slow")
 final class SchemaCopyTest {
     private static final String COLOR = "schema:'{\"type\":\"enum\",\"name\":\"Color\",\"symbols\":[\"RED\"]}'";
     private static final String REFERS = "schema:'[\"Color\"]',references:[{name:'Color',subject:'z/color',version:1}]";
@@ -91,6 +90,7 @@ final class SchemaCopyTest {
     }
 
     @Test
+    @Tag("slow")
     void eachBrokerOfAClusterCopiesThroughTheLeaderOfTheRegistry() throws IOException {
         try (TestCluster cluster = TestCluster.start(folder.resolve("cluster"), 3)) {
             for (int id = 1; id <= 3; id++) {
@@ -160,6 +160,7 @@ final class SchemaCopyTest {
     }
 
     @Test
+    @Tag("slow")
     void theLevelOfASubjectWithoutVersionsIsCopiedUnlessThatSubjectHasVersionsHere() throws IOException {
         try (Broker source = TestBroker.start(folder.resolve("source"))) {
             new RegistryScript(source.address()).run("""
@@ -179,6 +180,7 @@ final class SchemaCopyTest {
     }
 
     @Test
+    @Tag("slow")
     void aSourceWithoutSuchAListIsAskedForTheSubjectsOfItsTopicsAndALevelComesBeforeTheFirstVersion()
             throws IOException {
         String level = "{\"compatibilityLevel\":\"FULL\"}";
@@ -212,6 +214,7 @@ final class SchemaCopyTest {
     }
 
     @Test
+    @Tag("slow")
     void whatClashesIsNamedAndStaysAndTheRestIsCopiedAlsoIfClientsMayNotRegister() throws IOException {
         try (Broker source = TestBroker.start(folder.resolve("source"))) {
             new RegistryScript(source.address()).run("""
@@ -245,6 +248,7 @@ final class SchemaCopyTest {
     }
 
     @Test
+    @Tag("slow")
     void aProtobufSchemaKeepsTheRuleForIndexesOfItsSource() throws IOException {
         String url = serve(exchange -> {
             String path = exchange.getRequestURI().getPath();
@@ -270,6 +274,7 @@ final class SchemaCopyTest {
     }
 
     @Test
+    @Tag("slow")
     void contractsContextsAndUnknownSettingsAreNamed() throws IOException {
         Map<String, String> bodies = Map.of(
                 "/api/subjects", "[\":.dev:a\",\"b\"]",
@@ -290,6 +295,7 @@ final class SchemaCopyTest {
     }
 
     @Test
+    @Tag("slow")
     void aReferenceMayNameTheDefaultContextUnlessTheSourceHasThatNameItself() throws IOException {
         String referring = "{'id':%d,'schema':'\\'int\\'','references':[{'name':'n','subject':'%s','version':1}]}";
         Map<String, String> versions = Map.of(
@@ -319,6 +325,7 @@ final class SchemaCopyTest {
     }
 
     @Test
+    @Tag("slow")
     void normalizeIsCopiedAndOtherConfigsAreNamed() throws IOException {
         Map<String, String> bodies = Map.of(
                 "/config", "{\"compatibilityLevel\":\"FULL\",\"normalize\":true,\"validateFields\":false}",
@@ -342,6 +349,7 @@ final class SchemaCopyTest {
     }
 
     @Test
+    @Tag("slow")
     void eachVersionThatIsNotCopiedIsNamedAfterTheTotal() throws IOException {
         List<Integer> numbers = IntStream.rangeClosed(1, 30).boxed().toList();
         String url = serve(exchange -> {
@@ -362,6 +370,7 @@ final class SchemaCopyTest {
     }
 
     @Test
+    @Tag("slow")
     void whatTheSourceListsButDoesNotReturnIsNamedAndAnInvalidProtoFileIsCopied() throws IOException {
         Map<String, String> bodies = Map.of(
                 "/subjects", "[\"a/b\",\"c\"]",
@@ -380,6 +389,7 @@ final class SchemaCopyTest {
     }
 
     @Test
+    @Tag("slow")
     void theLoginComesFromTheSourceConfig() throws IOException {
         String url = serve(exchange -> {
             String login = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
@@ -398,6 +408,7 @@ final class SchemaCopyTest {
     }
 
     @Test
+    @Tag("slow")
     void whatIsNoRegistryIsToldWithoutASecretOrItsResponse() throws IOException {
         String url = serve(exchange -> {
             exchange.getResponseHeaders().add("Location", "/elsewhere");
@@ -422,6 +433,7 @@ final class SchemaCopyTest {
     }
 
     @Test
+    @Tag("slow")
     void aCertificateIsTrustedIfTheSourceConfigHasIt() throws IOException {
         try (Broker source = TestBroker.start(folder.resolve("source"), "tls=auto")) {
             String url = "https://" + TestBroker.addressOf(source);

@@ -52,7 +52,7 @@ final class SourceRegistry {
     private final String url;
     private final Map<String, String> config = new TreeMap<>(); // without the prefix
     private final RegistryHttpClient http;
-    private String policy; // of the last response, or null
+    private String policy; // of the last successful response
 
     /** @throws BrokerException if the address or a setting is wrong */
     SourceRegistry(String url, Map<String, String> sourceConfig) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the broker that steers does with topics, configs and offsets, and how a mirror ends. The source is one of ours. */
-final class MirrorSteeringTest extends MirrorTestBase {
+final class MirrorControllerTest extends MirrorTestBase {
     @Test
     void aPromotionCopiesTheLastRecordsAndOffsetsAndMakesTheTopicsWritable() throws IOException {
         assertThat(create().get("topics").toString()).isEqualTo("[\"orders\"]");
