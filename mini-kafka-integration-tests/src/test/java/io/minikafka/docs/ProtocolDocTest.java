@@ -24,6 +24,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,7 +105,7 @@ final class ProtocolDocTest {
         for (String method : specified) {
             String chapter = pages.split("\n#### " + method + "\n", 2)[1].split("\n#{1,4} ", 2)[0];
             List<String> words = List.of(chapter.split("\\W+"));
-            fieldsOf(method).stream()
+            fieldsOf(specification(method)).stream()
                     .filter(field -> !words.contains(field))
                     .forEach(field -> missing.add(method + ": " + field));
         }
@@ -113,15 +114,27 @@ final class ProtocolDocTest {
         assertThat(missing).isEmpty();
     }
 
+    /** This includes the classes that methods share, which have no chapter. */
+    @Test
+    void eachFieldOfAnySpecificationIsNamedInThePages() throws IOException {
+        List<String> words = List.of((Papers.read(FILE) + Papers.read(BETWEEN_BROKERS)).split("\\W+"));
+
+        try (Stream<Path> files = Files.list(Papers.file("mini-kafka-common/src/main/messages"))) {
+            assertThat(files)
+                    .isNotEmpty()
+                    .allSatisfy(file -> assertThat(fieldsOf(file)).allMatch(words::contains));
+        }
+    }
+
     private static Path specification(String method) {
         String name = Character.toUpperCase(method.charAt(0)) + method.substring(1);
         return Papers.file("mini-kafka-common/src/main/messages/" + name + ".json");
     }
 
     /** The names that occur in JSON. Those of inline and transient fields exist only in Java. */
-    private static List<String> fieldsOf(String method) throws IOException {
+    private static List<String> fieldsOf(Path specification) throws IOException {
         return new ObjectMapper()
-                .readTree(specification(method).toFile()).findValues("fields").stream()
+                .readTree(specification.toFile()).findValues("fields").stream()
                         .flatMap(JsonNode::valueStream)
                         .filter(field -> !field.has("inline") && !field.has("transient"))
                         .flatMap(field ->

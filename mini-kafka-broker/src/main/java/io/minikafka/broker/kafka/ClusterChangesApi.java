@@ -77,7 +77,7 @@ final class ClusterChangesApi {
                         .toList();
         call.ask(
                 ApiMethod.ELECT_LEADERS,
-                unclean ? new ElectLeaders.Request(partitions) : new ElectLeaders.Request(partitions, true, false),
+                new ElectLeaders.Request(partitions, /* preferred= */ !unclean, /* forwarded= */ false),
                 result -> {
                     ElectLeadersResponse answer = new ElectLeadersResponse();
                     answer.replicaElectionResults = byTopic(result, outcome -> {
