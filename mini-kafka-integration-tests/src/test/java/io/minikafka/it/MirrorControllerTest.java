@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What the broker that steers does with topics, configs and offsets, and how a mirror ends. The source is one of ours. */
+/** What the mirror controller does with topics, configs and offsets, and how a mirror ends. The source is one of ours. */
 final class MirrorControllerTest extends MirrorTestBase {
     @Test
     void aPromotionCopiesTheLastRecordsAndOffsetsAndMakesTheTopicsWritable() throws IOException {
@@ -218,7 +218,7 @@ final class MirrorControllerTest extends MirrorTestBase {
 
     @Test
     @Tag("slow")
-    void inAClusterAnyBrokerDescribesAndTheNextOneSteersOn() throws IOException {
+    void inAClusterAnyBrokerDescribesAndTheNextOneTakesControl() throws IOException {
         createTopic(there, "empty", 3);
         try (TestCluster cluster = TestCluster.start(folder.resolve("cluster"), 3)) {
             here.close();

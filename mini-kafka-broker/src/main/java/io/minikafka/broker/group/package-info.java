@@ -3,7 +3,8 @@
  * as a {@link GroupKind}.
  *
  * <p>One event executor owns everything here. Other threads call {@link io.minikafka.broker.group.GroupCoordinator} only; a
- * feature does so through {@link GroupsOfKind}. The state of a group's members is immutable: an event computes the next state,
+ * feature does so through {@link GroupsOfKind}. In classic and consumer groups, the state of the members
+ * is immutable: an event computes the next state,
  * the difference is written to the {@link io.minikafka.broker.coordinator.ShardLog}, and only then the next state counts and the
  * request is answered.
  */

@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * A change of a mirror or of one of its topics. Each is refused unless it finds what it expects, and changes nothing when it is
- * repeated. So two brokers may steer a mirror at once. A new topic of a mirror comes with {@link MetadataCommand.CreateTopic}.
+ * repeated. So two brokers may control a mirror at once. A new topic of a mirror comes with {@link MetadataCommand.CreateTopic}.
  */
 public sealed interface MirrorCommand extends MetadataCommand {
     /** The name of the mirror. */

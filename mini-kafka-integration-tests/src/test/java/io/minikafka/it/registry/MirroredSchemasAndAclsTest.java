@@ -86,7 +86,7 @@ final class MirroredSchemasAndAclsTest {
             try (MiniKafkaAdmin there = admin(TestBroker.addressOf(source));
                     MiniKafkaAdmin here = admin(TestBroker.addressOf(cluster.broker(2)))) {
                 eventually(() -> here.schemas().listSchemas().get());
-                cluster.stop(1); // so the broker that steers does not lead the registry
+                cluster.stop(1); // so the mirror controller does not lead the registry
                 cluster.start(1);
                 there.schemas()
                         .registerSchema("a", new Schema(SchemaType.AVRO, "\"int\""))

@@ -160,8 +160,8 @@ final class MirrorController {
             return round.run(reports, () -> lastContactMs = parts.clock().millis())
                     .thenCompose(done -> round.problems.attempt("ACLs are not copied", copyAcls(round.problems)))
                     .whenComplete((done, failure) -> {
-                        if (run == this
-                                && (failure == null || !hasSynced)) { // a failed sync must not replace a complete one
+                        // A failed sync must not replace a complete one.
+                        if (run == this && (failure == null || !hasSynced)) {
                             last = round.problems;
                             hasSynced = failure == null;
                         }

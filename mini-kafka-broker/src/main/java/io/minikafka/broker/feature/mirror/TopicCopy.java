@@ -309,8 +309,8 @@ final class TopicCopy {
                     || !config.value().equals(ours.get(name))) {
                 followed.put(name, config.value());
                 try {
-                    if (!config.value()
-                            .equals(stored.get(name))) { // validating unchanged configs in each sync is costly
+                    // Validating unchanged configs in each sync would be costly.
+                    if (!config.value().equals(stored.get(name))) {
                         TopicConfig.of(topic, followed, ours);
                     }
                 } catch (BrokerException e) {

@@ -140,7 +140,7 @@ final class LeaderGroups {
         return false;
     }
 
-    /** Logs the failure of an operation that will be retried, at most once a minute. */
+    /** Logs the failure of an operation that will be retried, at most once a minute, unless it is {@link #PASSING}. */
     void warn(String what, BrokerException failure) {
         if (!PASSING.contains(failure.code())) {
             failureLog.say(
