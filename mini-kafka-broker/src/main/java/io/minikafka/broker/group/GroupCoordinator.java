@@ -27,7 +27,6 @@ import io.minikafka.common.api.OffsetFetch;
 import io.minikafka.common.api.PartitionLag;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
-import io.minikafka.common.rpc.RpcError;
 import io.netty.util.concurrent.EventExecutor;
 import java.time.Duration;
 import java.util.HashMap;
@@ -238,7 +237,7 @@ public final class GroupCoordinator {
                 Access.BROKER,
                 groupId,
                 group -> {
-                    checkExists(groupId);
+                    requests.checkExists(groupId);
                     group.members().rebalance();
                     return CompletableFuture.completedFuture(null);
                 },
@@ -414,29 +413,9 @@ public final class GroupCoordinator {
             permitted.elements().forEach(runtime::shard); // all of them are loaded, or none is deleted
             return permitted.elements();
         };
-        return runtime.callEach(loaded, this::deleted)
+        return runtime.callEach(loaded, requests::delete)
                 .thenApply(deleted -> new DeleteGroups.Result(permitted.complete(
                         deleted, (groupId, error) -> new DeleteGroups.Deleted(groupId, Optional.of(error)))));
-    }
-
-    private DeleteGroups.Deleted deleted(String groupId) {
-        try {
-            RequestChecks.groupId(groupId);
-            checkExists(groupId);
-            runtime.shard(groupId).change(groupId, group -> {
-                group.delete();
-                return null;
-            });
-            return new DeleteGroups.Deleted(groupId, Optional.empty());
-        } catch (BrokerException e) {
-            return new DeleteGroups.Deleted(groupId, Optional.of(RpcError.of(e)));
-        }
-    }
-
-    private void checkExists(String groupId) {
-        if (requests.find(groupId).isEmpty()) {
-            throw new BrokerException(ErrorCode.GROUP_ID_NOT_FOUND, "there is no group \"" + groupId + "\"");
-        }
     }
 
     /** Those that the client may see. */

@@ -2,6 +2,10 @@ package io.minikafka.broker.group;
 
 import io.minikafka.broker.coordinator.CoordinatorRuntime;
 import io.minikafka.broker.security.Access;
+import io.minikafka.common.api.DeleteGroups;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.RpcError;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -46,5 +50,25 @@ final class GroupRequests {
                 },
                 after);
         return elements > MANY ? large.run(serving) : serving.apply(() -> {});
+    }
+
+    DeleteGroups.Deleted delete(String groupId) {
+        try {
+            RequestChecks.groupId(groupId);
+            checkExists(groupId);
+            runtime.shard(groupId).change(groupId, group -> {
+                group.delete();
+                return null;
+            });
+            return new DeleteGroups.Deleted(groupId, Optional.empty());
+        } catch (BrokerException e) {
+            return new DeleteGroups.Deleted(groupId, Optional.of(RpcError.of(e)));
+        }
+    }
+
+    void checkExists(String groupId) {
+        if (find(groupId).isEmpty()) {
+            throw new BrokerException(ErrorCode.GROUP_ID_NOT_FOUND, "there is no group \"" + groupId + "\"");
+        }
     }
 }
