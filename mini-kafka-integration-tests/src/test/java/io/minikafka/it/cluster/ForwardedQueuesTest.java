@@ -32,6 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Workers that know one broker of a cluster, and the admin client. A queue has the name of its topic. */
 @Timeout(120)
@@ -72,11 +74,11 @@ final class ForwardedQueuesTest {
 
     /** Broker n leads partition n - 1. */
     private static void createQueue(String name) throws Exception {
-        rpc(
-                1,
-                "createTopics",
-                "{topics:[{name:'" + name
-                        + "',replicationFactor:1,replicas:[{brokers:[1]},{brokers:[2]},{brokers:[3]}]}]}");
+        createQueue(name, "{brokers:[1]},{brokers:[2]},{brokers:[3]}");
+    }
+
+    private static void createQueue(String name, String replicas) throws Exception {
+        rpc(1, "createTopics", "{topics:[{name:'" + name + "',replicationFactor:1,replicas:[" + replicas + "]}]}");
         admin.alterGroupConfigs(
                         name,
                         ConfigChanges.NONE
@@ -212,6 +214,32 @@ final class ForwardedQueuesTest {
         }
 
         assertThat(receive(1, "half").get("value").asText()).isEqualTo("p2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aWaitingReceiveAsksALeaderThatComesBack(int otherLeader) throws Exception {
+        String name = "back" + otherLeader;
+        createQueue(name, "{brokers:[" + otherLeader + "]},{brokers:[3]}");
+        produce(name, 1);
+        try (RawClient client = new RawClient(cluster.broker(1).address())) {
+            long waiting;
+            cluster.stop(3);
+            try {
+                await().until(() -> client.call("metadata", "{topics:['" + name + "']}")
+                                .result()
+                                .at("/topics/0/partitions/1/leader")
+                                .asInt(3)
+                        != 3);
+                waiting = client.send("receive", "{group:'%1$s',topics:['%1$s'],maxWaitMs:25000}".formatted(name));
+                client.call("apiVersions", "{}").result();
+            } finally {
+                cluster.start(3);
+            }
+
+            assertThat(client.await(waiting).result().at("/records/0/value").asText())
+                    .isEqualTo("p1");
+        }
     }
 
     @Test

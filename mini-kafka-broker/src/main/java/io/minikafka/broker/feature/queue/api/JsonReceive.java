@@ -9,9 +9,12 @@ import io.minikafka.common.rpc.JsonObject;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * One {@code receive} from the leaders of its topics. It asks one at a time, so that the client never holds more than it has asked
@@ -24,26 +27,25 @@ final class JsonReceive {
     private static final int TURN_MS = 100;
 
     private final JsonObject params;
-    private final List<Integer> leaders;
+    private final Supplier<Set<OptionalInt>> leaders;
     private final Brokers brokers;
     private final Client client;
     private final CompletableFuture<Void> end = new CompletableFuture<>(); // completes when it must not wait any more
     private final CompletableFuture<JsonObject> answer = new CompletableFuture<>();
     private final long deadlineNanos;
     private JsonObject nothing; // the last answer without records; null while all leaders have failed
-    private long turn;
+    private final List<Integer> round = new ArrayList<>(); // the leaders that this round has not asked yet
+    private boolean hasAskedAll;
 
-    /** @param leaders not empty */
-    JsonReceive(JsonObject params, List<Integer> leaders, Brokers brokers, Client client) {
+    /** @param leaders is called for each round, because leaders may change while the request waits */
+    JsonReceive(JsonObject params, Supplier<Set<OptionalInt>> leaders, Brokers brokers, Client client) {
         this.params = params;
-        this.leaders = new ArrayList<>(leaders);
+        this.leaders = leaders;
         this.brokers = brokers;
         this.client = client;
         this.deadlineNanos = System.nanoTime()
                 + TimeUnit.MILLISECONDS.toNanos(
                         params.int32("maxWaitMs", 0, Integer.MAX_VALUE, Receive.DEFAULT_WAIT_MS));
-        Collections.shuffle(
-                this.leaders, ThreadLocalRandom.current()); // or one leader's records would always come first
     }
 
     /** @param waits is run on the event loop if there are no records yet, or if a leader is slow */
@@ -59,12 +61,12 @@ final class JsonReceive {
 
     private void askNext() {
         assert client.loop().inEventLoop();
-        int waitMs = turn < leaders.size()
+        int waitMs = !hasAskedAll
                 ? 0
                 : (int) Math.max(
                         0, Math.min(TURN_MS, TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime())));
         long nextNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitMs);
-        int leader = leaders.get((int) (turn++ % leaders.size()));
+        int leader = nextLeader();
         brokers.ask(client, leader, ApiMethod.RECEIVE, params.with("maxWaitMs", (long) waitMs), waitMs)
                 .handleAsync(
                         (result, failure) -> {
@@ -81,13 +83,25 @@ final class JsonReceive {
                 .exceptionally(bug -> answer.completeExceptionally(bug));
     }
 
+    private int nextLeader() {
+        if (round.isEmpty()) {
+            leaders.get().forEach(leader -> leader.ifPresent(round::add));
+            // In a fixed order, the records of one leader would always come first.
+            Collections.shuffle(round, ThreadLocalRandom.current());
+        }
+        // If no partition has a leader any more, this broker reports the error.
+        int leader = round.isEmpty() ? brokers.self() : round.remove(round.size() - 1);
+        hasAskedAll |= round.isEmpty();
+        return leader;
+    }
+
     /** A leader that fails or answers early still takes its whole turn, so that this does not spin. */
     private void goOn(JsonObject result, Throwable failure, long nextNanos) {
         nothing = failure == null ? result : nothing;
         boolean isOver = end.isDone()
                 || !client.isOpen()
                 || client.inFlight().isDraining()
-                || (turn >= leaders.size() && deadlineNanos - System.nanoTime() <= 0);
+                || (hasAskedAll && deadlineNanos - System.nanoTime() <= 0);
         if (failure != null && (!BrokerException.of(failure).retriable() || (isOver && nothing == null))) {
             answer.completeExceptionally(failure);
         } else if (isOver) {

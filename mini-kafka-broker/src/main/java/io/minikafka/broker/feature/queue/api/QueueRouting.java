@@ -18,13 +18,13 @@ import io.minikafka.common.rpc.RpcError;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -67,21 +67,29 @@ public final class QueueRouting {
 
     /** Returns empty if this broker serves the request itself: it leads all partitions, or it can report the request's error. */
     private Optional<Forwarded> receive(JsonObject params) {
-        Set<Integer> all = new TreeSet<>();
-        for (String topic : Set.copyOf(params.strings("topics"))) {
+        Set<String> topics = Set.copyOf(params.strings("topics"));
+        if (topics.stream().anyMatch(topic -> leaders.partitionCount(topic) == 0)) {
+            return Optional.empty();
+        }
+        Set<OptionalInt> now = leadersOf(topics);
+        if (now.stream().allMatch(OptionalInt::isEmpty) || now.equals(Set.of(OptionalInt.of(brokers.self())))) {
+            return Optional.empty();
+        }
+        return Optional.of((client, waits) -> new JsonReceive(params, () -> leadersOf(topics), brokers, client)
+                .ask(waits)
+                .thenApply(JsonResult::new));
+    }
+
+    /** Contains an empty element if a partition has no leader. */
+    private Set<OptionalInt> leadersOf(Set<String> topics) {
+        Set<OptionalInt> all = new HashSet<>();
+        for (String topic : topics) {
             int count = leaders.partitionCount(topic);
-            if (count == 0) {
-                return Optional.empty();
-            }
             for (int partition = 0; partition < count; partition++) {
-                leaders.of(new TopicPartition(topic, partition)).ifPresent(all::add);
+                all.add(leaders.of(new TopicPartition(topic, partition)));
             }
         }
-        return isOnlySelf(all)
-                ? Optional.empty()
-                : Optional.of((client, waits) -> new JsonReceive(params, List.copyOf(all), brokers, client)
-                        .ask(waits)
-                        .thenApply(JsonResult::new));
+        return all;
     }
 
     /** Sends each leader its receipts. A leader that fails does not concern the receipts of the others. */
