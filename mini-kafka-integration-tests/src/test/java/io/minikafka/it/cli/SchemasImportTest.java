@@ -307,15 +307,7 @@ final class SchemasImportTest extends CliTestBase {
     void aRegistryThatCannotListThemIsAskedForTheSubjectsOfTheTopicsHere() throws IOException {
         Map<String, String> bodies =
                 Map.of("/subjects", "[]", "/config/fees-value", "{\"compatibilityLevel\":\"FULL\"}");
-        HttpServer other = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        other.createContext("/", exchange -> {
-            try (exchange) {
-                String body = bodies.get(exchange.getRequestURI().getPath());
-                exchange.sendResponseHeaders(body == null ? 404 : 200, 0);
-                exchange.getResponseBody().write(String.valueOf(body).getBytes(UTF_8));
-            }
-        });
-        other.start();
+        HttpServer other = serve(bodies);
         try {
             create("fees", 1);
 
@@ -337,15 +329,7 @@ final class SchemasImportTest extends CliTestBase {
     void aResponseMayHaveAByteOrderMarkButNotMoreThanFourMebibytes() throws IOException {
         Map<String, String> bodies =
                 Map.of("/marked/subjects", "\uFEFF[]", "/long/subjects", "[]" + " ".repeat(4 << 20));
-        HttpServer other = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        other.createContext("/", exchange -> {
-            try (exchange) {
-                String body = bodies.get(exchange.getRequestURI().getPath());
-                exchange.sendResponseHeaders(body == null ? 404 : 200, 0);
-                exchange.getResponseBody().write(String.valueOf(body).getBytes(UTF_8));
-            }
-        });
-        other.start();
+        HttpServer other = serve(bodies);
         try {
             String url = "http://127.0.0.1:" + other.getAddress().getPort();
 
@@ -358,5 +342,19 @@ final class SchemasImportTest extends CliTestBase {
         } finally {
             other.stop(0);
         }
+    }
+
+    /** Starts a server that responds with these bodies by path, and otherwise with 404. */
+    private static HttpServer serve(Map<String, String> bodies) throws IOException {
+        HttpServer other = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        other.createContext("/", exchange -> {
+            try (exchange) {
+                String body = bodies.get(exchange.getRequestURI().getPath());
+                exchange.sendResponseHeaders(body == null ? 404 : 200, 0);
+                exchange.getResponseBody().write(String.valueOf(body).getBytes(UTF_8));
+            }
+        });
+        other.start();
+        return other;
     }
 }
