@@ -61,5 +61,16 @@
                 </plugin>
             </plugins>
         </pluginManagement>
+        <plugins>
+            <!-- Lets "mvn spotless:apply" pass this module, which has no parent and no Java. -->
+            <plugin>
+                <groupId>com.diffplug.spotless</groupId>
+                <artifactId>spotless-maven-plugin</artifactId>
+                <version>3.11.0</version>
+                <configuration>
+                    <skip>true</skip>
+                </configuration>
+            </plugin>
+        </plugins>
     </build>
 </project>

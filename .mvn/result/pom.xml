@@ -13,6 +13,7 @@
 
     <properties>
         <maven.install.skip>true</maven.install.skip>
+        <maven.deploy.skip>true</maven.deploy.skip>
     </properties>
 
     <dependencies>
@@ -38,6 +39,15 @@
 
     <build>
         <plugins>
+            <!-- Lets "mvn spotless:apply" pass this module, which has no parent and no Java. -->
+            <plugin>
+                <groupId>com.diffplug.spotless</groupId>
+                <artifactId>spotless-maven-plugin</artifactId>
+                <version>3.11.0</version>
+                <configuration>
+                    <skip>true</skip>
+                </configuration>
+            </plugin>
             <plugin>
                 <groupId>com.github.ekryd.echo-maven-plugin</groupId>
                 <artifactId>echo-maven-plugin</artifactId>
