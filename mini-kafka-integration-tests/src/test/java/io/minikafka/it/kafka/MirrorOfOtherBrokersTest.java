@@ -20,6 +20,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.DescribeConfigsResponseData;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData;
@@ -38,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class MirrorOfOtherBrokersTest {
     private static final String TAB = "with\ta tab";
+    private static final String STANDARD_AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 
     @Test
     void whatCannotExistHereIsAnObstacleWithARemedy(@TempDir Path folder) throws Exception {
@@ -96,6 +99,7 @@ final class MirrorOfOtherBrokersTest {
     @Test
     void aSourceWithoutAListOfAllTopicsIsNotPromotedWhileItCouldHideOne(@TempDir Path folder) throws Exception {
         String password = "correct-horse-battery";
+        AtomicReference<String> authorizer = new AtomicReference<>(STANDARD_AUTHORIZER);
         Acl secret = Acl.of(AclPermission.DENY, "User:ann", "*", AclOperation.ALL, ResourceType.TOPIC, "secret*");
         try (Broker source = TestBroker.start(
                         folder.resolve("source"),
@@ -104,7 +108,10 @@ final class MirrorOfOtherBrokersTest {
                         "authorization=acl",
                         "admin.password=" + password);
                 Broker target = TestBroker.start(folder.resolve("target"), "offsets.topic.num.partitions=1");
-                EditingRelay relay = new EditingRelay(source.address(), (header, response) -> actAsKafka40(response));
+                EditingRelay relay = new EditingRelay(source.address(), (header, response) -> {
+                    actAsKafka40(response);
+                    showAuthorizer(response, authorizer.get());
+                });
                 MiniKafkaAdmin there = new MiniKafkaAdmin(Map.of(
                         "bootstrap.servers", TestBroker.addressOf(source), "user", "admin", "password", password));
                 RawClient raw = new RawClient(target.address());
@@ -131,10 +138,18 @@ final class MirrorOfOtherBrokersTest {
             assertThat(raw.call("createMirror", mirror).result().toString()).contains(remedy);
             here.alterMirror("move", new MirrorChange(MirrorChange.Action.PROMOTE))
                     .get();
-            await().atMost(Duration.ofSeconds(40))
-                    .untilAsserted(() -> assertThat(here.describeMirrors().get().get(0).waitingFor)
-                            .contains(remedy));
+            awaitWaiting(here, remedy);
+            authorizer.set(null);
+            awaitWaiting(here, "nor its authorizer.class.name");
+            authorizer.set("com.example.PolicyAuthorizer");
+            awaitWaiting(here, "com.example.PolicyAuthorizer");
             there.deleteAcls(List.of(AclFilter.of(secret))).get();
+            await().atMost(Duration.ofSeconds(40))
+                    .untilAsserted(() -> assertThat(here.describeMirrors().get().get(0).obstacles)
+                            .singleElement()
+                            .asString()
+                            .contains("com.example.PolicyAuthorizer", "--topics names each topic"));
+            authorizer.set(STANDARD_AUTHORIZER);
 
             await().atMost(Duration.ofSeconds(40))
                     .until(() -> here.describeMirrors().get().get(0).state == MirrorState.PROMOTED);
@@ -164,9 +179,24 @@ final class MirrorOfOtherBrokersTest {
             here.alterMirror("move", new MirrorChange(MirrorChange.Action.PROMOTE))
                     .get();
 
-            await().atMost(Duration.ofSeconds(40))
-                    .untilAsserted(() -> assertThat(here.describeMirrors().get().get(0).waitingFor)
-                            .contains("the source lists further topics"));
+            awaitWaiting(here, "the source lists further topics");
+        }
+    }
+
+    private static void awaitWaiting(MiniKafkaAdmin admin, String text) {
+        await().atMost(Duration.ofSeconds(40))
+                .untilAsserted(() -> assertThat(admin.describeMirrors().get().get(0).waitingFor)
+                        .contains(text));
+    }
+
+    private static void showAuthorizer(ApiMessage response, String name) {
+        if (response instanceof DescribeConfigsResponseData described) {
+            described.results().stream()
+                    .filter(result -> result.resourceType() == ConfigResource.Type.BROKER.id())
+                    .forEach(result -> result.setErrorCode((short) 0)
+                            .setConfigs(List.of(new DescribeConfigsResponseData.DescribeConfigsResourceResult()
+                                    .setName("authorizer.class.name")
+                                    .setValue(name))));
         }
     }
 

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 public final class Synonyms {
     private static final String AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 
-    /** The two that Kafka had with ZooKeeper apply the same rules. */
-    private static final List<String> AUTHORIZERS =
+    /** The authorizers that apply Kafka's ACLs and nothing else. The two that Kafka had with ZooKeeper apply the same rules. */
+    public static final List<String> AUTHORIZERS =
             List.of(AUTHORIZER, "kafka.security.authorizer.AclAuthorizer", "kafka.security.auth.SimpleAclAuthorizer");
 
     /** Former names of addresses, each with the setting that replaces it. */

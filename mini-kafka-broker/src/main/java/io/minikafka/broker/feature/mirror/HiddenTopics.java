@@ -1,5 +1,6 @@
 package io.minikafka.broker.feature.mirror;
 
+import io.minikafka.broker.config.kafka.Synonyms;
 import io.minikafka.broker.feature.mirror.source.Source;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.PatternType;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -21,7 +23,7 @@ import java.util.regex.Pattern;
  * Finds out whether a source older than Kafka 4.1 could be hiding topics that a mirror should copy. Such a source lists only the
  * topics that the user may describe. However, it refuses a request for a forbidden name whether or not the topic exists, and its
  * decision depends only on the ACLs that match the name. So one name for each resource pattern of the ACLs, and one that matches none
- * of them, represent all names. That holds for authorizers whose rules DescribeAcls shows.
+ * of them, represent all names. That holds only for Kafka's own authorizers, because another one may have rules that DescribeAcls omits.
  *
  * <p>Threads: the mirror thread.
  */
@@ -40,6 +42,9 @@ final class HiddenTopics {
 
     /** The pattern that the manual recommends for a mirror that copies only schemas. */
     private static final String NO_TOPICS = "none";
+
+    private static final String WITHOUT_PROOF =
+            "compare the lists of topics and promote with --force, or use a mirror whose --topics names each topic";
 
     /** Beyond this number of alternatives, a group is treated as if it matched anything. */
     private static final int MAX_ALTERNATIVES = 1_000;
@@ -86,17 +91,37 @@ final class HiddenTopics {
         if (probes(topicPattern, List.of()).stream().noneMatch(name -> name.endsWith(PROBE))) {
             return CompletableFuture.completedFuture(List.of());
         }
-        return source.acls().thenApply(Source.Acls::acls).exceptionally(failure -> {
-            BrokerException error = BrokerException.of(failure);
-            if (error.retriable()) {
-                throw error;
-            }
+        return source.acls()
+                .thenCompose(found -> found.hasAuthorizer()
+                        ? source.authorizer().thenApply(name -> {
+                            noteUnknownAuthorizer(name, problems);
+                            return found.acls();
+                        })
+                        : CompletableFuture.completedFuture(found.acls()))
+                .exceptionally(failure -> {
+                    BrokerException error = BrokerException.of(failure);
+                    if (error.retriable()) {
+                        throw error;
+                    }
+                    problems.obstacle(
+                            "topics may be missing, because the source shows neither all its topics nor its ACLs ("
+                                    + error.code() + ")",
+                            WITHOUT_PROOF);
+                    return List.of();
+                });
+    }
+
+    private static void noteUnknownAuthorizer(Optional<String> name, SyncProblems problems) {
+        if (name.isEmpty()) {
             problems.obstacle(
-                    "topics may be missing, because the source shows neither all its topics nor its ACLs ("
-                            + error.code() + ")",
-                    "compare the lists of topics and promote with --force, or use a mirror whose --topics names each topic");
-            return List.of();
-        });
+                    "topics may be missing, because the source shows neither all its topics nor its authorizer.class.name",
+                    "allow the mirror's user DESCRIBE_CONFIGS on the cluster there, or " + WITHOUT_PROOF);
+        } else if (!Synonyms.AUTHORIZERS.contains(name.get())) {
+            problems.obstacle(
+                    "topics may be missing, because the source's authorizer " + ShortLists.shown(name.get())
+                            + " may hide them by rules that are not ACLs",
+                    WITHOUT_PROOF);
+        }
     }
 
     private static void noteDenied(Set<String> denied, SyncProblems problems) {

@@ -136,6 +136,11 @@ final class FakeSource implements Source {
     }
 
     @Override
+    public CompletableFuture<Optional<String>> authorizer() {
+        throw new AssertionError("copying needs no authorizer");
+    }
+
+    @Override
     public void close() {
         isClosed = true;
     }

@@ -297,6 +297,11 @@ final class KafkaSource implements Source {
     }
 
     @Override
+    public CompletableFuture<Optional<String>> authorizer() {
+        return SourceSettings.authorizer(brokers);
+    }
+
+    @Override
     public void close() {
         brokers.close();
     }

@@ -76,6 +76,9 @@ public interface Source extends AutoCloseable {
     /** Reads all ACLs. A source without an authorizer has none. */
     CompletableFuture<Acls> acls();
 
+    /** Reads {@code authorizer.class.name} of one broker. The result is empty if the source does not show it to the user. */
+    CompletableFuture<Optional<String>> authorizer();
+
     /** Fails all open calls. */
     @Override
     void close();
@@ -188,5 +191,5 @@ public interface Source extends AutoCloseable {
     record Configured(Listing listing, Set<String> groups, Set<String> topics) {}
 
     /** {@code unknown} describes each ACL whose resource type or operation does not exist here. */
-    record Acls(List<Acl> acls, List<String> unknown) {}
+    record Acls(boolean hasAuthorizer, List<Acl> acls, List<String> unknown) {}
 }

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.ToIntFunction;
@@ -30,12 +31,14 @@ import java.util.stream.Stream;
 final class SourceSettings {
     private static final int NAMES_IN_A_REQUEST = 500;
     private static final byte ANY = 1;
+    private static final byte BROKER_RESOURCE = 4;
     private static final byte SET_FOR_TOPIC = 1;
     private static final byte BUILT_IN = 5;
     private static final byte SET_FOR_GROUP = 8;
     /** Version 1 of this API came with Kafka 4.0, as the configs of groups did. */
     private static final int CONSUMER_GROUP_HEARTBEAT = 68;
 
+    private static final String AUTHORIZER = "authorizer.class.name";
     private static final String TIMESTAMP_DIFFERENCE = "message.timestamp.difference.max.ms";
     private static final String NO_LIMIT = Long.toString(Long.MAX_VALUE);
 
@@ -166,10 +169,11 @@ final class SourceSettings {
 
     static CompletableFuture<Acls> acls(SourceBrokers brokers) {
         return brokers.any(link -> link.ask(DescribeAclsRequest.API, allAcls())).thenApply(response -> {
-            if (response.errorCode != ErrorCode.SECURITY_DISABLED.number()) {
+            boolean hasAuthorizer = response.errorCode != ErrorCode.SECURITY_DISABLED.number();
+            if (hasAuthorizer) {
                 SourceErrors.check(response.errorCode, "show", "its ACLs", "DESCRIBE on the cluster");
             }
-            Acls found = new Acls(new ArrayList<>(), new ArrayList<>());
+            Acls found = new Acls(hasAuthorizer, new ArrayList<>(), new ArrayList<>());
             response.resources.forEach(resource -> resource.acls.forEach(acl -> {
                 ResourceType type = of(resource.resourceType, ResourceType.values(), each -> each.code);
                 PatternType pattern = of(resource.patternType, PatternType.values(), each -> each.code);
@@ -193,6 +197,26 @@ final class SourceSettings {
             }));
             return found;
         });
+    }
+
+    /** Only a broker itself shows its static configs. */
+    static CompletableFuture<Optional<String>> authorizer(SourceBrokers brokers) {
+        return brokers.metadata(List.of())
+                .thenCompose(cluster -> {
+                    int broker = cluster.brokers.get(0).nodeId;
+                    var resource = new DescribeConfigsRequest.DescribeConfigsResource();
+                    resource.resourceType = BROKER_RESOURCE;
+                    resource.resourceName = Integer.toString(broker);
+                    resource.configurationKeys = List.of(AUTHORIZER);
+                    DescribeConfigsRequest request = new DescribeConfigsRequest();
+                    request.resources = List.of(resource);
+                    return brokers.of(broker, link -> link.ask(DescribeConfigsRequest.API, request));
+                })
+                .thenApply(response -> response.results.stream()
+                        .flatMap(result -> result.configs.stream())
+                        .filter(config -> config.name.equals(AUTHORIZER) && config.value != null)
+                        .map(config -> config.value)
+                        .findAny());
     }
 
     /** Null if none has this code. */
