@@ -14,6 +14,7 @@ import io.minikafka.common.config.References;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.formats.OtherRegistries;
 import io.minikafka.common.formats.RegistryHttpClient;
+import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.schema.SchemaMode;
 import io.minikafka.common.schema.SchemaVersion;
@@ -45,6 +46,9 @@ import picocli.CommandLine.Option;
 /** The options that name a registry with Confluent's REST API, and the export of its schemas and settings. */
 final class OtherRegistry {
     private static final String TRUSTED = "ssl.truststore.location";
+
+    /** Higher than the limit of a mirror, because no broker shares this heap and scripts may read large registries. */
+    private static final int MAX_RESPONSE_BYTES = 1 << 30;
 
     @Option(
             names = "--from",
@@ -94,7 +98,7 @@ final class OtherRegistry {
         }
         int timeoutMs = (int) Math.min(common.timeoutMs(), Integer.MAX_VALUE);
         http = new RegistryHttpClient(
-                url, config, tls(), timeoutMs, Math.max(timeoutMs, RegistryHttpClient.TIMEOUT_MS));
+                url, config, tls(), timeoutMs, Math.max(timeoutMs, RegistryHttpClient.TIMEOUT_MS), MAX_RESPONSE_BYTES);
         Export export = new Export(new ArrayList<>(), new TreeMap<>());
         try {
             List<String> subjects = get("/subjects?deleted=true", OtherRegistry::isNotFound)
@@ -260,7 +264,8 @@ final class OtherRegistry {
             }
             policy = response.get().policy;
             String text = UserText.decode("the answer", response.get().body); // removes a byte order mark
-            return Optional.of(RegistryHttpClient.parse(path, text.getBytes(StandardCharsets.UTF_8)));
+            return Optional.of(
+                    Json.readTrustedObject(path, RegistryHttpClient.asObject(text.getBytes(StandardCharsets.UTF_8))));
         } catch (RegistryHttpClient.ResponseException e) {
             if (e.status < 0) {
                 throw unreachable(path, "Invalid Http response", e);

@@ -2,8 +2,6 @@ package io.minikafka.common.formats;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.minikafka.common.rpc.Json;
-import io.minikafka.common.rpc.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -34,7 +32,6 @@ public final class RegistryHttpClient {
     /** The timeout of a mirror, and the least time that the command line allows for a response body. */
     public static final int TIMEOUT_MS = 10_000;
 
-    private static final int MAX_RESPONSE_BYTES = 4 << 20;
     private static final int MAX_ADDRESS_CHARS = 1000;
 
     private final String url;
@@ -42,6 +39,7 @@ public final class RegistryHttpClient {
     private final Optional<SSLSocketFactory> tls;
     private final int idleTimeoutMs;
     private final int bodyTimeoutMs;
+    private final int maxBodyBytes;
 
     /** A response with the status 200. */
     public static final class Response {
@@ -86,12 +84,14 @@ public final class RegistryHttpClient {
             Map<String, String> login,
             Optional<SSLSocketFactory> tls,
             int idleTimeoutMs,
-            int bodyTimeoutMs) {
+            int bodyTimeoutMs,
+            int maxBodyBytes) {
         this.url = url.replaceFirst("/+$", "");
         this.login = Map.copyOf(login);
         this.tls = tls;
         this.idleTimeoutMs = idleTimeoutMs;
         this.bodyTimeoutMs = bodyTimeoutMs;
+        this.maxBodyBytes = maxBodyBytes;
     }
 
     /** Whether {@code url} is a valid address. Messages must not show an invalid one, because it may contain a password. */
@@ -104,13 +104,13 @@ public final class RegistryHttpClient {
         return URLEncoder.encode(subject, UTF_8).replace("+", "%20");
     }
 
-    /** Parses a response body. It may be an array, so the result has it as the field {@code body}. */
-    public static JsonObject parse(String path, byte[] utf8) {
+    /** Returns a JSON object whose field {@code body} is a response body, because that may be an array. */
+    public static InputStream asObject(byte[] utf8) {
         ByteArrayOutputStream json = new ByteArrayOutputStream();
         json.writeBytes("{\"body\":".getBytes(UTF_8));
         json.writeBytes(utf8);
         json.write('}');
-        return Json.readObject(path, new ByteArrayInputStream(json.toByteArray()));
+        return new ByteArrayInputStream(json.toByteArray());
     }
 
     /** Returns the response, or empty if {@code isAbsent} accepts its error status. */
@@ -160,10 +160,10 @@ public final class RegistryHttpClient {
         try (InputStream in = http.getInputStream()) {
             for (int count = in.read(part); count >= 0; count = in.read(part)) {
                 body.write(part, 0, count);
-                if (body.size() > MAX_RESPONSE_BYTES || System.nanoTime() - deadlineNanos > 0) {
+                if (body.size() > maxBodyBytes || System.nanoTime() - deadlineNanos > 0) {
                     throw new ResponseException(
                             HttpURLConnection.HTTP_OK,
-                            "the response is too long; allowed: " + MAX_RESPONSE_BYTES + " bytes in " + bodyTimeoutMs
+                            "the response is too long; allowed: " + maxBodyBytes + " bytes in " + bodyTimeoutMs
                                     + " ms");
                 }
             }

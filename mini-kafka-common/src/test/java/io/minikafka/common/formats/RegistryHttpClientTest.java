@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpServer;
 import io.minikafka.common.formats.RegistryHttpClient.Response;
 import io.minikafka.common.formats.RegistryHttpClient.ResponseException;
+import io.minikafka.common.rpc.Json;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -36,7 +37,7 @@ final class RegistryHttpClientTest {
     }
 
     @Test
-    void aBodyMayHaveFourMebibytesAndNoMore() throws Exception {
+    void aBodyMayReachItsLimitButNotExceedIt() throws Exception {
         serve("/fits", 200, 4 << 20);
         serve("/long", 200, (4 << 20) + 1);
 
@@ -71,7 +72,8 @@ final class RegistryHttpClientTest {
     void aBodyWithMoreThanAMillionValuesIsRefused() {
         byte[] body = ("[" + "0,".repeat(1_000_000) + "0]").getBytes(UTF_8);
 
-        assertThatThrownBy(() -> RegistryHttpClient.parse("/many", body)).hasMessageContaining("1000000 JSON values");
+        assertThatThrownBy(() -> Json.readObject("/many", RegistryHttpClient.asObject(body)))
+                .hasMessageContaining("1000000 JSON values");
     }
 
     @Test
@@ -92,7 +94,7 @@ final class RegistryHttpClientTest {
     private Optional<Response> get(String path, int idleTimeoutMs, int bodyTimeoutMs)
             throws IOException, ResponseException {
         String url = "http://127.0.0.1:" + server.getAddress().getPort();
-        return new RegistryHttpClient(url, Map.of(), Optional.empty(), idleTimeoutMs, bodyTimeoutMs)
+        return new RegistryHttpClient(url, Map.of(), Optional.empty(), idleTimeoutMs, bodyTimeoutMs, 4 << 20)
                 .get(path, status -> status == 404);
     }
 }

@@ -326,7 +326,7 @@ final class SchemasImportTest extends CliTestBase {
     }
 
     @Test
-    void aResponseMayHaveAByteOrderMarkButNotMoreThanFourMebibytes() throws IOException {
+    void aResponseMayHaveAByteOrderMarkAndBeLargerThanAMirrorAllows() throws IOException {
         Map<String, String> bodies =
                 Map.of("/marked/subjects", "\uFEFF[]", "/long/subjects", "[]" + " ".repeat(4 << 20));
         HttpServer other = serve(bodies);
@@ -334,11 +334,10 @@ final class SchemasImportTest extends CliTestBase {
             String url = "http://127.0.0.1:" + other.getAddress().getPort();
 
             Ran marked = run("schemas", "import", "--from", url + "/marked");
-            Ran tooLong = run("schemas", "import", "--from", url + "/long", "--timeout", "40s");
+            Ran large = run("schemas", "import", "--from", url + "/long");
 
             assertThat(marked.status()).as(marked.err()).isZero();
-            assertThat(tooLong.err()).contains("allowed: 4194304 bytes in 40000 ms");
-            assertThat(tooLong.status()).isOne();
+            assertThat(large.status()).as(large.err()).isZero();
         } finally {
             other.stop(0);
         }

@@ -9,6 +9,7 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.formats.OtherRegistries;
 import io.minikafka.common.formats.RegistryHttpClient;
+import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -36,6 +37,7 @@ import javax.net.ssl.TrustManagerFactory;
  */
 final class SourceRegistry {
 
+    private static final int MAX_RESPONSE_BYTES = 4 << 20;
     private static final String PREFIX = "schema.registry.";
     private static final String TRUSTED = "ssl.truststore.certificates";
 
@@ -72,7 +74,8 @@ final class SourceRegistry {
         }
         Optional<SSLSocketFactory> tls =
                 Optional.ofNullable(config.get(TRUSTED)).map(SourceRegistry::trusting);
-        http = new RegistryHttpClient(url, config, tls, RegistryHttpClient.TIMEOUT_MS, RegistryHttpClient.TIMEOUT_MS);
+        http = new RegistryHttpClient(
+                url, config, tls, RegistryHttpClient.TIMEOUT_MS, RegistryHttpClient.TIMEOUT_MS, MAX_RESPONSE_BYTES);
     }
 
     /** The names of the settings that have no effect. */
@@ -153,7 +156,7 @@ final class SourceRegistry {
             throw failure(path, e + "; check the address, and whether it begins with http or https");
         }
         try {
-            return Optional.of(reader.apply(RegistryHttpClient.parse(path, json)));
+            return Optional.of(reader.apply(Json.readObject(path, RegistryHttpClient.asObject(json))));
         } catch (BrokerException e) {
             throw failure(path, "the response is not that of a schema registry");
         }
