@@ -99,6 +99,7 @@ final class ArchitectureTest {
             MetadataStore.class,
             Queues.class,
             RetentionManager.class,
+            SchemaLeader.class,
             Schemas.class,
             TopicChanges.class,
             TopicRegistry.class,
@@ -335,6 +336,8 @@ final class ArchitectureTest {
         noClasses()
                 .that()
                 .resideInAnyPackage(PROTOCOLS)
+                .or()
+                .haveSimpleName("SchemaCheck")
                 .and()
                 .doNotBelongToAnyOf(Peer.class) // another broker that has shown the key of the cluster
                 .should()

@@ -10,6 +10,8 @@ public interface SampleSource {
     /** Reads the current state. The future may complete on any thread. If it fails, the sample is left out of the history. */
     CompletableFuture<?> read();
 
-    /** Returns the feature's entries for the next point of the history, from the latest {@link #read}. */
-    List<DescribeHistory.Queue> nextPoint();
+    /** Returns the feature's queues for the next point of the history, from the latest {@link #read}. */
+    default List<DescribeHistory.Queue> nextPoint() {
+        return List.of();
+    }
 }
