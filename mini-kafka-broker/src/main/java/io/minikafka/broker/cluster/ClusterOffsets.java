@@ -32,7 +32,7 @@ public record ClusterOffsets(PartitionLeaders leaders, Peers peers) implements L
         CompletableFuture<ListOffsets.Found> end = ask(leader, asked.partition, ListOffsets.LATEST);
         CompletableFuture<Long> value = switch (asked.to.kind) {
             case EARLIEST -> start.thenApply(found -> found.offset);
-            case LATEST -> end.thenApply(found -> found.offset);
+            case LATEST, PURGE -> end.thenApply(found -> found.offset);
             case TIME ->
                 ask(leader, asked.partition, asked.to.value)
                         .thenApply(

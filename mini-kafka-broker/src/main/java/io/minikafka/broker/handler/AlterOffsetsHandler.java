@@ -97,8 +97,9 @@ public final class AlterOffsetsHandler implements Handler<AlterOffsets.Request, 
     }
 
     private CompletableFuture<List<Moved>> commit(Access access, AlterOffsets.Request request, List<OffsetMove> moves) {
-        if (request.share || request.purge) {
-            OffsetReset reset = new OffsetReset(access.host(), request.dryRun, request.purge, moves);
+        boolean purges = request.partitions.stream().anyMatch(one -> one.to.kind == OffsetTarget.Kind.PURGE);
+        if (request.share || purges) {
+            OffsetReset reset = new OffsetReset(access.host(), request.dryRun, purges, moves);
             return new GroupsOfKind(groups, GroupType.SHARE).alterOffsets(access, request.groupId, reset);
         }
         return groups.alterOffsets(access, request.groupId, request.dryRun, moves);
@@ -112,7 +113,7 @@ public final class AlterOffsetsHandler implements Handler<AlterOffsets.Request, 
         OffsetMove.How how = asked.to.kind == OffsetTarget.Kind.SHIFT ? OffsetMove.How.BY : OffsetMove.How.TO;
         long value = switch (asked.to.kind) {
             case EARLIEST -> logStart;
-            case LATEST -> logEnd;
+            case LATEST, PURGE -> logEnd;
             case TIME ->
                 search.firstAt(partition, asked.to.value, IsolationLevel.READ_UNCOMMITTED)
                         .map(TimestampOffset::offset)

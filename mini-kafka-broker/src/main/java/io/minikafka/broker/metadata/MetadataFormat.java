@@ -68,9 +68,6 @@ public final class MetadataFormat {
     /** Group coordinators protect the lists of dead letters that were retried or discarded out of order. */
     public static final int SETTLED_DEAD_LETTERS = 9;
 
-    /** Group coordinators can purge a queue. An older one would reset it instead, which also drops its dead records. */
-    public static final int PURGES = 9;
-
     public static final int NEWEST = STORED_FORMAT;
 
     /** For each format of a data folder, from 1 on: the format that a broker needs for whatever such a folder may have. */

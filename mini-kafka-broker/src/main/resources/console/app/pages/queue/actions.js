@@ -101,7 +101,7 @@ async function sendDialog({ groupId, partitions }, topic, signal) {
 function purgeDialog(queue, dropped) {
     const { groupId } = queue;
     const name = groupName(groupId);
-    const partitions = queue.partitions.map(({ topic, partition }) => ({ topic, partition, to: 'latest' }));
+    const partitions = queue.partitions.map(({ topic, partition }) => ({ topic, partition, to: 'purge' }));
     confirmByName({
         title: 'Purge a queue',
         warning: [
@@ -111,7 +111,7 @@ function purgeDialog(queue, dropped) {
         ],
         name,
         submit: 'Purge the queue',
-        call: { method: 'alterOffsets', params: { groupId, share: true, purge: true, partitions } },
+        call: { method: 'alterOffsets', params: { groupId, partitions } },
         run: async ({ method, params }) => {
             /** @type {{partitions: {topic: string, partition: number, error?: import('../../api.js').RpcError}[]}} */
             const result = await call(method, params);

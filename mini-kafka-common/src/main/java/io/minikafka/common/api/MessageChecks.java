@@ -23,9 +23,12 @@ final class MessageChecks {
         }
     }
 
-    static void purgesToLatest(JsonObject in, AlterOffsets.Request request) {
-        if (request.purge && request.partitions.stream().anyMatch(one -> one.to.kind != OffsetTarget.Kind.LATEST)) {
-            throw in.wrong("purge", "false, unless each partition has \"to\":\"latest\"");
+    static void purgesAllOrNone(JsonObject in, AlterOffsets.Request request) {
+        long purged = request.partitions.stream()
+                .filter(one -> one.to.kind == OffsetTarget.Kind.PURGE)
+                .count();
+        if (purged > 0 && purged < request.partitions.size()) {
+            throw in.wrong("partitions", "\"to\":\"purge\" in all partitions, or in none");
         }
     }
 

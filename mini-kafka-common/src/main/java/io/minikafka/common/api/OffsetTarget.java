@@ -19,11 +19,16 @@ public final class OffsetTarget {
          */
         TIME,
         /** A number of records to add to the committed offset. It may be negative. */
-        SHIFT
+        SHIFT,
+        /**
+         * The end of the log, for a share group that may have members and keeps its dead records. It is a target and not a field of
+         * the request, because an older broker ignores unknown fields and would reset the group.
+         */
+        PURGE
     }
 
     public final Kind kind;
-    /** 0 for {@link Kind#EARLIEST} and {@link Kind#LATEST}. */
+    /** 0 for {@link Kind#EARLIEST}, {@link Kind#LATEST} and {@link Kind#PURGE}. */
     public final long value;
 
     public OffsetTarget(Kind kind, long value) {
@@ -38,6 +43,8 @@ public final class OffsetTarget {
                     return new OffsetTarget(Kind.EARLIEST, 0);
                 case "latest":
                     return new OffsetTarget(Kind.LATEST, 0);
+                case "purge":
+                    return new OffsetTarget(Kind.PURGE, 0);
                 default:
                     throw wrong(in);
             }
@@ -59,7 +66,7 @@ public final class OffsetTarget {
     }
 
     private static RuntimeException wrong(JsonObject in) {
-        return in.wrong("to", "\"earliest\", \"latest\", {\"offset\":N}, {\"time\":MS} or {\"shift\":N}");
+        return in.wrong("to", "\"earliest\", \"latest\", \"purge\", {\"offset\":N}, {\"time\":MS} or {\"shift\":N}");
     }
 
     void writeFields(JsonGenerator out) throws IOException {
@@ -69,6 +76,9 @@ public final class OffsetTarget {
                 return;
             case LATEST:
                 out.writeStringField("to", "latest");
+                return;
+            case PURGE:
+                out.writeStringField("to", "purge");
                 return;
             case OFFSET:
                 write(out, "offset");

@@ -75,20 +75,6 @@ final class OlderBrokerTest {
     }
 
     @Test
-    void aPurgeIsRefusedBecauseAnOlderCoordinatorWouldDropDeadRecords() throws IOException {
-        String purge =
-                "{forward:true,share:true,purge:true,groupId:'q',partitions:[{topic:'t',partition:0,to:'latest'}]}";
-        try (TestCluster cluster = TestCluster.start(folder, 1);
-                RawClient client = new RawClient(cluster.broker(1).address())) {
-            registerOlderBroker(client, cluster.broker(1));
-
-            await().untilAsserted(() -> assertThat(
-                            client.call("alterOffsets", purge).envelope().toString())
-                    .contains("upgraded before a queue can be purged"));
-        }
-    }
-
-    @Test
     void aSchemaThatAnOlderBrokerCannotParseIsRefused() throws IOException {
         String register =
                 "{subject:'s%1$d',schemaType:'JSON',schema:'{\\\"$schema\\\":\\\"http://json-schema.org/draft-0%1$d/schema#\\\"}'}";

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.minikafka.broker.Broker;
+import io.minikafka.broker.clock.BrokerClock;
+import io.minikafka.broker.disk.FaultyDisk;
+import io.minikafka.it.TestBroker;
 import io.minikafka.it.queue.TestQueue.Job;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,8 +18,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** One broker leads the queue, and another coordinates its group. */
+/** In the clusters of these tests, one broker leads the queue, and another coordinates its group. */
 @Tag("slow")
 @Timeout(120)
 final class QueuePurgeTest {
@@ -38,21 +44,25 @@ final class QueuePurgeTest {
                                 .at("/error/code")
                                 .asInt())
                         .isEqualTo(68);
-                assertThat(alter(queue, "groupId:'jobs',purge:true", "earliest")
+                String mixed = "{forward:true,groupId:'jobs',partitions:[{topic:'jobs',partition:0,to:'purge'},"
+                        + "{topic:'jobs',partition:1,to:'earliest'}]}";
+                assertThat(queue.client()
+                                .call("alterOffsets", mixed)
+                                .envelope()
                                 .at("/error/message")
                                 .asText())
-                        .contains("purge", "latest");
-                assertThat(alter(queue, "groupId:'typo',purge:true", "latest")
+                        .contains("purge", "in all partitions, or in none");
+                assertThat(alter(queue, "groupId:'typo'", "purge")
                                 .at("/error/code")
                                 .asInt())
                         .isEqualTo(69);
-                assertThat(alter(queue, "groupId:'jobs',purge:true,dryRun:true", "latest")
+                assertThat(alter(queue, "groupId:'jobs',dryRun:true", "purge")
                                 .at("/result/partitions/0/offset")
                                 .asInt())
                         .isEqualTo(3);
                 queue.awaitDescribed("lag:3");
 
-                assertThat(alter(queue, "groupId:'jobs',purge:true", "latest").findValue("error"))
+                assertThat(alter(queue, "groupId:'jobs'", "purge").findValue("error"))
                         .isNull();
 
                 queue.awaitDescribed("startOffset:3", "lag:0", "held:0");
@@ -82,13 +92,12 @@ final class QueuePurgeTest {
                 cluster.brokers.stop(cluster.leader);
                 queue.moveTo(cluster.brokers.broker(cluster.third).address());
 
-                eventually(() -> assertThat(alter(queue, "groupId:'jobs',purge:true", "latest")
-                                .toString())
-                        .contains("INVALID_RECORD_STATE", "after a worker has asked for jobs"));
+                eventually(
+                        () -> assertThat(alter(queue, "groupId:'jobs'", "purge").toString())
+                                .contains("INVALID_RECORD_STATE", "after a worker has asked for jobs"));
                 eventually(() -> {
                     assertThat(queue.receiveNow(1)).isEmpty();
-                    assertThat(alter(queue, "groupId:'jobs',purge:true", "latest")
-                                    .findValue("error"))
+                    assertThat(alter(queue, "groupId:'jobs'", "purge").findValue("error"))
                             .isNull();
                 });
                 queue.awaitDescribed("lag:1", "dead:1");
@@ -110,7 +119,7 @@ final class QueuePurgeTest {
                 // For a second after a worker's request, the leader would learn of the purge from its reports.
                 await().during(Duration.ofMillis(1_500)).untilAsserted(() -> queue.awaitDescribed("dead:1"));
 
-                assertThat(alter(queue, "groupId:'jobs',purge:true", "latest").findValue("error"))
+                assertThat(alter(queue, "groupId:'jobs'", "purge").findValue("error"))
                         .isNull();
                 queue.call("createTopics", create);
 
@@ -120,6 +129,38 @@ final class QueuePurgeTest {
                 queue.awaitDescribed("lag:0");
                 assertThat(deadLetters(queue)).isOne();
             }
+        }
+    }
+
+    @ParameterizedTest(name = "a worker asks: {0}")
+    @ValueSource(booleans = {true, false})
+    void aPurgeDuringTheCopyOfADeadRecordDoesNotRepeatTheCopy(boolean workerAsks, @TempDir Path folder)
+            throws IOException {
+        FaultyDisk disk = new FaultyDisk();
+        try (Broker broker = TestBroker.start(disk, BrokerClock.system(), folder, "offsets.topic.num.partitions=1");
+                TestQueue queue = new TestQueue("jobs", broker.address())) {
+            queue.call(
+                    "createTopics",
+                    "{topics:[{name:'dlq.$',partitions:1,configs:{'errors.deadletterqueue.group.enable':'true'}}]}");
+            queue.create("partitions:1", "", "'errors.deadletterqueue.topic.name':'dlq.$'");
+            queue.produce("dead");
+            List<Job> jobs = queue.receive(1);
+            disk.holdForce(file -> file.toString().contains("dlq.jobs-0"));
+            try {
+                queue.acknowledge("reject", jobs);
+                eventually(() -> assertThat(deadLetters(queue)).isOne());
+
+                assertThat(alter(queue, "groupId:'jobs'", "purge").findValue("error"))
+                        .isNull();
+            } finally {
+                disk.holdForce(file -> false);
+            }
+
+            if (workerAsks) {
+                assertThat(queue.receiveNow(1)).isEmpty();
+            }
+            queue.awaitDescribed("lag:0");
+            assertThat(deadLetters(queue)).isOne();
         }
     }
 

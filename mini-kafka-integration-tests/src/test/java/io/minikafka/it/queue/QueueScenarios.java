@@ -352,9 +352,7 @@ abstract class QueueScenarios {
         queue.acknowledge("reject", queue.receive(2).subList(1, 2));
         queue.awaitDescribed("dead:1", "lag:3", "does not exist");
 
-        queue.call(
-                "alterOffsets",
-                "{forward:true,groupId:'$',purge:true,partitions:[{topic:'$',partition:0,to:'latest'}]}");
+        queue.call("alterOffsets", "{forward:true,groupId:'$',partitions:[{topic:'$',partition:0,to:'purge'}]}");
 
         queue.awaitDescribed("startOffset:1", "lag:1", "dead:1", "held:0", "ready:0");
         createDeadLetterTopic(TAKES_DEAD_LETTERS);

@@ -3,7 +3,6 @@ package io.minikafka.broker.cluster.forward;
 import io.minikafka.broker.cluster.Peers;
 import io.minikafka.broker.handler.CoordinatorFinder;
 import io.minikafka.broker.metadata.BrokerImage;
-import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.metadata.TopicNames;
@@ -12,8 +11,6 @@ import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Forwarding;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.ApiMethod;
-import io.minikafka.common.error.BrokerException;
-import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.JsonObject;
 import io.minikafka.common.tls.ClientTls;
 import java.net.InetSocketAddress;
@@ -87,12 +84,6 @@ public final class Forwarder implements Forwarding {
     public Optional<Forwarded> route(ApiMethod method, JsonObject params, Origin origin) {
         if (JsonRequest.isForwarded(params) || method == ApiMethod.AUTHENTICATE) { // a login is for this connection
             return Optional.empty();
-        }
-        if (method == ApiMethod.ALTER_OFFSETS
-                && params.bool("purge", false)
-                && brokers.isAnyOlderThan(MetadataFormat.PURGES)) {
-            throw new BrokerException(
-                    ErrorCode.UNSUPPORTED_VERSION, "all brokers have to be upgraded before a queue can be purged");
         }
         OptionalInt named = origin.broker().isPresent() ? origin.broker() : JsonRequest.broker(params);
         if (routers.containsKey(method)) {

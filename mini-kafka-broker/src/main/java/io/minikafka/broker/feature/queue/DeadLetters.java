@@ -44,7 +44,7 @@ final class DeadLetters {
             taken = dead;
             if (queue.reports.deadLetterError.isPresent()) {
                 // A retry may come long after the last write. If a purge has fenced this leader since then,
-                // it could not store that the records are copied, and the next owner would copy them again.
+                // it could not store that the records are copied until it has loaded the queue again.
                 takenStamp = group.writer.nextStamp();
                 queue.checkOwner();
             }
@@ -58,7 +58,12 @@ final class DeadLetters {
 
     private void copy(DeadLetterCopy copy) {
         group.all.copiers.acquire(ClientKey.of(group.id), "", permit -> {
+            if (queue.isDropped()) {
+                permit.release(0);
+                return;
+            }
             long startNanos = System.nanoTime();
+            queue.copies.beginStep();
             group.thread.after(
                     () -> CompletableFuture.completedFuture(copy)
                             .thenComposeAsync(DeadLetterCopy::step, group.context.worker()),
@@ -76,11 +81,14 @@ final class DeadLetters {
             if (outcome.failure().isPresent()) {
                 failure = outcome.failure();
                 queue.update(state -> state.copyFailed(offset, offset, group.thread.now()));
+            } else if (queue.isDropped()) {
+                queue.copies.keepForNextLoad(offset);
             } else {
                 queue.reports.deadLettered += outcome.isCopied() ? 1 : 0;
-                queue.update(state -> state.copied(offset, offset));
+                queue.update(state -> queue.copies.finish(offset, state));
             }
         }
+        queue.copies.endStep();
         failure.ifPresent(why -> {
             failures++;
             queue.reports.deadLetterError = Optional.of(why.getMessage());

@@ -29,6 +29,7 @@ final class LeaderGroup {
     long bytes;
 
     private final Map<Partition, LeaderQueue> queues = new HashMap<>();
+    private final Map<Partition, UnsettledCopies> unsettled = new HashMap<>(); // of queues that are not loaded
     private final Queue<Confirmation> confirmations = new ArrayDeque<>();
     private final RefusedLoads refused = new RefusedLoads(this);
     private final DeadlineTimer timeout;
@@ -103,7 +104,10 @@ final class LeaderGroup {
         if (first.isEmpty()) {
             return null;
         }
-        LeaderQueue queue = new LeaderQueue(this, log);
+        UnsettledCopies copies = Optional.ofNullable(unsettled.remove(partition))
+                .filter(earlier -> earlier.log.leaderEpoch() == log.leaderEpoch())
+                .orElseGet(() -> new UnsettledCopies(log, host));
+        LeaderQueue queue = new LeaderQueue(this, log, copies);
         queues.put(partition, queue);
         queue.load(first.get(), host);
         return queue;
@@ -118,7 +122,50 @@ final class LeaderGroup {
     }
 
     void remove(LeaderQueue queue) {
-        queues.remove(queue.partition, queue);
+        if (queues.remove(queue.partition, queue) && !queue.copies.isEmpty()) {
+            unsettled.put(queue.partition, queue.copies);
+        }
+    }
+
+    /**
+     * Loads a dropped queue again to store that its dead letters are written, also if no worker asks. A queue without unfinished records
+     * is not loaded, because that would bring back a deleted group.
+     */
+    private void settle(UnsettledCopies copies) {
+        Partition partition = copies.log.partition();
+        if (copies.isEmpty() || !isLed(copies.log)) {
+            unsettled.remove(partition);
+            return;
+        }
+        thread.after(
+                () -> context.store().position(id, new TopicIdPartition(partition.id(), partition.topicId())),
+                position -> {
+                    if (position.unfinished() == 0 && copies.whenNoneInFlight().isDone()) {
+                        unsettled.remove(partition, copies);
+                    } else if (position.unfinished() > 0 && unsettled.get(partition) == copies) {
+                        reload(copies);
+                    }
+                },
+                failure -> all.warn("Group " + id + " cannot store its dead letters of " + partition.id(), failure));
+    }
+
+    private void reload(UnsettledCopies copies) {
+        try {
+            Optional.ofNullable(load(copies.log.partition(), copies.host))
+                    .ifPresent(queue -> queue.askedMs = thread.steadyMs());
+        } catch (BrokerException e) {
+            all.warn("Group " + id + " cannot load " + copies.log.partition().id() + " yet", e);
+        }
+    }
+
+    /** Whether this broker still leads the partition in the epoch of {@code log}. */
+    boolean isLed(LeaderLog log) {
+        try {
+            requireLed(Access.BROKER, log.partition());
+            return log.partition().leaderEpoch() == log.leaderEpoch();
+        } catch (BrokerException e) {
+            return false;
+        }
     }
 
     Confirmation acknowledge(Access access, List<Acknowledgements> elements) {
@@ -211,8 +258,14 @@ final class LeaderGroup {
         writer.tick(nowMs);
         timeOut();
         queues().forEach(queue -> queue.tick(nowMs));
+        List.copyOf(unsettled.values()).forEach(this::settle);
         boolean hasReservations = reservations.tick(nowMs);
         boolean hasRefused = refused.tick();
-        return hasReservations || hasRefused || !queues.isEmpty() || !confirmations.isEmpty() || fetches > 0;
+        return hasReservations
+                || hasRefused
+                || !queues.isEmpty()
+                || !unsettled.isEmpty()
+                || !confirmations.isEmpty()
+                || fetches > 0;
     }
 }

@@ -43,6 +43,7 @@ final class LeaderQueue {
     final TopicIdPartition id;
     final LeaderLog log;
     final QueueReports reports = new QueueReports();
+    final UnsettledCopies copies;
     long askedMs;
 
     private final LeaderGroup group;
@@ -67,11 +68,12 @@ final class LeaderQueue {
      */
     private record Awaited(Confirmation request, int index, List<Acknowledgement> unapplied, long ticket, long stamp) {}
 
-    LeaderQueue(LeaderGroup group, LeaderLog log) {
+    LeaderQueue(LeaderGroup group, LeaderLog log, UnsettledCopies copies) {
         this.group = group;
         this.partition = log.partition();
         this.id = new TopicIdPartition(partition.id(), partition.topicId());
         this.log = log;
+        this.copies = copies;
         this.readAhead = new ReadAhead(group, this);
         this.deadLetters = new DeadLetters(group, this);
         this.timers = new QueueTimers(group.thread, this::react);
@@ -79,13 +81,14 @@ final class LeaderQueue {
 
     void load(FirstOffset first, String host) {
         count(OWN_BYTES);
-        new QueueLoader(group, this, first, host).load();
+        copies.whenNoneInFlight().thenRun(new QueueLoader(group, this, first, host)::load);
     }
 
     void loaded(QueueStore.Loaded stored, long startIfNew, long stamp) {
         if (!isDropped) {
             QueueTime now = group.thread.now();
             state = QueuePartition.load(stored.head(), stored.pages(), startIfNew, settings(), log, now);
+            copies.loaded(state);
             checkedStamp = stamp;
             checkedMs = now.steadyMs();
             checkOwner(); // for the fetches that have arrived during the load
@@ -252,6 +255,7 @@ final class LeaderQueue {
         } else if (state != null) {
             QueueTime now = group.thread.now();
             state.written(now);
+            copies.forgetSettled(state);
             reports.stored();
             checkedStamp = stamp;
             checkedMs = now.steadyMs();

@@ -4,7 +4,6 @@ import io.minikafka.broker.feature.queue.core.Head;
 import io.minikafka.broker.feature.queue.core.Position;
 import io.minikafka.broker.feature.queue.core.QueueWrite;
 import io.minikafka.broker.feature.queue.group.QueueStore;
-import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.QueueLimit;
 import io.minikafka.common.api.TopicIdPartition;
@@ -80,21 +79,12 @@ final class RefusedLoads {
     /** Returns whether any partition is left. */
     boolean tick() {
         for (Refused one : List.copyOf(refused.values())) {
-            if (!isLed(one.log)) {
+            if (!group.isLed(one.log)) {
                 remove(one.log.partition());
             }
         }
         report();
         return !refused.isEmpty();
-    }
-
-    private boolean isLed(LeaderLog log) {
-        try {
-            group.requireLed(Access.BROKER, log.partition());
-            return log.partition().leaderEpoch() == log.leaderEpoch();
-        } catch (BrokerException e) {
-            return false;
-        }
     }
 
     private void remove(Partition partition) {

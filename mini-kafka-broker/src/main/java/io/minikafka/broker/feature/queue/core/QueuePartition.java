@@ -291,9 +291,14 @@ public final class QueuePartition {
         return taken;
     }
 
-    /** Finishes dead records that the dead-letter topic has now, or that the log no longer has. */
+    /** Finishes dead records that the dead-letter topic has now, or that the log no longer has. The copy may predate the load. */
     public void copied(long first, long last) {
-        runs.forEach(first, last, run -> run.state == State.COPYING, outcomes::finish);
+        runs.forEach(first, last, run -> run.state == State.COPYING || run.state == State.DEAD, outcomes::finish);
+    }
+
+    /** Returns a ticket for all changes so far: they are stored when it {@link #isSettled}. */
+    public long ticket() {
+        return settlement.round();
     }
 
     /** {@link #takeDead} returns these records again after a second; later ones pass them. */
