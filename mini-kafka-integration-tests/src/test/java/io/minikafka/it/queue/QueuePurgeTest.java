@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** In the clusters of these tests, one broker leads the queue, and another coordinates its group. */
 @Tag("slow")
@@ -132,9 +132,9 @@ final class QueuePurgeTest {
         }
     }
 
-    @ParameterizedTest(name = "a worker asks: {0}")
-    @ValueSource(booleans = {true, false})
-    void aPurgeDuringTheCopyOfADeadRecordDoesNotRepeatTheCopy(boolean workerAsks, @TempDir Path folder)
+    @ParameterizedTest(name = "a worker asks: {0}, ordered: {1}")
+    @CsvSource({"true, false", "false, false", "true, true"})
+    void aPurgeDuringTheCopyOfADeadRecordDoesNotRepeatTheCopy(boolean workerAsks, boolean isOrdered, @TempDir Path folder)
             throws IOException {
         FaultyDisk disk = new FaultyDisk();
         try (Broker broker = TestBroker.start(disk, BrokerClock.system(), folder, "offsets.topic.num.partitions=1");
@@ -143,6 +143,9 @@ final class QueuePurgeTest {
                     "createTopics",
                     "{topics:[{name:'dlq.$',partitions:1,configs:{'errors.deadletterqueue.group.enable':'true'}}]}");
             queue.create("partitions:1", "", "'errors.deadletterqueue.topic.name':'dlq.$'");
+            if (isOrdered) {
+                queue.configure("'share.ordering':'key'");
+            }
             queue.produce("dead");
             List<Job> jobs = queue.receive(1);
             disk.holdForce(file -> file.toString().contains("dlq.jobs-0"));

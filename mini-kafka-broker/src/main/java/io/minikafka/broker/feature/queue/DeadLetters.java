@@ -59,7 +59,7 @@ final class DeadLetters {
     private void copy(DeadLetterCopy copy) {
         group.all.copiers.acquire(ClientKey.of(group.id), "", permit -> {
             if (queue.isDropped()) {
-                permit.release(0);
+                group.thread.execute(() -> permit.release(0)); // here it would recurse for each dropped queue
                 return;
             }
             long startNanos = System.nanoTime();
@@ -74,7 +74,26 @@ final class DeadLetters {
 
     private void ended(
             DeadLetterCopy copy, List<DeadLetterCopy.Outcome> outcomes, FairSemaphore.Permit permit, long startNanos) {
-        permit.release(System.nanoTime() - startNanos);
+        Optional<BrokerException> failure;
+        try {
+            permit.release(System.nanoTime() - startNanos);
+            failure = apply(outcomes);
+        } finally {
+            queue.copies.endStep();
+        }
+        failure.ifPresent(why -> {
+            failures++;
+            queue.reports.deadLetterError = Optional.of(why.getMessage());
+            group.all.warn("Group " + group.id + " cannot copy dead records of " + queue.id.partition, why);
+        });
+        isBusy = !copy.isOver() && !queue.isDropped();
+        if (isBusy) {
+            copy(copy);
+        }
+    }
+
+    /** Returns the last failure. */
+    private Optional<BrokerException> apply(List<DeadLetterCopy.Outcome> outcomes) {
         Optional<BrokerException> failure = Optional.empty();
         for (DeadLetterCopy.Outcome outcome : outcomes) {
             long offset = outcome.offset();
@@ -88,15 +107,6 @@ final class DeadLetters {
                 queue.update(state -> queue.copies.finish(offset, state));
             }
         }
-        queue.copies.endStep();
-        failure.ifPresent(why -> {
-            failures++;
-            queue.reports.deadLetterError = Optional.of(why.getMessage());
-            group.all.warn("Group " + group.id + " cannot copy dead records of " + queue.id.partition, why);
-        });
-        isBusy = !copy.isOver() && !queue.isDropped();
-        if (isBusy) {
-            copy(copy);
-        }
+        return failure;
     }
 }

@@ -293,7 +293,11 @@ public final class QueuePartition {
 
     /** Finishes dead records that the dead-letter topic has now, or that the log no longer has. The copy may predate the load. */
     public void copied(long first, long last) {
-        runs.forEach(first, last, run -> run.state == State.COPYING || run.state == State.DEAD, outcomes::finish);
+        runs.forEach(first, last, QueuePartition::awaitsCopy, outcomes::finish);
+    }
+
+    private static boolean awaitsCopy(LiveRun run) {
+        return run.state == State.COPYING || run.state == State.DEAD || (run.state == State.UNREAD && run.isDead());
     }
 
     /** Returns a ticket for all changes so far: they are stored when it {@link #isSettled}. */
