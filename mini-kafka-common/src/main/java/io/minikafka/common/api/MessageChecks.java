@@ -1,5 +1,7 @@
 package io.minikafka.common.api;
 
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.JsonObject;
 
 /** The hand-written checks and conditions that specifications name. A check throws INVALID_PARAMS if it fails. */
@@ -23,12 +25,12 @@ final class MessageChecks {
         }
     }
 
-    static void purgesAllOrNone(JsonObject in, AlterOffsets.Request request) {
+    static void purgesAllOrNone(JsonObject unused, AlterOffsets.Request request) {
         long purged = request.partitions.stream()
                 .filter(one -> one.to.kind == OffsetTarget.Kind.PURGE)
                 .count();
         if (purged > 0 && purged < request.partitions.size()) {
-            throw in.wrong("partitions", "\"to\":\"purge\" in all partitions, or in none");
+            throw new BrokerException(ErrorCode.INVALID_PARAMS, "only some partitions have \"to\":\"purge\"; allowed: in all partitions, or in none");
         }
     }
 

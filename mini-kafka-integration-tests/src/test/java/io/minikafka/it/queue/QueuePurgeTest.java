@@ -52,6 +52,13 @@ final class QueuePurgeTest {
                                 .at("/error/message")
                                 .asText())
                         .contains("purge", "in all partitions, or in none");
+                queue.call("createTopics", "{topics:[{name:'other',partitions:1}]}");
+                String other = "{forward:true,groupId:'jobs',partitions:[{topic:'other',partition:0,to:'purge'}]}";
+                eventually(() -> assertThat(queue.client()
+                                .call("alterOffsets", other)
+                                .envelope()
+                                .toString())
+                        .contains("does not read topic other"));
                 assertThat(alter(queue, "groupId:'typo'", "purge")
                                 .at("/error/code")
                                 .asInt())

@@ -1,5 +1,7 @@
 package io.minikafka.broker.feature.queue.group;
 
+import java.util.TreeSet;
+import java.util.Set;
 import io.minikafka.broker.feature.queue.core.Position;
 import io.minikafka.broker.feature.queue.core.StoredQueue;
 import io.minikafka.broker.group.Group;
@@ -36,10 +38,18 @@ final class QueueResets {
     /** Drops the unfinished records, except for the dead ones. The group may have members. */
     static List<AlterOffsets.Moved> purge(Group group, OffsetReset request) {
         GroupQueues queues = GroupQueues.require(group);
-        return reset(group, request, (old, end) -> purgeTarget(queues, old, end), StoredQueue::purge);
+        Set<String> topics = new TreeSet<>(queues.topics());
+        topics.addAll(group.members().subscribedTopics());
+        return reset(group, request, (old, end) -> purgeTarget(queues, topics, old, end), StoredQueue::purge);
     }
 
-    private static Position purgeTarget(GroupQueues queues, Position old, OffsetMove end) {
+    /** A position in another topic than {@code topics} would make the workers read that topic too. */
+    private static Position purgeTarget(GroupQueues queues, Set<String> topics, Position old, OffsetMove end) {
+        if (!topics.contains(end.partition().topic())) {
+            throw BrokerException.ofElement(
+                    ErrorCode.INVALID_PARAMS,
+                    "the queue does not read topic " + end.partition().topic() + ", so it has nothing to purge there");
+        }
         Optional<GroupQueue> queue = queues.find(new TopicIdPartition(end.partition(), end.topicId()));
         if (queue.isPresent() && !queue.get().state.canPurge(end.logEnd(), end.leaderEpoch())) {
             throw BrokerException.ofElement(
