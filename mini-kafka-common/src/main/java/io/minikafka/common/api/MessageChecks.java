@@ -1,7 +1,7 @@
 package io.minikafka.common.api;
 
-import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.JsonObject;
 
 /** The hand-written checks and conditions that specifications name. A check throws INVALID_PARAMS if it fails. */
@@ -30,7 +30,9 @@ final class MessageChecks {
                 .filter(one -> one.to.kind == OffsetTarget.Kind.PURGE)
                 .count();
         if (purged > 0 && purged < request.partitions.size()) {
-            throw new BrokerException(ErrorCode.INVALID_PARAMS, "only some partitions have \"to\":\"purge\"; allowed: in all partitions, or in none");
+            throw new BrokerException(
+                    ErrorCode.INVALID_PARAMS,
+                    "only some partitions have \"to\":\"purge\"; allowed: in all partitions, or in none");
         }
     }
 

@@ -141,8 +141,8 @@ final class QueuePurgeTest {
 
     @ParameterizedTest(name = "a worker asks: {0}, ordered: {1}")
     @CsvSource({"true, false", "false, false", "true, true"})
-    void aPurgeDuringTheCopyOfADeadRecordDoesNotRepeatTheCopy(boolean workerAsks, boolean isOrdered, @TempDir Path folder)
-            throws IOException {
+    void aPurgeDuringTheCopyOfADeadRecordDoesNotRepeatTheCopy(
+            boolean workerAsks, boolean isOrdered, @TempDir Path folder) throws IOException {
         FaultyDisk disk = new FaultyDisk();
         try (Broker broker = TestBroker.start(disk, BrokerClock.system(), folder, "offsets.topic.num.partitions=1");
                 TestQueue queue = new TestQueue("jobs", broker.address())) {

@@ -218,7 +218,7 @@ public final class QueuePartition {
             return 0;
         }
         settlement.change(); // also for finished records: a deposed leader may know other ones at these offsets
-        return settlement.round();
+        return ticket();
     }
 
     /** Counts a failure for each record of workers that have closed or lost their connection. */

@@ -1,7 +1,5 @@
 package io.minikafka.broker.feature.queue.group;
 
-import java.util.TreeSet;
-import java.util.Set;
 import io.minikafka.broker.feature.queue.core.Position;
 import io.minikafka.broker.feature.queue.core.StoredQueue;
 import io.minikafka.broker.group.Group;
@@ -17,6 +15,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
 
 /** Moves the start offsets of a share group. The leaders of its partitions then lose their locks. On the coordinator's owner only. */
