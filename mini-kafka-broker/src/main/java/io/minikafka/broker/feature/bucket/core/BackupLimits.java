@@ -1,0 +1,25 @@
+package io.minikafka.broker.feature.bucket.core;
+
+/**
+ * The sizes and times of a backup. Tests use smaller ones.
+ *
+ * @param objectBytes the most bytes of batches in an object, unless a single batch is larger
+ * @param minSegmentBytes a full restore point turns a tail of this size into a remote segment
+ * @param uploadMs after this time, a round with a backlog writes a restore point with what it has uploaded so far
+ * @param pointsPerFull the most restore points that build on one full restore point
+ * @param historyMs for how long a restore point is kept at least
+ */
+public record BackupLimits(int objectBytes, int minSegmentBytes, long uploadMs, int pointsPerFull, long historyMs) {
+    /** How many objects a broker uploads, or a restore downloads, at the same time. */
+    public static final int PARALLEL_REQUESTS = 4;
+
+    private static final int MAX_OBJECT_BYTES = 16 << 20;
+
+    /** A round holds up to eight objects in memory, which may take a quarter of the heap. */
+    private static final int OBJECTS_PER_HEAP = 32;
+
+    public static BackupLimits of(long historyMs, long heapBytes) {
+        int objectBytes = (int) Math.min(MAX_OBJECT_BYTES, heapBytes / OBJECTS_PER_HEAP);
+        return new BackupLimits(objectBytes, 256 << 10, 60_000, 1_000, historyMs);
+    }
+}

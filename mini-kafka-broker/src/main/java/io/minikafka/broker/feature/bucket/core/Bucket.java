@@ -1,0 +1,199 @@
+package io.minikafka.broker.feature.bucket.core;
+
+import io.minikafka.broker.feature.bucket.store.ObjectStore;
+import io.minikafka.broker.feature.bucket.store.StoreRefusedException;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.rpc.Json;
+import io.minikafka.common.rpc.JsonObject;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Reads and writes the objects of one bucket, and checks what it reads. Each call blocks. Threads: any. */
+public final class Bucket {
+    private static final byte[] FORMAT = ("{\"format\":" + PointJson.FORMAT + "}\n").getBytes(StandardCharsets.UTF_8);
+    private static final int ATTEMPTS = 3;
+
+    private final String url;
+    private final ObjectStore store;
+
+    private interface Request<T> {
+        T send() throws IOException;
+    }
+
+    public Bucket(String url, ObjectStore store) {
+        this.url = url;
+        this.store = store;
+    }
+
+    public String url() {
+        return url;
+    }
+
+    /** Refuses a bucket of a later release. */
+    public void requireKnownFormat() {
+        find(ObjectKeys.FORMAT).ifPresent(json -> {
+            int format;
+            try {
+                format = Json.readObject(ObjectKeys.FORMAT, new ByteArrayInputStream(json))
+                        .int32("format");
+            } catch (BrokerException e) {
+                throw Failures.lasting(name(ObjectKeys.FORMAT) + " is not what a broker wrote: " + e.getMessage());
+            }
+            requireKnown(ObjectKeys.FORMAT, format);
+        });
+    }
+
+    private void requireKnown(String key, int format) {
+        if (format > PointJson.FORMAT) {
+            throw Failures.lasting(
+                    name(key) + " has format " + format + "; this release reads up to " + PointJson.FORMAT);
+        }
+    }
+
+    /** Marks the bucket with its format, and proves that the store refuses to overwrite an object. That is the only lock. */
+    public void prepareForWrites() {
+        requireKnownFormat();
+        if (put(ObjectKeys.FORMAT, FORMAT) && put(ObjectKeys.FORMAT, FORMAT)) {
+            throw Failures.lasting(
+                    "the store of " + url + " ignores If-None-Match, so two brokers could overwrite each other's"
+                            + " backup; use a store that supports conditional writes");
+        }
+    }
+
+    /** Returns the numbers of all restore points, in ascending order. */
+    List<Long> pointNumbers() {
+        List<Long> numbers = new ArrayList<>();
+        list(ObjectKeys.POINTS, key -> ObjectKeys.numberOfPoint(key).ifPresent(numbers::add));
+        Collections.sort(numbers);
+        return numbers;
+    }
+
+    public boolean hasPoints() {
+        return !pointNumbers().isEmpty();
+    }
+
+    /** Returns 0 if there is no restore point. */
+    public long newestNumber() {
+        List<Long> numbers = pointNumbers();
+        return numbers.isEmpty() ? 0 : numbers.get(numbers.size() - 1);
+    }
+
+    public Optional<RestorePoint> findPoint(long number) {
+        String key = ObjectKeys.point(number);
+        return find(key).map(compressed -> parse(key, compressed)).map(point -> {
+            if (point.head().number() != number) {
+                throw Failures.damaged(
+                        name(key) + " contains restore point " + point.head().number());
+            }
+            return point;
+        });
+    }
+
+    private RestorePoint parse(String key, byte[] compressed) {
+        try {
+            JsonObject json = PointJson.inflate(key, compressed);
+            requireKnown(key, json.int32("format"));
+            return PointJson.read(json);
+        } catch (IOException | BrokerException e) {
+            throw e instanceof BrokerException refused && Failures.isLasting(refused)
+                    ? refused
+                    : Failures.damaged(name(key) + " is damaged: " + e.getMessage());
+        }
+    }
+
+    public RestorePoint point(long number) {
+        return findPoint(number).orElseThrow(() -> missing(ObjectKeys.point(number)));
+    }
+
+    /** Returns whether the restore point is in the bucket now, and not that of another round. It may be called again after a failure. */
+    boolean put(RestorePoint point) {
+        PointId id = point.head().id();
+        String key = ObjectKeys.point(id.number());
+        return put(key, send(key, () -> PointJson.compress(point))) || has(id);
+    }
+
+    boolean has(PointId id) {
+        return findPoint(id.number())
+                .filter(found -> found.head().id().equals(id))
+                .isPresent();
+    }
+
+    /** No other round uses the key, so an object that exists already is from an earlier attempt of this upload. */
+    void upload(String key, byte[] content) {
+        put(key, content);
+    }
+
+    /** Returns the content, after it has checked its size and CRC. */
+    public byte[] download(StoredObject object) {
+        byte[] content = find(object.key()).orElseThrow(() -> missing(object.key()));
+        if (!StoredObject.of(object.key(), content).equals(object)) {
+            throw Failures.damaged(name(object.key()) + " is damaged: "
+                    + (content.length == object.bytes()
+                            ? "its checksum is wrong"
+                            : "it has " + content.length + " bytes instead of " + object.bytes()));
+        }
+        return content;
+    }
+
+    void list(String directory, Consumer<String> keys) {
+        sendOnce(directory, () -> {
+            store.list(directory, keys);
+            return directory;
+        });
+    }
+
+    void delete(String key) {
+        send(key, () -> {
+            store.delete(key);
+            return key;
+        });
+    }
+
+    private boolean put(String key, byte[] content) {
+        return send(key, () -> store.putIfAbsent(key, content));
+    }
+
+    private Optional<byte[]> find(String key) {
+        return send(key, () -> store.get(key));
+    }
+
+    private <T> T send(String key, Request<T> request) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return sendOnce(key, request);
+            } catch (BrokerException e) {
+                if (attempt == ATTEMPTS
+                        || Failures.isLasting(e)
+                        || Thread.currentThread().isInterrupted()) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private <T> T sendOnce(String key, Request<T> request) {
+        try {
+            return request.send();
+        } catch (StoreRefusedException e) {
+            throw Failures.lasting(url + " cannot be used: " + e.getMessage());
+        } catch (IOException e) {
+            throw Failures.unavailable(
+                    "a request for " + name(key) + " has failed: " + (e.getMessage() == null ? e : e.getMessage()), e);
+        }
+    }
+
+    private BrokerException missing(String key) {
+        return Failures.damaged(name(key) + " is missing");
+    }
+
+    /** Returns the URL of an object, for messages. */
+    public String name(String key) {
+        return url + "/" + key;
+    }
+}

@@ -1,0 +1,87 @@
+package io.minikafka.broker.feature.bucket.core;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.Executor;
+import java.util.stream.LongStream;
+
+/**
+ * What a chain of restore points adds up to, without the tail ranges, which only a restore reads. Immutable.
+ *
+ * @param head of the last restore point
+ * @param metadata as JSON; empty before the first restore point
+ * @param partitions those that have ever had records
+ * @param firstSinceFullMs the time of the first restore point after the last full one; empty if there is none
+ * @param mustBeFull whether the next restore point cannot build on this state
+ */
+public record Catalog(
+        PointHead head,
+        String metadata,
+        Map<PartitionId, SavedPartition> partitions,
+        OptionalLong firstSinceFullMs,
+        boolean mustBeFull) {
+
+    public static final Catalog EMPTY = emptyAfter(PointId.NONE);
+
+    /** Returns the state from which a new chain begins, if the bucket has lost objects of the chain that ends with {@code last}. */
+    static Catalog emptyAfter(PointId last) {
+        return new Catalog(new PointHead(last, 0, 0, 0, 0, false, Map.of()), "", Map.of(), OptionalLong.empty(), true);
+    }
+
+    /** Reads the chain that ends with {@code last}. The executor downloads a few restore points ahead. */
+    public static Catalog load(Bucket bucket, PointHead last, Executor downloads) {
+        if (last.isTakeOver()) {
+            Catalog restored = load(bucket, bucket.point(last.restores()).head(), downloads);
+            return new Catalog(last, restored.metadata, restored.partitions, OptionalLong.empty(), true);
+        }
+        Catalog catalog = EMPTY;
+        for (Iterator<RestorePoint> chain = chain(bucket, last, downloads); chain.hasNext(); ) {
+            RestorePoint point = chain.next();
+            if (!catalog.isFollowedBy(point.head())) {
+                throw Failures.damaged(
+                        bucket.name(ObjectKeys.point(point.head().number())) + " does not follow its predecessor");
+            }
+            catalog = catalog.with(point);
+        }
+        if (!catalog.head.id().equals(last.id())) {
+            throw Failures.damaged(bucket.name(ObjectKeys.point(last.number())) + " was replaced");
+        }
+        return catalog;
+    }
+
+    /** Returns the restore points from the full one on which {@code last} builds up to {@code last}. */
+    static Iterator<RestorePoint> chain(Bucket bucket, PointHead last, Executor downloads) {
+        return new Prefetch<>(LongStream.rangeClosed(last.full(), last.number()).iterator(), bucket::point, downloads);
+    }
+
+    /** Whether {@link #with} can take that restore point. */
+    boolean isFollowedBy(PointHead next) {
+        return next.isFull()
+                || (!mustBeFull
+                        && !next.isTakeOver()
+                        && next.number() == head.number() + 1
+                        && next.previousTag() == head.id().tag());
+    }
+
+    Catalog with(RestorePoint point) {
+        PointHead next = point.head();
+        Map<PartitionId, SavedPartition> changed = new HashMap<>(next.isFull() ? Map.of() : partitions);
+        point.removed().forEach(changed::remove);
+        for (PartitionChange change : point.changes()) {
+            changed.put(change.id(), change.applyTo(changed.getOrDefault(change.id(), SavedPartition.EMPTY)));
+        }
+        return new Catalog(
+                next,
+                point.metadata().orElse(metadata),
+                Collections.unmodifiableMap(changed),
+                next.isFull() ? OptionalLong.empty() : OptionalLong.of(firstSinceFullMs.orElse(next.timeMs())),
+                false);
+    }
+
+    public SavedPartition partition(PartitionId id) {
+        return partitions.getOrDefault(id, SavedPartition.EMPTY);
+    }
+}

@@ -1,0 +1,231 @@
+package io.minikafka.broker.feature.bucket.core;
+
+import io.minikafka.broker.feature.bucket.core.Step.Kind;
+import io.minikafka.common.error.BrokerException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.random.RandomGenerator;
+
+/**
+ * Runs the rounds, on the running broker with the lowest id, and writes their restore points.
+ *
+ * <p>The conditional PUT of the next number is the only lock. A driver continues only a restore point whose tag a running broker has
+ * stored, so neither another cluster nor an old copy of a data directory can write to the bucket.
+ *
+ * <p>Threads: one at a time. A round blocks until it is done.
+ */
+public final class Driver {
+    private final Bucket bucket;
+    private final Brokers brokers;
+    private final Follower follower;
+    private final BackupLimits limits;
+    private final InstantSource clock;
+    private final RandomGenerator random;
+    private final Set<PartitionId> resave = new HashSet<>();
+    private Catalog catalog; // null until the newest restore point is known to be this cluster's
+    private boolean beginsNewChain;
+    private RestorePoint unconfirmed; // null unless the outcome of its PUT is not known
+    private PointId withoutPredecessor = PointId.NONE;
+    private Set<String> unnoted = Set.of();
+
+    /**
+     * The result of a round.
+     *
+     * @param timeMs when the round began
+     * @param catalog as of the newest restore point, which is older than the round if nothing has changed
+     * @param cutBack the partitions of which this round has dropped records that their logs no longer have
+     */
+    public record Outcome(long timeMs, Catalog catalog, boolean hasWritten, Set<String> cutBack) {}
+
+    public Driver(
+            Bucket bucket,
+            Brokers brokers,
+            Follower follower,
+            BackupLimits limits,
+            InstantSource clock,
+            RandomGenerator random) {
+        this.bucket = bucket;
+        this.brokers = brokers;
+        this.follower = follower;
+        this.limits = limits;
+        this.clock = clock;
+        this.random = random;
+    }
+
+    /** Makes the next round read the bucket first. It is for a broker that stops being the driver. */
+    public void resign() {
+        catalog = null;
+        unconfirmed = null;
+    }
+
+    /** Has the next round upload these partitions anew, because the bucket has lost one of their remote segments. */
+    public void resave(Set<PartitionId> partitions) {
+        resave.addAll(partitions);
+    }
+
+    /** Makes the next round notice a change of the bucket even if it has nothing to write, which otherwise takes no request. */
+    public void checkNewest() {
+        if (catalog != null && unconfirmed == null && catalog.head().number() > 0) {
+            PointId newest = catalog.head().id();
+            if (bucket.findPoint(newest.number() + 1).isPresent() || !bucket.has(newest)) {
+                resign();
+            }
+        }
+    }
+
+    /** Throws one of the {@link Failures} if the round has not succeeded. */
+    public Outcome round() {
+        if (unconfirmed != null) {
+            write(unconfirmed);
+        }
+        Set<Integer> running = brokers.view(0).running();
+        if (catalog == null) {
+            open(running);
+        }
+        follow(running);
+        long timeMs = clock.millis();
+        Brokers.View view = brokers.view(0);
+        if (!running.containsAll(view.running())) {
+            throw Failures.repeat("a broker has joined during the round");
+        }
+        Round round = new Round(brokers, view, catalog, random.nextLong(), timeMs);
+        Optional<RestorePoint> point = prepare(round, timeMs);
+        if (point.isPresent()) {
+            write(point.get());
+            tellFollowers(view.running());
+        }
+        return new Outcome(timeMs, catalog, point.isPresent(), round.cutBack());
+    }
+
+    private Optional<RestorePoint> prepare(Round round, long timeMs) {
+        boolean isClaimed = false;
+        try {
+            Set<String> before = unnoted;
+            unnoted = round.noteSnapshot();
+            if (!before.containsAll(unnoted)) { // most elections end within a moment
+                throw Failures.repeat("partitions have no leader: " + new TreeSet<>(unnoted).first() + " is one");
+            }
+            Optional<RestorePoint> point = round.upload(isFullDue(timeMs), Set.copyOf(resave));
+            if (point.isPresent()) {
+                round.claim();
+                isClaimed = true;
+            }
+            return point;
+        } finally {
+            if (!isClaimed) {
+                round.cancel();
+            }
+        }
+    }
+
+    private boolean isFullDue(long nowMs) {
+        PointHead head = catalog.head();
+        return head.isComplete()
+                && (head.number() - head.full() >= limits.pointsPerFull()
+                        || nowMs - catalog.firstSinceFullMs().orElse(nowMs) >= limits.historyMs());
+    }
+
+    private void open(Set<Integer> running) {
+        bucket.prepareForWrites();
+        long number = bucket.newestNumber();
+        beginsNewChain = false;
+        if (number == 0) {
+            catalog = Catalog.EMPTY;
+            return;
+        }
+        PointHead newest = newest(number);
+        requireOwn(newest, running);
+        beginsNewChain = newest.id().equals(withoutPredecessor);
+        try {
+            catalog = beginsNewChain ? Catalog.emptyAfter(newest.id()) : follower.load(newest);
+        } catch (BrokerException e) {
+            if (!Failures.isDamage(e)) {
+                throw e;
+            }
+            beginsNewChain = true;
+            catalog = Catalog.emptyAfter(newest.id());
+        }
+    }
+
+    private PointHead newest(long number) {
+        try {
+            return bucket.point(number).head();
+        } catch (BrokerException e) {
+            throw Failures.isDamage(e)
+                    ? Failures.lasting(e.getMessage() + ". It is the newest restore point, so the broker cannot tell"
+                            + " who owns the bucket. The backup continues if you delete that object")
+                    : e;
+        }
+    }
+
+    private void requireOwn(PointHead newest, Set<Integer> running) {
+        boolean isOwn = Round.askAll(brokers, running, Step.of(Kind.TAGS, newest.id())).stream()
+                .anyMatch(result -> result.tags().contains(newest.id().tag()));
+        if (!isOwn) {
+            throw Failures.lasting(bucket.name(ObjectKeys.point(newest.number())) + " of "
+                    + Instant.ofEpochMilli(newest.timeMs()) + " was written by "
+                    + (newest.isTakeOver() ? "restore --take-over" : "a broker with another data directory")
+                    + ", so nothing is uploaded or deleted. Give these brokers another bucket.url, or stop them if"
+                    + " they were replaced");
+        }
+    }
+
+    private void follow(Set<Integer> running) {
+        try {
+            Round.askAll(brokers, running, new Step(Kind.FOLLOW, catalog.head().id(), beginsNewChain, Set.of()));
+        } catch (BrokerException e) {
+            if (Failures.isDamage(e)) {
+                resign(); // this broker has to find the damage too
+            }
+            throw e;
+        }
+    }
+
+    /** Lets the other brokers compact without waiting for the next round, which tells them again. */
+    @SuppressWarnings("FutureReturnValueIgnored")
+    private void tellFollowers(Set<Integer> running) {
+        running.forEach(broker ->
+                brokers.ask(broker, Step.of(Kind.FOLLOW, catalog.head().id())));
+    }
+
+    /** If this throws because of the store, the next round sends the same restore point again. */
+    private void write(RestorePoint point) {
+        unconfirmed = point;
+        PointHead head = point.head();
+        if (!bucket.put(point)) {
+            resign();
+            throw Failures.repeat("another driver has written restore point " + head.number());
+        }
+        if (!hasPredecessor(head)) {
+            withoutPredecessor = head.id();
+            resign();
+            throw Failures.repeat("the predecessor of restore point " + head.number() + " was deleted");
+        }
+        catalog = follower.set(catalog.with(point));
+        unconfirmed = null;
+        beginsNewChain = false;
+        point.changes().stream()
+                .filter(change -> change.segments().kept() == 0)
+                .forEach(change -> resave.remove(change.id()));
+        resave.retainAll(catalog.partitions().keySet());
+    }
+
+    /** A sweep deletes the oldest restore points first. So a driver that has slept can write a number again, but finds no predecessor. */
+    private boolean hasPredecessor(PointHead head) {
+        if (head.number() == 1) {
+            return bucket.newestNumber() == 1;
+        }
+        try {
+            return bucket.has(new PointId(head.number() - 1, head.previousTag()));
+        } catch (BrokerException e) {
+            if (Failures.isDamage(e)) {
+                return false;
+            }
+            throw e;
+        }
+    }
+}

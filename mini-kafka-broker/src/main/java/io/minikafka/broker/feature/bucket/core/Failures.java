@@ -1,0 +1,55 @@
+package io.minikafka.broker.feature.bucket.core;
+
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+
+/** The kinds of failure of backup and restore. Each has its own error code, so that the kind survives the way to another broker. */
+public final class Failures {
+    private Failures() {}
+
+    /** The store cannot be reached now. */
+    static BrokerException unavailable(String message, Throwable cause) {
+        return new BrokerException(ErrorCode.KAFKA_STORAGE_ERROR, message, cause);
+    }
+
+    /** Nothing can be saved until an operator acts. */
+    public static BrokerException lasting(String message) {
+        return new BrokerException(ErrorCode.POLICY_VIOLATION, message);
+    }
+
+    /** An object of the bucket is missing, or does not have the expected content. */
+    static BrokerException damaged(String message) {
+        return new BrokerException(ErrorCode.CORRUPT_MESSAGE, message);
+    }
+
+    /** Something has changed during a round, which can be repeated at once. */
+    public static BrokerException repeat(String message) {
+        return new BrokerException(ErrorCode.NOT_LEADER_OR_FOLLOWER, message);
+    }
+
+    public static boolean isLasting(BrokerException failure) {
+        return failure.code() == ErrorCode.POLICY_VIOLATION;
+    }
+
+    public static boolean isDamage(BrokerException failure) {
+        return failure.code() == ErrorCode.CORRUPT_MESSAGE;
+    }
+
+    public static boolean isRepeatable(BrokerException failure) {
+        return failure.code() == ErrorCode.NOT_LEADER_OR_FOLLOWER;
+    }
+
+    /** Waits for {@code future}, and throws its failure as a {@link BrokerException}. */
+    public static <T> T await(CompletableFuture<T> future) {
+        try {
+            return future.get();
+        } catch (ExecutionException e) {
+            throw BrokerException.of(e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw unavailable("the broker stops", e);
+        }
+    }
+}

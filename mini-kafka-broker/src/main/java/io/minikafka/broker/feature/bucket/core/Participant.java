@@ -1,0 +1,147 @@
+package io.minikafka.broker.feature.bucket.core;
+
+import io.minikafka.broker.feature.bucket.core.LocalBroker.Kind;
+import io.minikafka.broker.feature.bucket.core.LocalBroker.LedPartition;
+import io.minikafka.common.error.BrokerException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * One broker's part in the rounds: it notes the snapshot offsets of the partitions that it leads, and uploads their records.
+ *
+ * <p>Threads: one at a time. A step blocks until it is done.
+ */
+public final class Participant {
+    private final LocalBroker broker;
+    private final OwnerFile owner;
+    private final Follower follower;
+    private final Uploader uploader;
+    private Catalog catalog; // null before the first FOLLOW
+    private Round round; // null between rounds
+
+    /** What this broker has noted so far. */
+    private static final class Round {
+        final PointId point;
+        final Catalog catalog;
+        final Map<PartitionId, Long> startOffsets = new HashMap<>();
+        final Map<PartitionId, Snapshot> snapshots = new TreeMap<>();
+        final Map<PartitionId, String> unsaved = new HashMap<>();
+        final Map<PartitionId, PinnedLog> logs = new HashMap<>();
+        LocalBroker.Hold hold = () -> false;
+
+        Round(PointId point, Catalog catalog) {
+            this.point = point;
+            this.catalog = catalog;
+        }
+    }
+
+    public Participant(LocalBroker broker, OwnerFile owner, Follower follower, Uploader uploader) {
+        this.broker = broker;
+        this.owner = owner;
+        this.follower = follower;
+        this.uploader = uploader;
+    }
+
+    public StepResult take(Step step) {
+        return switch (step.kind()) {
+            case TAGS -> StepResult.ofTags(owner.tags());
+            case FOLLOW -> follow(step);
+            case HOLD -> hold(step.point());
+            case NOTE_OFFSETS -> note(current(step), Kind.OFFSETS);
+            case NOTE_RECORDS -> note(current(step), Kind.RECORDS);
+            case RELEASE -> release(current(step));
+            case UPLOAD -> upload(current(step), step);
+            case CLAIM -> claim(current(step));
+            case CANCEL -> cancel(step.point());
+        };
+    }
+
+    /** Ends the round with this id if its driver has not asked for the upload, so that the pinned segments can be deleted. */
+    public void abandon(PointId point) {
+        if (round != null && !round.logs.isEmpty()) {
+            cancel(point);
+        }
+    }
+
+    private StepResult cancel(PointId point) {
+        if (round != null && round.point.equals(point)) {
+            round.hold.release();
+            round.logs.values().forEach(PinnedLog::close);
+            round = null;
+        }
+        return StepResult.DONE;
+    }
+
+    private StepResult follow(Step step) {
+        catalog = step.isFull() ? follower.set(Catalog.emptyAfter(step.point())) : follower.follow(step.point());
+        return StepResult.DONE;
+    }
+
+    private StepResult hold(PointId point) {
+        if (round != null) {
+            cancel(round.point);
+        }
+        if (catalog == null || catalog.head().number() + 1 != point.number()) {
+            throw Failures.repeat("broker " + broker.id() + " has followed another driver");
+        }
+        round = new Round(point, catalog);
+        broker.ledPartitions().forEach(partition -> round.startOffsets.put(partition.id(), partition.startOffset()));
+        round.hold = broker.holdTransactions();
+        return StepResult.DONE;
+    }
+
+    private Round current(Step step) {
+        if (round == null || !round.point.equals(step.point())) {
+            throw Failures.repeat("broker " + broker.id() + " has restarted, or has begun another round");
+        }
+        return round;
+    }
+
+    /** Lists the partitions again, because a transaction may have committed records in one that is newer than the round. */
+    private StepResult note(Round now, Kind kind) {
+        for (LedPartition partition : broker.ledPartitions()) {
+            if (partition.kind() == kind) {
+                try {
+                    long end = partition.highWatermark();
+                    long start = now.startOffsets.getOrDefault(partition.id(), 0L);
+                    now.snapshots.put(partition.id(), new Snapshot(partition, start, partition.stableOffset(end), end));
+                } catch (BrokerException e) {
+                    now.unsaved.put(partition.id(), e.getMessage());
+                }
+            }
+        }
+        return StepResult.DONE;
+    }
+
+    private StepResult release(Round now) {
+        if (!now.hold.release()) {
+            throw Failures.repeat(
+                    "the transaction coordinator of broker " + broker.id() + " could not wait any longer");
+        }
+        note(now, Kind.SCHEMAS);
+        Map<PartitionId, Integer> epochs = new HashMap<>();
+        now.snapshots.forEach((id, snapshot) -> {
+            now.logs.put(id, snapshot.partition().pin());
+            epochs.put(id, snapshot.partition().leaderEpoch());
+        });
+        return new StepResult(
+                Set.of(), broker.metadataVersion(), epochs, Map.copyOf(now.unsaved), List.of(), List.of(), Set.of());
+    }
+
+    private StepResult upload(Round now, Step step) {
+        try {
+            return uploader.upload(step, now.catalog, List.copyOf(now.snapshots.values()), now.logs);
+        } finally {
+            now.logs.values().forEach(PinnedLog::close);
+            now.logs.clear();
+        }
+    }
+
+    private StepResult claim(Round now) {
+        owner.claim(now.catalog.head().id().tag(), now.point.tag());
+        return cancel(now.point);
+    }
+}

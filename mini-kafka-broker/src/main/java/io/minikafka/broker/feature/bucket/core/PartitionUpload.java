@@ -1,0 +1,242 @@
+package io.minikafka.broker.feature.bucket.core;
+
+import io.minikafka.common.error.BrokerException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Uploads what is new in one partition, up to its snapshot offsets: first remote segments, then the tail, and then a part of the
+ * replacement for outdated remote segments.
+ *
+ * <p>Threads: that of the participant.
+ */
+final class PartitionUpload {
+    private final UploadRound round;
+    private final Snapshot snapshot;
+    private final PinnedLog log;
+    private final List<TailRange> tails = new ArrayList<>();
+    private List<RemoteSegment> segments;
+    private List<RemoteSegment> staged;
+    private long startOffset;
+    private long segmentEnd;
+    private long endOffset;
+    private int lastEpoch;
+    private long lastCrc;
+    private long tailsSince;
+    private long tailBytes;
+    private boolean isBehind;
+    private Optional<String> damage = Optional.empty();
+
+    /** What the uploads of all partitions in a round share. {@code isLate} tells whether the round has used up its time. */
+    record UploadRound(Step step, Uploads uploads, BackupLimits limits, BooleanSupplier isLate) {}
+
+    /** @param kept the part of the saved partition that the log continues */
+    PartitionUpload(UploadRound round, Snapshot snapshot, PinnedLog log, SavedPartition kept) {
+        SavedRange range = kept.range();
+        this.round = round;
+        this.snapshot = snapshot;
+        this.log = log;
+        this.segments = kept.segments();
+        this.staged = kept.staged();
+        this.startOffset = range.startOffset();
+        this.segmentEnd = range.segmentEnd();
+        this.endOffset = range.endOffset();
+        this.lastEpoch = range.lastEpoch();
+        this.lastCrc = range.lastCrc();
+        this.tailsSince = range.tailsSince();
+        this.tailBytes = range.tailBytes();
+    }
+
+    /** @param mayReplace whether compaction may have shrunk the log since the remote segments were last compared with it */
+    SavedPartition run(long source, boolean mayReplace) {
+        if (snapshot.endOffset() < endOffset) {
+            throw Failures.repeat(snapshot.partition().name() + " has not committed all saved records yet");
+        }
+        long savedSegmentEnd = segmentEnd;
+        long savedEnd = endOffset;
+        moveStart();
+        int count = segments.size();
+        uploadSegments();
+        if (round.step.isFull() || endOffset <= segmentEnd) {
+            dropTails();
+        }
+        uploadTail();
+        if (segmentEnd != savedSegmentEnd || endOffset != savedEnd) {
+            tailBytes = read(() -> log.bytesBetween(segmentEnd, endOffset)).orElse(0L);
+        }
+        if (!staged.isEmpty() || (mayReplace && isTwiceTheLog())) {
+            replace(BackupLimits.PARALLEL_REQUESTS + segments.size() - count);
+        }
+        return new SavedPartition(
+                new SavedRange(
+                        startOffset,
+                        segmentEnd,
+                        endOffset,
+                        lastEpoch,
+                        lastCrc,
+                        tailsSince,
+                        tailBytes,
+                        source,
+                        isBehind),
+                segments,
+                staged);
+    }
+
+    List<TailRange> tails() {
+        return tails;
+    }
+
+    /** Why the partition is saved only up to an earlier offset. */
+    Optional<String> damage() {
+        return damage;
+    }
+
+    private void moveStart() {
+        startOffset = Math.max(startOffset, Math.min(snapshot.startOffset(), snapshot.endOffset()));
+        segmentEnd = Math.max(segmentEnd, startOffset);
+        segments = fromStart(segments);
+        staged = fromStart(staged);
+        if (startOffset < log.firstOffset()) {
+            throw Failures.repeat(snapshot.partition().name() + " has deleted a segment during the round");
+        }
+    }
+
+    private List<RemoteSegment> fromStart(List<RemoteSegment> all) {
+        return all.isEmpty() || all.get(0).endOffset() > startOffset
+                ? all
+                : all.stream().filter(one -> one.endOffset() > startOffset).toList();
+    }
+
+    /** A remote segment ends at or before the last stable offset, so that it knows the outcome of each of its transactions. */
+    private void uploadSegments() {
+        List<RemoteSegment> added = new ArrayList<>();
+        while (segmentEnd < snapshot.stableOffset() && damage.isEmpty() && isSegmentDue() && !runsOutOfTime()) {
+            segmentEnd = uploadSegment(segmentEnd, snapshot.stableOffset(), added);
+        }
+        segments = concat(segments, added);
+    }
+
+    private boolean isSegmentDue() {
+        if (log.endOfSegment(segmentEnd) <= snapshot.stableOffset()) {
+            return true;
+        }
+        BackupLimits limits = round.limits;
+        int enough = round.step.isFull() ? limits.minSegmentBytes() : limits.objectBytes();
+        if (endOffset == snapshot.endOffset() && tailBytes < enough) {
+            return false; // an idle partition is not read
+        }
+        return read(() -> log.bytesBetween(segmentEnd, snapshot.stableOffset())).orElse(0L) >= enough;
+    }
+
+    /** Returns the offset at which the next remote segment begins. */
+    private long uploadSegment(long from, long limit, List<RemoteSegment> added) {
+        Optional<Batches> found = batches(from, limit);
+        if (found.isEmpty()) {
+            return damage.isPresent() ? from : Math.min(limit, log.endOfSegment(from));
+        }
+        Batches batches = found.get();
+        Optional<byte[]> aborted = read(() -> log.abortedBetween(batches.firstOffset(), batches.endOffset()));
+        aborted.ifPresent(entries ->
+                added.add(round.uploads.addSegment(snapshot.partition().id(), batches, entries)));
+        return aborted.isPresent() ? batches.endOffset() : from;
+    }
+
+    private void dropTails() {
+        endOffset = segmentEnd;
+        lastEpoch = segments.isEmpty() ? -1 : segments.get(segments.size() - 1).lastEpoch();
+        lastCrc = 0;
+        tailsSince = round.step.point().number();
+    }
+
+    private void uploadTail() {
+        long from = endOffset;
+        long next = endOffset;
+        while (next < snapshot.endOffset() && damage.isEmpty() && !runsOutOfTime()) {
+            Optional<Batches> batches = batches(next, snapshot.endOffset());
+            if (batches.isPresent()) {
+                tails.add(round.uploads.addTail(batches.get(), from));
+                endOffset = batches.get().endOffset();
+                lastEpoch = batches.get().lastEpoch();
+                lastCrc = batches.get().lastCrc();
+                from = endOffset;
+            }
+            next = batches.isPresent() ? endOffset : log.endOfSegment(next);
+        }
+    }
+
+    private boolean isTwiceTheLog() {
+        long savedBytes = segments.stream().mapToLong(RemoteSegment::batchBytes).sum();
+        return log.isCompacted()
+                && savedBytes > 0
+                && savedBytes
+                        >= 2
+                                * read(() -> log.bytesBetween(startOffset, segmentEnd))
+                                        .orElse(savedBytes);
+    }
+
+    /** Uploads a limited number of objects, so that the restore points stay fresh, but more than were just added. */
+    private void replace(int maxObjects) {
+        if (isBehind || damage.isPresent()) {
+            return;
+        }
+        List<RemoteSegment> added = new ArrayList<>();
+        long next =
+                staged.isEmpty() ? startOffset : staged.get(staged.size() - 1).endOffset();
+        while (next < segmentEnd && damage.isEmpty() && added.size() < maxObjects) {
+            next = replacementFrom(next, added);
+        }
+        staged = concat(staged, added);
+        if (next >= segmentEnd) {
+            segments = staged;
+            staged = List.of();
+        }
+    }
+
+    /** The segments of this round are kept. They are from the same state of the log, and a second upload would need their keys. */
+    private long replacementFrom(long from, List<RemoteSegment> added) {
+        List<RemoteSegment> fresh = segments.stream()
+                .filter(segment -> segment.round().equals(round.step.point()))
+                .toList();
+        long limit = fresh.isEmpty() ? segmentEnd : fresh.get(0).firstOffset();
+        if (from < limit) {
+            return uploadSegment(from, limit, added);
+        }
+        added.addAll(fresh);
+        return segmentEnd;
+    }
+
+    /** Returns empty if the local segment has no batch left, or if the next one is damaged. */
+    private Optional<Batches> batches(long from, long upTo) {
+        return read(() -> log.read(from, upTo, round.limits.objectBytes()))
+                .filter(ByteBuffer::hasRemaining)
+                .flatMap(bytes -> read(() -> Batches.check(bytes, from, upTo)));
+    }
+
+    private <T> Optional<T> read(Supplier<T> fromLog) {
+        try {
+            return Optional.of(fromLog.get());
+        } catch (BrokerException e) {
+            if (Failures.isRepeatable(e)) {
+                throw e;
+            }
+            damage = Optional.of(e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private boolean runsOutOfTime() {
+        isBehind = round.isLate.getAsBoolean();
+        return isBehind;
+    }
+
+    private static List<RemoteSegment> concat(List<RemoteSegment> first, List<RemoteSegment> second) {
+        return second.isEmpty()
+                ? first
+                : Stream.concat(first.stream(), second.stream()).toList();
+    }
+}

@@ -1,0 +1,68 @@
+package io.minikafka.broker.feature.bucket.core;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.minikafka.common.rpc.Json;
+import io.minikafka.common.rpc.JsonObject;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * A broker's response to a {@link Step}. Each kind of step fills only its own fields.
+ *
+ * @param leaderEpochs of the partitions whose snapshot offsets the broker has noted
+ * @param unsaved why a partition could not be noted, or was not saved up to its snapshot offset
+ * @param cutBack the partitions whose log lacks records that the bucket had
+ */
+public record StepResult(
+        Set<Long> tags,
+        long metadataVersion,
+        Map<PartitionId, Integer> leaderEpochs,
+        Map<PartitionId, String> unsaved,
+        List<PartitionChange> changes,
+        List<StoredObject> tailObjects,
+        Set<PartitionId> cutBack)
+        implements Json.Writer {
+
+    static final StepResult DONE = ofTags(Set.of());
+
+    static StepResult ofTags(Set<Long> tags) {
+        return new StepResult(tags, 0, Map.of(), Map.of(), List.of(), List.of(), Set.of());
+    }
+
+    public static StepResult read(JsonObject in) {
+        Map<PartitionId, Integer> epochs = new HashMap<>();
+        in.list("leaderEpochs", one -> epochs.put(PointJson.readPartition(one), one.int32("epoch")));
+        Map<PartitionId, String> unsaved = new HashMap<>();
+        in.list("unsaved", one -> unsaved.put(PointJson.readPartition(one), one.string("reason")));
+        return new StepResult(
+                Set.copyOf(in.list("tags", one -> PointJson.readTag(one, "tag"))),
+                in.int64("metadataVersion"),
+                epochs,
+                unsaved,
+                in.list("changes", PointJson::readChange),
+                in.list("tailObjects", PointJson::readObject),
+                Set.copyOf(in.list("cutBack", PointJson::readPartition)));
+    }
+
+    @Override
+    public void writeTo(JsonGenerator out) throws IOException {
+        out.writeStartObject();
+        PointJson.writeList(out, "tags", tags, (fields, tag) -> fields.writeStringField("tag", PointId.tagText(tag)));
+        out.writeNumberField("metadataVersion", metadataVersion);
+        PointJson.writeList(out, "leaderEpochs", leaderEpochs.entrySet(), (fields, led) -> {
+            PointJson.writePartition(fields, led.getKey());
+            fields.writeNumberField("epoch", led.getValue());
+        });
+        PointJson.writeList(out, "unsaved", unsaved.entrySet(), (fields, one) -> {
+            PointJson.writePartition(fields, one.getKey());
+            fields.writeStringField("reason", one.getValue());
+        });
+        PointJson.writeList(out, "changes", changes, PointJson::writeChange);
+        PointJson.writeList(out, "tailObjects", tailObjects, PointJson::writeObject);
+        PointJson.writeList(out, "cutBack", cutBack, PointJson::writePartition);
+        out.writeEndObject();
+    }
+}

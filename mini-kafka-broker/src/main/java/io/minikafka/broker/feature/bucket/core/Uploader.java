@@ -1,0 +1,147 @@
+package io.minikafka.broker.feature.bucket.core;
+
+import io.minikafka.broker.feature.bucket.core.Continuation.Verdict;
+import io.minikafka.broker.feature.bucket.core.PartitionUpload.UploadRound;
+import io.minikafka.common.error.BrokerException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+
+/**
+ * Uploads the new records of all partitions that a broker leads, and describes the changes for the driver.
+ *
+ * <p>Threads: that of the participant.
+ */
+public final class Uploader {
+    private final Bucket bucket;
+    private final Executor requests;
+    private final OwnerFile owner;
+    private final BackupLimits limits;
+    private final Identity self;
+
+    /** For each partition, the source that needs no comparison with the bucket any more. It saves reads of idle partitions. */
+    private final Map<PartitionId, Long> compared = new HashMap<>();
+
+    /**
+     * Who uploads.
+     *
+     * @param process random for each start of the broker
+     * @param steadyMs a clock that never steps
+     */
+    public record Identity(int broker, long process, LongSupplier steadyMs) {}
+
+    /** The results of one round so far. */
+    private static final class Report {
+        final Map<PartitionId, String> unsaved = new HashMap<>();
+        final List<PartitionChange> changes = new ArrayList<>();
+        final Set<PartitionId> cutBack = new HashSet<>();
+        final List<CompletableFuture<Void>> syncs = new ArrayList<>();
+    }
+
+    public Uploader(Bucket bucket, Executor requests, OwnerFile owner, BackupLimits limits, Identity self) {
+        this.bucket = bucket;
+        this.requests = requests;
+        this.owner = owner;
+        this.limits = limits;
+        this.self = self;
+    }
+
+    /** Closes each log as soon as it is read, and removes it from {@code logs}. */
+    StepResult upload(Step step, Catalog catalog, List<Snapshot> snapshots, Map<PartitionId, PinnedLog> logs) {
+        long deadlineMs = self.steadyMs.getAsLong() + limits.uploadMs();
+        UploadRound round = new UploadRound(
+                step,
+                new Uploads(bucket, requests, step.point(), self.broker, limits.objectBytes()),
+                limits,
+                () -> self.steadyMs.getAsLong() >= deadlineMs);
+        compared.keySet().retainAll(logs.keySet());
+        // A backlog begins at another partition in each round, so that a busy one cannot starve the others.
+        List<Snapshot> order = new ArrayList<>(snapshots);
+        Collections.rotate(order, (int) step.point().tag());
+        Report report = new Report();
+        for (Snapshot snapshot : order) {
+            PartitionId id = snapshot.partition().id();
+            try (PinnedLog log = logs.remove(id)) {
+                upload(round, snapshot, log, catalog.partition(id), report);
+            }
+        }
+        List<StoredObject> tailObjects = round.uploads().finish();
+        report.syncs.forEach(Failures::await);
+        return new StepResult(Set.of(), 0, Map.of(), report.unsaved, report.changes, tailObjects, report.cutBack);
+    }
+
+    private void upload(UploadRound round, Snapshot snapshot, PinnedLog log, SavedPartition saved, Report report) {
+        PartitionId id = snapshot.partition().id();
+        long source = sourceOf(snapshot, log);
+        boolean isCompared = saved.range().source() == source || Objects.equals(compared.get(id), source);
+        Optional<Continuation> found = continuation(snapshot, log, saved, isCompared, report);
+        if (found.isEmpty()) {
+            return;
+        }
+        boolean continues = found.get().verdict() == Verdict.CONTINUES;
+        SavedPartition kept = round.step().resave().contains(id)
+                ? SavedPartition.EMPTY
+                : found.get().kept();
+        PartitionUpload upload = new PartitionUpload(round, snapshot, log, kept);
+        SavedPartition next = upload.run(source, !isCompared);
+        upload.damage().ifPresent(why -> report.unsaved.put(id, why));
+        if (differs(saved, next) || !upload.tails().isEmpty() || !continues) {
+            report.changes.add(PartitionChange.between(id, saved, next, upload.tails()));
+            report.syncs.add(log.whenDurable(next.range().endOffset()));
+        } else if (upload.damage().isEmpty()) {
+            compared.put(id, source);
+        }
+    }
+
+    /** Returns empty if the bucket keeps the partition as it is. */
+    private Optional<Continuation> continuation(
+            Snapshot snapshot, PinnedLog log, SavedPartition saved, boolean isCompared, Report report) {
+        LocalBroker.LedPartition partition = snapshot.partition();
+        Continuation found;
+        try {
+            found = Continuation.of(saved, log, snapshot.startOffset(), isCompared);
+        } catch (BrokerException e) {
+            if (Failures.isRepeatable(e)) {
+                throw e;
+            }
+            report.unsaved.put(partition.id(), e.getMessage());
+            return Optional.empty();
+        }
+        if (found.verdict() == Verdict.CAME_BACK_EMPTY && !owner.acceptsLoss(partition.name())) {
+            partition.withhold();
+            report.unsaved.put(partition.id(), "its log has lost all records, which the bucket still has");
+            return Optional.empty();
+        }
+        if (found.verdict() == Verdict.CAME_BACK_EMPTY || found.verdict() == Verdict.CUT_BACK) {
+            report.cutBack.add(partition.id());
+        } else if (owner.acceptsLoss(partition.name())) {
+            owner.forgetLoss(partition.name());
+        }
+        return Optional.of(found);
+    }
+
+    private long sourceOf(Snapshot snapshot, PinnedLog log) {
+        long odd = 0x9E3779B97F4A7C15L;
+        return (self.process + snapshot.partition().leaderEpoch()) * odd + log.cleanedUpTo();
+    }
+
+    private static boolean differs(SavedPartition before, SavedPartition after) {
+        SavedRange old = before.range();
+        SavedRange now = after.range();
+        return old.startOffset() != now.startOffset()
+                || old.segmentEnd() != now.segmentEnd()
+                || old.endOffset() != now.endOffset()
+                || old.isBehind() != now.isBehind()
+                || !before.segments().equals(after.segments())
+                || !before.staged().equals(after.staged());
+    }
+}

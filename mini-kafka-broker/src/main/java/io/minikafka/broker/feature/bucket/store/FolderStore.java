@@ -1,0 +1,184 @@
+package io.minikafka.broker.feature.bucket.store;
+
+import io.minikafka.broker.storage.FileSystem;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * A bucket in a directory. An object is written to a temporary file, synced, and then gets its name by a hard link, which fails if the
+ * name exists.
+ */
+public final class FolderStore implements ObjectStore {
+    private static final String INCOMING = ".incoming";
+    private static final Duration ABANDONED_AFTER = Duration.ofDays(1);
+
+    /** Java copies each write and read into a buffer of its size outside the heap, and keeps that for the thread. */
+    private static final int CHUNK_BYTES = 256 << 10;
+
+    private final Path root;
+    private final FileSystem files = FileSystem.local();
+    private volatile boolean isPrepared;
+
+    public FolderStore(Path root) {
+        this.root = root;
+    }
+
+    @Override
+    public boolean putIfAbsent(String key, byte[] content) throws IOException {
+        Path target = root.resolve(key);
+        Path temporary = root.resolve(INCOMING).resolve(UUID.randomUUID().toString());
+        try {
+            prepare();
+            createDirectory(target.getParent());
+            write(temporary, content);
+            boolean isNew = link(target, temporary);
+            files.syncFolder(target.getParent());
+            return isNew;
+        } catch (AccessDeniedException e) {
+            throw denied(e);
+        } catch (NoSuchFileException e) {
+            isPrepared = false; // somebody has deleted or unmounted the directory
+            throw new IOException(e.getFile() + " does not exist any more", e);
+        } finally {
+            temporary.toFile().delete();
+        }
+    }
+
+    /** Creates only the last directory of the root's path, so that a typing error does not become a backup on the wrong disk. */
+    private void prepare() throws IOException {
+        if (isPrepared) {
+            return;
+        }
+        requireRoot();
+        if (!Files.isDirectory(root)) {
+            createDirectory(root);
+            files.restrictToOwner(root);
+        }
+        createDirectory(root.resolve(INCOMING));
+        long abandonedMs = System.currentTimeMillis() - ABANDONED_AFTER.toMillis();
+        for (Path file : files.list(root.resolve(INCOMING))) {
+            if (file.toFile().lastModified() < abandonedMs) {
+                files.delete(file);
+            }
+        }
+        isPrepared = true;
+    }
+
+    private void requireRoot() throws IOException {
+        if (Files.exists(root) && !Files.isDirectory(root)) {
+            throw new StoreRefusedException(root + " is not a directory");
+        }
+        if (!Files.exists(root) && !Files.isDirectory(root.getParent())) {
+            throw new StoreRefusedException("the directory " + root.getParent() + " does not exist");
+        }
+    }
+
+    private void createDirectory(Path directory) throws IOException {
+        if (Files.isDirectory(directory)) {
+            return;
+        }
+        if (!directory.equals(root) && !directory.getParent().equals(root)) {
+            createDirectory(directory.getParent());
+        }
+        try {
+            Files.createDirectory(directory);
+        } catch (FileAlreadyExistsException e) {
+            if (!Files.isDirectory(directory)) {
+                throw new StoreRefusedException(directory + " is not a directory");
+            }
+        }
+        files.syncFolder(directory.getParent());
+    }
+
+    private static void write(Path file, byte[] content) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+            for (int at = 0; at < content.length; at += CHUNK_BYTES) {
+                FileSystem.writeFully(
+                        channel, ByteBuffer.wrap(content, at, Math.min(CHUNK_BYTES, content.length - at)), at);
+            }
+            channel.force(true);
+        }
+    }
+
+    private static boolean link(Path target, Path file) throws IOException {
+        try {
+            Files.createLink(target, file);
+            return true;
+        } catch (FileAlreadyExistsException e) {
+            return false;
+        } catch (UnsupportedOperationException e) {
+            throw new StoreRefusedException("the file system of " + target + " has no hard links");
+        }
+    }
+
+    @Override
+    public Optional<byte[]> get(String key) throws IOException {
+        requireRoot();
+        try (FileChannel channel = FileChannel.open(root.resolve(key))) {
+            byte[] content = new byte[Math.toIntExact(channel.size())];
+            for (int at = 0; at < content.length; at += CHUNK_BYTES) {
+                FileSystem.readFully(
+                        channel, ByteBuffer.wrap(content, at, Math.min(CHUNK_BYTES, content.length - at)), at);
+            }
+            return Optional.of(content);
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        } catch (AccessDeniedException e) {
+            throw denied(e);
+        }
+    }
+
+    @Override
+    public void list(String directory, Consumer<String> keys) throws IOException {
+        requireRoot();
+        List<Path> entries;
+        try (Stream<Path> listed = Files.list(root.resolve(directory))) {
+            entries = listed.toList();
+        } catch (NoSuchFileException e) {
+            return;
+        } catch (AccessDeniedException e) {
+            throw denied(e);
+        }
+        for (Path entry : entries) {
+            if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+                list(directory + entry.getFileName() + "/", keys);
+            } else {
+                keys.accept(directory + entry.getFileName());
+            }
+        }
+    }
+
+    /** Syncs the directory, because restore points have to disappear in the order in which they are deleted. */
+    @Override
+    public void delete(String key) throws IOException {
+        Path file = root.resolve(key);
+        try {
+            if (Files.deleteIfExists(file)) {
+                files.syncFolder(file.getParent());
+            }
+        } catch (AccessDeniedException e) {
+            throw denied(e);
+        }
+    }
+
+    private static StoreRefusedException denied(AccessDeniedException e) {
+        return new StoreRefusedException("the broker's user has no permission for " + e.getFile());
+    }
+
+    @Override
+    public void close() {}
+}
