@@ -26,7 +26,6 @@ import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.metadata.ProducerIds;
 import io.minikafka.broker.metadata.QuorumLog;
-import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.metrics.IdentityMetrics;
 import io.minikafka.broker.metrics.TopicMetrics;
 import io.minikafka.broker.network.NetworkServer;
@@ -105,11 +104,7 @@ final class BrokerStart {
         this.config = config;
         this.features = context.features;
         this.defaults = new TopicDefaults(config.brokerId(), config.topicDefaults());
-        this.internal = InternalConfigs.compacted(Map.of(
-                TopicNames.CONSUMER_OFFSETS,
-                config.offsetsSegmentBytes(),
-                TopicNames.TRANSACTION_STATE,
-                config.transactions().stateSegmentBytes()));
+        this.internal = config.internalConfigs();
     }
 
     /**
@@ -124,6 +119,7 @@ final class BrokerStart {
         if (!files.exists(config.dataDir())) { // a start that fails because of the port leaves no new folder behind
             PortStart.requireFree(config.listeners());
         }
+        features.bucket.checkDirectory(config, files);
         DataFolder folder = DataFolder.open(config.dataDir(), config.brokerId(), files);
         context.teardown.onClose("data folder", folder);
         LogsStart logs = new LogsStart(context, folder);

@@ -20,6 +20,7 @@ import io.minikafka.broker.topic.TopicChanges;
 import io.minikafka.broker.topic.TopicDefaults;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.topic.Topics;
+import io.minikafka.broker.transaction.TransactionCoordinator;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.Optional;
 
@@ -106,6 +107,11 @@ final class CoreParts implements FeatureContext {
     @Override
     public GroupCoordinator groups() {
         return state.groups();
+    }
+
+    @Override
+    public TransactionCoordinator transactions() {
+        return state.transactions();
     }
 
     @Override

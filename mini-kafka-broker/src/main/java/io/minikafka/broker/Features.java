@@ -3,6 +3,7 @@ package io.minikafka.broker;
 import io.minikafka.broker.cluster.forward.Forwarder;
 import io.minikafka.broker.feature.Feature;
 import io.minikafka.broker.feature.FeatureContext;
+import io.minikafka.broker.feature.bucket.BucketFeature;
 import io.minikafka.broker.feature.mirror.MirrorFeature;
 import io.minikafka.broker.feature.queue.QueueFeature;
 import io.minikafka.broker.feature.restproxy.RestProxyFeature;
@@ -23,10 +24,11 @@ public final class Features {
 
     final SchemaFeature schemas = new SchemaFeature();
     final QueueFeature queues = new QueueFeature();
+    final BucketFeature bucket = new BucketFeature();
 
     /** They start in this order, and stop in the opposite order. */
     private final List<Feature> all =
-            List.of(schemas, queues, new MirrorFeature(schemas.leader()), new RestProxyFeature());
+            List.of(bucket, schemas, queues, new MirrorFeature(schemas.leader()), new RestProxyFeature());
 
     void start(FeatureContext broker) {
         for (Feature feature : all) {

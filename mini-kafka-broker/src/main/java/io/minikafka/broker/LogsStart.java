@@ -14,8 +14,8 @@ import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FolderFeature;
 import io.minikafka.broker.topic.LogDirs;
 import io.minikafka.broker.topic.LostRecords;
-import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.RetentionManager;
+import io.minikafka.broker.topic.Tier;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
@@ -56,6 +56,9 @@ final class LogsStart {
                         context.threads.flushThreads(context.config.flushThreads()))
                 .withAgeClock(context.ageClock);
         this.logs = LogManager.open(folder, log);
+        if (context.config.bucket().isPresent()) {
+            logs.guardEmptyLogs(context.features.bucket::refusalOfEmptyLog);
+        }
         context.teardown.onClose("logs", logs::closeAll);
         context.metrics.with(new DiskMetrics(folder, log.stats()));
     }
@@ -160,10 +163,11 @@ final class LogsStart {
         retention.applyRetentionEvery(
                 context.config.retentionCheckInterval(),
                 context.threads.periodic().on(context.clock));
+        Tier tier = context.features.bucket;
         LogCleaner compaction = new LogCleaner(
                 logs,
                 partition -> registry.replica(partition)
-                        .map(Partition::lastStableOffset)
+                        .map(replica -> Math.min(replica.lastStableOffset(), tier.compactionLimit(replica)))
                         .orElse(0L),
                 context.config.cleaner(),
                 context.clock,

@@ -5,6 +5,7 @@ import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.config.CommandLineOptions;
 import io.minikafka.broker.config.LogFormat;
 import io.minikafka.broker.config.ValueOrigins;
+import io.minikafka.broker.feature.bucket.restore.RestoreCommand;
 import io.minikafka.broker.log.LogRepair;
 import io.minikafka.broker.tls.TlsConfig;
 import io.minikafka.broker.tool.AcceptLoss;
@@ -69,6 +70,8 @@ public final class Main {
                 RotateClusterKey.run(Arrays.copyOfRange(args, 1, args.length), System.out, System.err);
             case LeaveCluster.COMMAND ->
                 LeaveCluster.run(Arrays.copyOfRange(args, 1, args.length), System.out, System.err, QuorumJar::opener);
+            case RestoreCommand.COMMAND ->
+                RestoreCommand.run(Arrays.copyOfRange(args, 1, args.length), System.out, System.err);
             default -> run(args);
         };
         if (status >= 0) {

@@ -84,10 +84,15 @@ final class ArchitectureTest {
             List.of("handler", "http"),
             List.of("config"),
             List.of("kafka", "http.stream", "cluster.forward", "metrics", "tool"),
-            List.of("feature", "feature.queue.core"),
-            List.of("feature.queue.group"),
-            List.of("feature.queue", "feature.schema", "feature.restproxy", "feature.mirror.source"),
-            List.of("feature.queue.api", "feature.schema.api", "feature.mirror"),
+            List.of("feature", "feature.queue.core", "feature.bucket.store"),
+            List.of("feature.queue.group", "feature.bucket.core"),
+            List.of("feature.queue", "feature.schema", "feature.restproxy", "feature.mirror.source", "feature.bucket"),
+            List.of(
+                    "feature.queue.api",
+                    "feature.schema.api",
+                    "feature.mirror",
+                    "feature.bucket.api",
+                    "feature.bucket.restore"),
             List.of(""));
 
     private static final Set<Class<?>> DOORS = Set.of(

@@ -15,6 +15,7 @@ import io.minikafka.broker.topic.BrokerSettings;
 import io.minikafka.broker.topic.ConfigSource;
 import io.minikafka.broker.topic.GroupDefaults;
 import io.minikafka.broker.topic.InitialTopics;
+import io.minikafka.broker.topic.InternalConfigs;
 import io.minikafka.broker.topic.TopicConfig;
 import io.minikafka.broker.topic.TopicNameRule;
 import io.minikafka.broker.topic.Topics;
@@ -69,6 +70,7 @@ public record BrokerConfig(
         TransactionSettings transactions,
         long schemasMaxBytes,
         Optional<ClusterConfig> cluster,
+        Optional<BucketConfig> bucket,
         BrokerSettings settings,
         List<String> notes) {
 
@@ -258,6 +260,7 @@ public record BrokerConfig(
                     JwtConfig.KEYS,
                     TransactionSettings.KEYS,
                     List.of(SCHEMAS_MAX_BYTES),
+                    BucketKeys.KEYS,
                     ClusterKeys.KEYS,
                     TopicConfig.BROKER_KEYS)
             .flatMap(List::stream)
@@ -322,12 +325,21 @@ public record BrokerConfig(
                 TransactionSettings.of(s),
                 s.get(SCHEMAS_MAX_BYTES),
                 cluster,
+                BucketKeys.of(s, properties.keySet(), dataDir),
                 shown(translation, sources),
                 translation.notes());
     }
 
     public Topics.Spec offsetsTopic() {
         return new Topics.Spec(TopicNames.CONSUMER_OFFSETS, offsetsPartitions, offsetsReplicas, Map.of());
+    }
+
+    public InternalConfigs internalConfigs() {
+        return InternalConfigs.compacted(Map.of(
+                TopicNames.CONSUMER_OFFSETS,
+                offsetsSegmentBytes,
+                TopicNames.TRANSACTION_STATE,
+                transactions.stateSegmentBytes()));
     }
 
     /** Otherwise each line of a private key would be shown as the name of an unknown setting. */

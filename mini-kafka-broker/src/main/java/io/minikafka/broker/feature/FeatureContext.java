@@ -19,6 +19,7 @@ import io.minikafka.broker.topic.TopicChanges;
 import io.minikafka.broker.topic.TopicDefaults;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.topic.Topics;
+import io.minikafka.broker.transaction.TransactionCoordinator;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.Optional;
 
@@ -48,6 +49,8 @@ public interface FeatureContext {
     TopicRegistry registry();
 
     GroupCoordinator groups();
+
+    TransactionCoordinator transactions();
 
     GroupChanges groupChanges();
 

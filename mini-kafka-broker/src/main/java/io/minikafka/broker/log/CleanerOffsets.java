@@ -59,7 +59,8 @@ final class CleanerOffsets implements LogContext.ReplicaGaps {
     }
 
     /** 0 for a log that has not been compacted. */
-    long cleanedUpTo(TopicPartition partition) {
+    @Override
+    public long cleanedUpTo(TopicPartition partition) {
         lock.lock();
         try {
             return offsets.getOrDefault(partition, 0L);

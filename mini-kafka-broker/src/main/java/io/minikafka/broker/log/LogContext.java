@@ -48,6 +48,11 @@ public record LogContext(
             return false;
         }
 
+        /** The offset up to which this replica has compacted the log. */
+        default long cleanedUpTo(TopicPartition partition) {
+            return 0;
+        }
+
         /** Waits for the disk. */
         void allowUpTo(TopicPartition partition, long offset) throws IOException;
     }

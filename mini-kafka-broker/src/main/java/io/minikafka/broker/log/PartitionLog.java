@@ -261,6 +261,22 @@ public final class PartitionLog implements AutoCloseable {
         return new MirroredLog(this, writer, scheduler, trim, leaderEpoch);
     }
 
+    /**
+     * Keeps the present segments readable until the caller closes the result.
+     *
+     * @throws BrokerException NOT_LEADER_OR_FOLLOWER if the log is closed
+     */
+    public PinnedSegments pin() {
+        return PinnedSegments.of(this, context.gaps().cleanedUpTo(partition));
+    }
+
+    /** Refuses all reads and writes until the log is opened again. {@code reason} says what happened, and what to do before a restart. */
+    public void takeOutOfService(String reason) {
+        if (outOfService().isEmpty()) {
+            sync.takeOutOfService(reason);
+        }
+    }
+
     /** What a replica in a cluster does with its log. */
     public ReplicatedLog replica() {
         return new ReplicatedLog(

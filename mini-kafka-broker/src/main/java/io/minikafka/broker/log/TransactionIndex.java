@@ -42,13 +42,17 @@ final class TransactionIndex {
 
     void append(AbortedEntry entry) {
         synced = false;
-        entries.append(ByteBuffer.allocate(ENTRY_BYTES)
+        entries.append(bytesOf(entry));
+    }
+
+    static ByteBuffer bytesOf(AbortedEntry entry) {
+        return ByteBuffer.allocate(ENTRY_BYTES)
                 .putShort(VERSION)
                 .putLong(entry.producerId())
                 .putLong(entry.firstOffset())
                 .putLong(entry.lastOffset())
                 .putLong(entry.lastStableOffset())
-                .flip());
+                .flip();
     }
 
     /** Removes the entries of markers at {@code offset} or later. */

@@ -68,6 +68,9 @@ public final class MetadataFormat {
     /** Group coordinators protect the lists of dead letters that were retried or discarded out of order. */
     public static final int SETTLED_DEAD_LETTERS = 9;
 
+    /** Brokers take part in the rounds of a bucket, and compact no further than it has saved. */
+    public static final int BUCKET = 9;
+
     public static final int NEWEST = STORED_FORMAT;
 
     /** For each format of a data folder, from 1 on: the format that a broker needs for whatever such a folder may have. */

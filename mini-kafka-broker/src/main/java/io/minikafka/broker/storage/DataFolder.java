@@ -301,6 +301,12 @@ public final class DataFolder implements AutoCloseable {
         }
     }
 
+    /** Makes the next start take the folder for one after a power cut, in which any log may have lost its end. */
+    public void markAsAfterPowerCut() throws IOException {
+        markIncomplete();
+        lock.forgetBoot();
+    }
+
     /** Lets another process use the folder. */
     @Override
     public void close() {

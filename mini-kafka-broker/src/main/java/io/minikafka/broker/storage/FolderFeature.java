@@ -29,6 +29,7 @@ public enum FolderFeature {
     NEW_SCHEMA_FORMS(4, "a schema that earlier releases cannot parse"),
     DEAD_LETTER_USER(4, "a dead-letter topic that was named by a user who is no administrator"),
     SETTLED_DEAD_LETTERS(4, "a list of dead letters that were retried or discarded out of order"),
+    BUCKET(4, "a bucket, or the result of a restore"),
     METADATA_FORMAT_9(4, "metadata of format 9");
 
     private final int format;
@@ -48,7 +49,7 @@ public enum FolderFeature {
     }
 
     /** The newest format that this version reads. */
-    static int newestFormat() {
+    public static int newestFormat() {
         int newest = 0;
         for (FolderFeature feature : values()) {
             newest = Math.max(newest, feature.format);

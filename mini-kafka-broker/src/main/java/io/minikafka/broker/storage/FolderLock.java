@@ -186,6 +186,12 @@ final class FolderLock implements AutoCloseable {
         noteOwner(folder.resolve(FILE), lockFile, owner, bootId());
     }
 
+    /** Makes {@link #isOfSameBoot} false for the next start. */
+    void forgetBoot() throws IOException {
+        lockFile.truncate(0);
+        lockFile.force(true);
+    }
+
     /** Lets another process use the folder. */
     @Override
     public void close() {

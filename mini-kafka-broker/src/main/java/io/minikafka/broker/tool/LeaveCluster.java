@@ -3,11 +3,10 @@ package io.minikafka.broker.tool;
 import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.config.CommandLineOptions;
 import io.minikafka.broker.metadata.LocalMetadata;
-import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.QuorumLog;
-import io.minikafka.broker.metadata.TopicImage;
+import io.minikafka.broker.metadata.StandaloneImage;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.common.TopicPartition;
@@ -20,8 +19,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -38,9 +35,6 @@ public final class LeaveCluster {
             Turns a stopped broker into a single broker, after its cluster has permanently lost its quorum. Give the
             options with which the broker starts, such as --broker-id 1. Its next start with --cluster creates a new
             cluster. --lose-data accepts the loss of the partitions that only other brokers had.""";
-
-    /** The lost brokers may have given away producer ids of which this one has not heard. */
-    private static final long UNKNOWN_PRODUCER_IDS = 1_000_000;
 
     private LeaveCluster() {}
 
@@ -95,7 +89,7 @@ public final class LeaveCluster {
                 partition -> partition.replicas().contains(broker)
                         && !partition.isr().contains(broker)
                         && !partition.elr().contains(broker));
-        LocalMetadata.write(folder.files(), folder.path().resolve("topics.json"), single(image, broker));
+        LocalMetadata.write(folder.files(), folder.path().resolve("topics.json"), StandaloneImage.of(image, broker));
         folder.leaveCluster();
         out.println(
                 "broker " + broker + " is a single broker now; its next start with --cluster founds a new cluster, for"
@@ -129,37 +123,5 @@ public final class LeaveCluster {
                         .filter(id -> condition.test(topic.replicas().get(id.partition()))))
                 .map(TopicPartition::toString)
                 .collect(Collectors.joining(", "));
-    }
-
-    private static MetadataImage single(MetadataImage image, int broker) {
-        Map<String, TopicImage> topics = new TreeMap<>();
-        image.topics()
-                .forEach((name, topic) -> topics.put(
-                        name,
-                        new TopicImage(
-                                name,
-                                topic.topicId(),
-                                topic.replicas().stream()
-                                        .map(partition -> alone(partition, broker))
-                                        .toList(),
-                                Math.max(1, topic.replicationFactor()), // without a number, it follows the next cluster
-                                topic.configs(),
-                                topic.createdMs(),
-                                topic.mirror())));
-        return new MetadataImage(
-                0,
-                topics,
-                Map.of(),
-                image.nextProducerId() + UNKNOWN_PRODUCER_IDS,
-                image.security(),
-                image.brokerConfigs().only(broker),
-                image.groupConfigs(),
-                image.mirrors(),
-                MetadataFormat.inUse(image));
-    }
-
-    /** The next cluster has to know the epochs that are in the log. */
-    private static PartitionImage alone(PartitionImage partition, int broker) {
-        return PartitionImage.create(List.of(broker)).inEpoch(partition.leaderEpoch());
     }
 }

@@ -1,5 +1,6 @@
 package io.minikafka.broker.topic;
 
+import io.minikafka.broker.log.LogConfig;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.common.error.BrokerException;
@@ -60,6 +61,11 @@ public record InternalConfigs(Map<String, Map<String, String>> configs) {
             }
         }
         return merged;
+    }
+
+    /** The settings of the logs of a topic that is in the metadata. */
+    public LogConfig logConfig(TopicImage topic, Map<String, String> defaults) {
+        return TopicConfig.ofStored(of(topic), defaults, topic.isInternal()).log();
     }
 
     /** The configs that the broker gives an internal topic. Empty for other topics. */

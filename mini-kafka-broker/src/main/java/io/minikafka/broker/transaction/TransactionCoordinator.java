@@ -281,6 +281,14 @@ public final class TransactionCoordinator implements TransactionEntry {
         });
     }
 
+    /** Runs {@code task} on the coordinator's thread. Until it returns, no transaction begins, joins a partition or is decided. */
+    public CompletableFuture<Void> occupy(Runnable task) {
+        return runtime.call(() -> {
+            task.run();
+            return null;
+        });
+    }
+
     /** Ends all waiting and writes nothing. Requests are refused from then on. */
     public CompletableFuture<Void> close() {
         return runtime.close();

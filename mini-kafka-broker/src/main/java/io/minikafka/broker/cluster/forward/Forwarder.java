@@ -134,6 +134,8 @@ public final class Forwarder implements Forwarding {
                     LIST_SCHEMAS,
                     DELETE_SCHEMAS,
                     DESCRIBE_SUBJECTS,
+                    DESCRIBE_BUCKET,
+                    SAVE_BUCKET,
                     ALTER_SUBJECTS -> throw new IllegalStateException("no feature has added a router for " + method);
             // The broker that was asked serves these.
             case API_VERSIONS,
@@ -180,6 +182,7 @@ public final class Forwarder implements Forwarding {
                     CREATE_MIRROR,
                     DESCRIBE_MIRRORS,
                     MIRROR_OFFSETS,
+                    BUCKET_STEP,
                     ALTER_MIRROR -> Optional.empty();
         };
     }

@@ -1,0 +1,122 @@
+package io.minikafka.broker.config;
+
+import io.minikafka.common.config.ConfigException;
+import io.minikafka.common.config.Key;
+import io.minikafka.common.config.Parser;
+import io.minikafka.common.config.Settings;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The settings of the bucket. */
+final class BucketKeys {
+    private static final Key<String> URL = new Key<>(
+            "bucket.url",
+            "",
+            Parser.text(),
+            "Where the continuous backup is stored, as s3://BUCKET/PREFIX or file:///DIRECTORY. All brokers of a cluster"
+                    + " need the same value");
+    private static final Key<String> ENDPOINT = new Key<>(
+            "bucket.endpoint",
+            "",
+            Parser.text(),
+            "Address of an S3 store other than Amazon's, such as https://s3.example.com:9000. Requests to it use path style");
+    private static final Key<String> REGION = new Key<>(
+            "bucket.region",
+            "",
+            Parser.text(),
+            "Region of the S3 bucket. If unset, the AWS SDK's configuration applies, or else us-east-1");
+    private static final Key<Long> INTERVAL_MS = new Key<>(
+            "bucket.interval.ms",
+            "10000",
+            Parser.int64(100, Duration.ofDays(1).toMillis()),
+            "Time between two restore points, in ms");
+    private static final Key<Long> HISTORY_MS = new Key<>(
+            "bucket.history.ms",
+            "86400000",
+            Parser.int64(1000, Duration.ofDays(36_500).toMillis()),
+            "How far back restore --at reaches, in ms. Deleted records stay in the bucket for up to twice this time");
+
+    static final List<Key<?>> KEYS = List.of(URL, ENDPOINT, REGION, INTERVAL_MS, HISTORY_MS);
+
+    private BucketKeys() {}
+
+    /** @param given the names of the settings that the user has given */
+    static Optional<BucketConfig> of(Settings s, Set<String> given, Path dataDir) {
+        String url = s.get(URL).strip();
+        if (url.isEmpty()) {
+            for (Key<?> key : KEYS) {
+                if (!key.equals(URL) && given.contains(key.name()) && !given.contains(URL.name())) {
+                    throw new ConfigException(key.name() + " is set, but has no effect without " + URL.name());
+                }
+            }
+            return Optional.empty();
+        }
+        boolean isS3 = url.matches("s3://[a-z0-9][a-z0-9.-]{1,61}[a-z0-9](/(?!\\.\\.?(/|$))[\\w.=+!-]{1,255}){0,20}/?");
+        Optional<Path> directory = isS3 ? Optional.empty() : Optional.of(directory(url, dataDir));
+        Optional<URI> endpoint = ofS3(s, ENDPOINT, isS3).map(BucketKeys::endpoint);
+        Optional<String> region = ofS3(s, REGION, isS3);
+        if (!region.orElse("x").matches("[A-Za-z0-9][\\w-]{0,63}")) {
+            throw refused(REGION, region.orElseThrow(), "the name of a region, such as eu-central-1");
+        }
+        return Optional.of(new BucketConfig(
+                url.replaceFirst("/$", ""),
+                directory,
+                endpoint,
+                region,
+                Duration.ofMillis(s.get(INTERVAL_MS)),
+                Duration.ofMillis(s.get(HISTORY_MS))));
+    }
+
+    private static Optional<String> ofS3(Settings s, Key<String> key, boolean isS3) {
+        Optional<String> value = Optional.of(s.get(key).strip()).filter(text -> !text.isEmpty());
+        if (value.isPresent() && !isS3) {
+            throw new ConfigException(key.name() + " is set, but applies only if " + URL.name() + " begins with s3://");
+        }
+        return value;
+    }
+
+    private static Path directory(String url, Path dataDir) {
+        Path directory;
+        try {
+            directory = url.startsWith("file:///")
+                    ? Path.of(new URI(url.replace(" ", "%20"))).normalize()
+                    : null;
+        } catch (URISyntaxException | IllegalArgumentException e) {
+            directory = null;
+        }
+        if (directory == null || directory.getParent() == null) {
+            throw refused(
+                    URL,
+                    url,
+                    "s3://BUCKET, s3://BUCKET/PREFIX or file:///DIRECTORY, with three slashes and an absolute path");
+        }
+        if (directory.startsWith(dataDir.toAbsolutePath().normalize())) {
+            throw refused(URL, url, "a directory outside the data directory, preferably on another disk");
+        }
+        return directory;
+    }
+
+    private static URI endpoint(String address) {
+        if (!address.matches("(?i)https?://([a-z0-9][a-z0-9.-]*|\\[[0-9a-f:]+])(:\\d{1,5})?(/[\\w.~-]+)*/?")) {
+            throw refused(ENDPOINT, address, "http://HOST:PORT or https://HOST:PORT");
+        }
+        try {
+            return new URI(address).parseServerAuthority();
+        } catch (URISyntaxException e) {
+            throw refused(ENDPOINT, address, "http://HOST:PORT or https://HOST:PORT");
+        }
+    }
+
+    /** Does not show a value that may contain a credential. */
+    private static ConfigException refused(Key<String> key, String value, String allowed) {
+        return value.contains("@") || value.contains("?")
+                ? new ConfigException(key.name() + " has a user or a query; allowed: " + allowed
+                        + ". Credentials come from AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, a profile or a role")
+                : new ConfigException(key.name() + " is \"" + value + "\"; allowed: " + allowed);
+    }
+}

@@ -1,0 +1,192 @@
+package io.minikafka.broker.feature.bucket;
+
+import io.minikafka.broker.config.BucketConfig;
+import io.minikafka.broker.feature.FeatureContext;
+import io.minikafka.broker.feature.bucket.core.BackupLimits;
+import io.minikafka.broker.feature.bucket.core.Bucket;
+import io.minikafka.broker.feature.bucket.core.Catalog;
+import io.minikafka.broker.feature.bucket.core.Driver;
+import io.minikafka.broker.feature.bucket.core.Failures;
+import io.minikafka.broker.feature.bucket.core.Follower;
+import io.minikafka.broker.feature.bucket.core.Participant;
+import io.minikafka.broker.feature.bucket.core.PartitionId;
+import io.minikafka.broker.feature.bucket.core.SavedPartition;
+import io.minikafka.broker.feature.bucket.core.Step;
+import io.minikafka.broker.feature.bucket.core.StepResult;
+import io.minikafka.broker.feature.bucket.core.Sweeper;
+import io.minikafka.broker.feature.bucket.core.Uploader;
+import io.minikafka.broker.metadata.MetadataFormat;
+import io.minikafka.broker.metadata.TopicImage;
+import io.minikafka.broker.security.Access;
+import io.minikafka.broker.topic.Partition;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import io.minikafka.common.rpc.JsonObject;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Builds the parts of the backup on one broker, and owns their threads. The threads are daemons and are never interrupted: an interrupt
+ * would close the files of a log, and a hanging store must not keep the process alive.
+ *
+ * <p>Threads: any.
+ */
+public final class Backup implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Backup.class);
+    private static final Duration LAST_ROUND = Duration.ofSeconds(10);
+
+    /** After this time a broker frees the segments that it has pinned for a driver which has not come back. */
+    private static final Duration ABANDONED_ROUND = Duration.ofSeconds(30);
+
+    private final BucketConfig config;
+    private final FeatureContext broker;
+    private final BucketFile owner;
+    private final MeteredStore store;
+    private final ScheduledThreadPoolExecutor driverThread = threads("mini-kafka-bucket", 1);
+    private final ScheduledThreadPoolExecutor stepThread = threads("mini-kafka-bucket-step", 1);
+    private final ScheduledThreadPoolExecutor sweepThread = threads("mini-kafka-bucket-sweep", 1);
+    private final ScheduledThreadPoolExecutor requests =
+            threads("mini-kafka-bucket-request", BackupLimits.PARALLEL_REQUESTS);
+    private final Follower follower;
+    private final Participant participant;
+    private final ClusterBrokers brokers;
+    private final BackupStatus status;
+    private final Rounds rounds;
+    private volatile boolean isStarted;
+
+    Backup(FeatureContext broker, BucketFile owner) {
+        this.config = broker.config().bucket().orElseThrow();
+        this.broker = broker;
+        this.owner = owner;
+        this.store = new MeteredStore(config);
+        Bucket bucket = new Bucket(config.url(), store);
+        BackupLimits limits = BackupLimits.of(
+                config.history().toMillis(), Runtime.getRuntime().maxMemory());
+        SecureRandom random = new SecureRandom();
+        Uploader.Identity self = new Uploader.Identity(
+                broker.config().brokerId(), random.nextLong(), () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        this.follower = new Follower(bucket, requests);
+        this.participant = new Participant(
+                new ThisBroker(broker), owner, follower, new Uploader(bucket, requests, owner, limits, self));
+        this.brokers = new ClusterBrokers(broker, this::take);
+        this.status = new BackupStatus(config, InstantSource.system());
+        Driver driver = new Driver(bucket, brokers, follower, limits, InstantSource.system(), random);
+        Sweeps sweeps = new Sweeps(new Sweeper(bucket, owner, limits.historyMs()), sweepThread, status, config);
+        this.rounds = new Rounds(driver, this::mayDrive, sweeps, status, driverThread, config.interval());
+    }
+
+    private static ScheduledThreadPoolExecutor threads(String name, int count) {
+        ScheduledThreadPoolExecutor threads =
+                new ScheduledThreadPoolExecutor(count, new DefaultThreadFactory(name, true));
+        threads.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        threads.setRemoveOnCancelPolicy(true);
+        return threads;
+    }
+
+    void start() {
+        broker.metadata().onChange(brokers::metadataChanged);
+        isStarted = true;
+        rounds.start();
+    }
+
+    /** Throws a {@link BrokerException} while the cluster has a broker of an earlier release. */
+    private boolean mayDrive() {
+        if (!brokers.isDriver()) {
+            return false;
+        }
+        Failures.await(broker.metadata().useFormat(MetadataFormat.BUCKET));
+        return true;
+    }
+
+    long compactionLimit(Partition replica) {
+        return follower.compactionLimit(LedReplica.idOf(replica));
+    }
+
+    /** Takes a step for the driver on another broker. */
+    public CompletableFuture<JsonObject> take(JsonObject request) {
+        if (!request.string("url").equals(config.url())) {
+            throw Failures.lasting("broker " + broker.config().brokerId() + " has bucket.url=" + config.url()
+                    + "; all brokers need the same value");
+        }
+        return take(Step.read(request)).thenApply(ClusterBrokers::asObject);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // abandon throws nothing
+    private CompletableFuture<StepResult> take(Step step) {
+        try {
+            if (step.kind() == Step.Kind.RELEASE) {
+                stepThread.schedule(
+                        () -> participant.abandon(step.point()), ABANDONED_ROUND.toMillis(), TimeUnit.MILLISECONDS);
+            }
+            return CompletableFuture.supplyAsync(() -> participant.take(step), stepThread);
+        } catch (RejectedExecutionException e) {
+            return CompletableFuture.failedFuture(
+                    new BrokerException(ErrorCode.NETWORK_EXCEPTION, "the broker stops", e));
+        }
+    }
+
+    /** Completes with the time of a restore point that has everything that was acknowledged before this call. */
+    public CompletableFuture<Long> save(Duration timeout) {
+        return rounds.save(timeout);
+    }
+
+    public BackupStatus status() {
+        return status;
+    }
+
+    public MeteredStore store() {
+        return store;
+    }
+
+    /** The size of the records in the newest restore point. */
+    public long savedBytes() {
+        return follower.catalog().stream()
+                .flatMap(catalog -> catalog.partitions().values().stream())
+                .mapToLong(SavedPartition::bytes)
+                .sum();
+    }
+
+    /** The same for each topic that the client may see, in the order of their names. */
+    public Map<String, Long> savedBytes(Access access) {
+        Catalog catalog = follower.catalog().orElse(Catalog.EMPTY);
+        Map<String, Long> byTopic = new TreeMap<>();
+        for (TopicImage topic : broker.metadata().topics(access)) {
+            byTopic.put(
+                    topic.name(),
+                    IntStream.range(0, topic.partitionCount())
+                            .mapToLong(number -> catalog.partition(new PartitionId(topic.topicId(), number))
+                                    .bytes())
+                            .sum());
+        }
+        return byTopic;
+    }
+
+    /** Writes a last restore point if this broker is the driver, and then ends the threads without waiting for the store. */
+    @Override
+    public void close() {
+        try {
+            if (isStarted && brokers.isDriver()) {
+                Failures.await(rounds.save(LAST_ROUND));
+            }
+        } catch (BrokerException e) {
+            LOG.warn("The bucket lacks the last changes, which are saved after the next start: {}", e.getMessage());
+        } finally {
+            owner.close();
+            List.of(driverThread, stepThread, sweepThread, requests).forEach(ExecutorService::shutdown);
+            store.close();
+        }
+    }
+}

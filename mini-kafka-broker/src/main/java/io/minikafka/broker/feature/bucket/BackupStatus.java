@@ -1,0 +1,190 @@
+package io.minikafka.broker.feature.bucket;
+
+import io.minikafka.broker.config.BucketConfig;
+import io.minikafka.broker.feature.bucket.core.Driver;
+import io.minikafka.broker.feature.bucket.core.Failures;
+import io.minikafka.broker.feature.bucket.core.PointChoice;
+import io.minikafka.broker.feature.bucket.core.PointHead;
+import io.minikafka.broker.feature.bucket.core.Sweeper;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What the driver knows about the health of the backup. It logs each change of it once.
+ *
+ * <p>Threads: any. The monitor of {@code lock} guards the fields.
+ */
+public final class BackupStatus {
+    private static final Logger LOG = LoggerFactory.getLogger(Backup.class);
+    private static final int LATE_INTERVALS = 6;
+    private static final long MIN_LATE_MS = 30_000;
+    private static final int MAX_EVENTS = 10;
+
+    private final BucketConfig config;
+    private final InstantSource clock;
+    private final Object lock = new Object();
+    private final Deque<Event> events = new ArrayDeque<>();
+    private long drivingSinceMs = -1;
+    private long savedUpToMs = -1;
+    private long lastPointMs = -1; // of the newest complete restore point
+    private long restorableFromMs = -1;
+    private long roundSinceMs = -1; // when the running round began
+    private boolean isIdle;
+    private Optional<PointHead> head = Optional.empty();
+    private Optional<BrokerException> failure = Optional.empty();
+    private Optional<String> sweepFailure = Optional.empty();
+
+    /** Something that an operator should know for as long as the history reaches back to it. */
+    private record Event(long timeMs, String message) {}
+
+    /** The state at one moment. A time is -1 if it is not known. */
+    public record Summary(
+            String url,
+            long savedUpToMs,
+            long restorableFromMs,
+            long unsavedMs,
+            List<String> faults,
+            List<String> warnings) {}
+
+    BackupStatus(BucketConfig config, InstantSource clock) {
+        this.config = config;
+        this.clock = clock;
+    }
+
+    /** A round begins. */
+    void driving() {
+        synchronized (lock) {
+            roundSinceMs = clock.millis();
+            drivingSinceMs = drivingSinceMs < 0 ? roundSinceMs : drivingSinceMs;
+        }
+    }
+
+    void notDriving() {
+        synchronized (lock) {
+            drivingSinceMs = -1;
+            savedUpToMs = -1;
+            failure = Optional.empty();
+            head = Optional.empty();
+        }
+    }
+
+    void ended(Driver.Outcome outcome) {
+        PointHead now = outcome.catalog().head();
+        synchronized (lock) {
+            if (failure.isPresent() || head.isEmpty()) {
+                LOG.info("Saving to {}, where the newest restore point is number {}", config.url(), now.number());
+            }
+            if (!now.unsaved().isEmpty()
+                    && !now.unsaved()
+                            .keySet()
+                            .equals(head.map(PointHead::unsaved)
+                                    .orElse(Map.of())
+                                    .keySet())) {
+                LOG.warn("{}", unsaved(now));
+            }
+            outcome.cutBack().forEach(this::noteCutBack);
+            failure = Optional.empty();
+            head = Optional.of(now);
+            roundSinceMs = -1;
+            isIdle = !outcome.hasWritten() && now.isComplete();
+            if (now.isComplete()) {
+                savedUpToMs = outcome.timeMs();
+                lastPointMs = now.timeMs();
+                restorableFromMs = restorableFromMs < 0 && now.isFull() ? now.timeMs() : restorableFromMs;
+            }
+        }
+    }
+
+    private void noteCutBack(String partition) {
+        // Each restore point before the one of this round still has the records.
+        note(partition + " has lost records that were saved, and the backup now follows its log. They are still in the"
+                + " result of: mini-kafka broker restore --copy --accept-incomplete --at "
+                + Instant.ofEpochMilli(Math.max(lastPointMs, roundSinceMs - 1)));
+    }
+
+    private void note(String message) {
+        LOG.warn("{}", message);
+        if (events.size() == MAX_EVENTS) {
+            events.removeFirst();
+        }
+        events.add(new Event(clock.millis(), message));
+    }
+
+    void failed(BrokerException why) {
+        synchronized (lock) {
+            if (failure.filter(earlier -> earlier.code() == why.code()).isEmpty()) {
+                LOG.error("Nothing is being saved to the bucket: {}", why.getMessage());
+            }
+            failure = Optional.of(why);
+            drivingSinceMs = drivingSinceMs < 0 ? clock.millis() : drivingSinceMs;
+            isIdle = false;
+        }
+    }
+
+    void swept(Sweeper.Result result) {
+        synchronized (lock) {
+            sweepFailure = Optional.empty();
+            restorableFromMs = result.restorableFromMs().orElse(restorableFromMs);
+            result.missing()
+                    .values()
+                    .forEach(object -> note(object + " is missing, so the restore points that name it cannot be"
+                            + " restored. Its partition is uploaded again"));
+        }
+    }
+
+    void sweepFailed(BrokerException why) {
+        synchronized (lock) {
+            if (!Failures.isRepeatable(why) && why.code() != ErrorCode.NETWORK_EXCEPTION) {
+                String message = "old objects are not being deleted: " + why.getMessage();
+                if (sweepFailure.isEmpty()) {
+                    LOG.warn("In {}, {}", config.url(), message);
+                }
+                sweepFailure = Optional.of(message);
+            }
+        }
+    }
+
+    String whyUnsaved() {
+        synchronized (lock) {
+            return failure.map(BrokerException::getMessage).orElse("the upload is still running");
+        }
+    }
+
+    public Summary summary() {
+        synchronized (lock) {
+            long nowMs = clock.millis();
+            long intervalMs = config.interval().toMillis();
+            boolean isSaved = isIdle && (roundSinceMs < 0 || nowMs - roundSinceMs < intervalMs);
+            long unsavedMs =
+                    isSaved || drivingSinceMs < 0 ? 0 : Math.max(0, nowMs - Math.max(savedUpToMs, drivingSinceMs));
+            List<String> faults = new ArrayList<>();
+            List<String> warnings = new ArrayList<>();
+            if (failure.filter(Failures::isLasting).isPresent()) {
+                faults.add(failure.get().getMessage());
+            } else if (unsavedMs >= Math.max(MIN_LATE_MS, LATE_INTERVALS * intervalMs)
+                    && (failure.isPresent()
+                            || head.filter(last -> !last.unsaved().isEmpty()).isEmpty())) {
+                warnings.add("changes have been unsaved for " + unsavedMs / 1000 + " s: " + whyUnsaved());
+            }
+            head.filter(last -> !last.unsaved().isEmpty()).ifPresent(last -> faults.add(unsaved(last)));
+            sweepFailure.ifPresent(warnings::add);
+            events.removeIf(event -> nowMs - event.timeMs > config.history().toMillis());
+            events.forEach(event -> warnings.add(event.message));
+            return new Summary(config.url(), savedUpToMs, restorableFromMs, unsavedMs, faults, warnings);
+        }
+    }
+
+    private static String unsaved(PointHead head) {
+        return "the backup has only an earlier state of " + PointChoice.unsavedOf(head);
+    }
+}

@@ -1,0 +1,94 @@
+package io.minikafka.broker.feature.bucket;
+
+import io.minikafka.broker.cluster.forward.Forwarder;
+import io.minikafka.broker.config.BrokerConfig;
+import io.minikafka.broker.feature.Feature;
+import io.minikafka.broker.feature.FeatureContext;
+import io.minikafka.broker.feature.bucket.api.BucketHandlers;
+import io.minikafka.broker.feature.bucket.api.BucketMetrics;
+import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.broker.storage.FolderFeature;
+import io.minikafka.broker.topic.Partition;
+import io.minikafka.broker.topic.Tier;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
+import java.util.Optional;
+
+/**
+ * Starts the backup if {@code bucket.url} is set. Otherwise a broker loads no other class for it, and runs no thread.
+ *
+ * <p>Threads: any, after {@link #start}.
+ */
+public final class BucketFeature implements Feature, Tier {
+    /** Exists in the data directory while a restore is unfinished. */
+    public static final String RESTORE_MARKER = "restore-in-progress";
+
+    private boolean hasBucket; // set by checkDirectory, before the broker has further threads
+    private BucketFile owner; // set there too; null without a bucket
+    private volatile Backup backup; // null without a bucket, and before start
+
+    /** Refuses a data directory on which no broker may start. It is called before the directory is created or changed. */
+    public void checkDirectory(BrokerConfig config, FileSystem files) {
+        if (files.exists(config.dataDir().resolve(RESTORE_MARKER))) {
+            throw new BrokerException(
+                    ErrorCode.KAFKA_STORAGE_ERROR,
+                    "the restore of " + config.dataDir() + " is not finished; repeat mini-kafka broker restore");
+        }
+        hasBucket = config.bucket().isPresent();
+        if (hasBucket) {
+            owner = new BucketFile(files, config.dataDir());
+            if (config.cluster().isEmpty() && !files.exists(config.dataDir().resolve("topics.json"))) {
+                FirstStart.requireUnusedBucket(config);
+            }
+        }
+    }
+
+    /** Says why a partition whose log has lost all records stays out of service; empty if an operator has accepted the loss. */
+    public Optional<String> refusalOfEmptyLog(TopicPartition partition) {
+        return owner.acceptsLoss(partition.toString())
+                ? Optional.empty()
+                : Optional.of(LedReplica.remedyForEmptyLog(partition));
+    }
+
+    @Override
+    public void start(FeatureContext broker) {
+        broker.dispatcher()
+                .withOnDemand(
+                        () -> new BucketHandlers(
+                                Optional.ofNullable(backup), broker.config().brokerId()),
+                        ApiMethod.DESCRIBE_BUCKET,
+                        ApiMethod.SAVE_BUCKET,
+                        ApiMethod.BUCKET_STEP);
+        if (hasBucket) {
+            broker.folder().require(FolderFeature.BUCKET);
+            backup = new Backup(broker, owner);
+            broker.metrics().with(new BucketMetrics(backup));
+            broker.onStop("backup", backup);
+            broker.beforeServing(backup::start);
+        }
+    }
+
+    @Override
+    public void addRouting(Forwarder forwarder) {
+        forwarder.withRouter(
+                (method, params, named) -> forwarder.to(
+                        named.isPresent()
+                                ? named
+                                : ClusterBrokers.driverOf(forwarder.brokers().metadata()),
+                        method,
+                        params),
+                ApiMethod.DESCRIBE_BUCKET,
+                ApiMethod.SAVE_BUCKET);
+    }
+
+    @Override
+    public long compactionLimit(Partition replica) {
+        Backup running = backup;
+        if (running == null) {
+            return hasBucket ? 0 : Long.MAX_VALUE;
+        }
+        return running.compactionLimit(replica);
+    }
+}

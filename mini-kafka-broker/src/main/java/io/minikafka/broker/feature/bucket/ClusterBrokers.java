@@ -1,0 +1,141 @@
+package io.minikafka.broker.feature.bucket;
+
+import io.minikafka.broker.cluster.Peers;
+import io.minikafka.broker.feature.FeatureContext;
+import io.minikafka.broker.feature.bucket.core.Brokers;
+import io.minikafka.broker.feature.bucket.core.Failures;
+import io.minikafka.broker.feature.bucket.core.PartitionId;
+import io.minikafka.broker.feature.bucket.core.Step;
+import io.minikafka.broker.feature.bucket.core.StepResult;
+import io.minikafka.broker.metadata.BrokerImage;
+import io.minikafka.broker.metadata.MetadataImage;
+import io.minikafka.broker.metadata.MetadataStore;
+import io.minikafka.broker.metadata.TopicImage;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.BucketStep;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.rpc.Json;
+import io.minikafka.common.rpc.JsonObject;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/**
+ * Gives the driver the metadata, and carries its steps to the participants. A single broker has only its own.
+ *
+ * <p>Threads: that of the driver.
+ */
+final class ClusterBrokers implements Brokers {
+    /** For the steps that may wait for the store. A broker that stops running ends the wait earlier. */
+    private static final Duration LONG_STEP = Duration.ofMinutes(10);
+
+    private static final Duration SHORT_STEP = Duration.ofSeconds(5);
+
+    private final FeatureContext broker;
+    private final MetadataStore metadata;
+    private final Optional<Peers> peers;
+    private final Function<Step, CompletableFuture<StepResult>> local;
+    private volatile CompletableFuture<Void> nextImage = new CompletableFuture<>(); // replaced by the metadata thread
+    private MetadataImage viewed; // null before the first view
+    private View view;
+
+    ClusterBrokers(FeatureContext broker, Function<Step, CompletableFuture<StepResult>> local) {
+        this.broker = broker;
+        this.metadata = broker.metadata();
+        this.peers = broker.newBulkPeers();
+        this.local = local;
+    }
+
+    /** The running broker with the lowest id, or empty on a single broker. */
+    static OptionalInt driverOf(MetadataStore metadata) {
+        return metadata.running().stream().mapToInt(Integer::intValue).min();
+    }
+
+    boolean isDriver() {
+        return peers.isEmpty() || driverOf(metadata).equals(OptionalInt.of(self()));
+    }
+
+    /** On the metadata thread. */
+    void metadataChanged(MetadataImage before, MetadataImage after) {
+        CompletableFuture<Void> waiting = nextImage;
+        nextImage = new CompletableFuture<>();
+        waiting.complete(null);
+        before.brokers().forEach((id, was) -> {
+            if (was.state() != BrokerImage.State.FENCED && !metadata.running().contains(id)) {
+                peers.orElseThrow().disconnect(id);
+            }
+        });
+    }
+
+    @Override
+    @SuppressWarnings(
+            "ReferenceEquality") // images are immutable, and comparing them would take as long as writing them
+    public View view(long leastVersion) {
+        MetadataImage image = awaitVersion(leastVersion);
+        if (image != viewed) {
+            Map<PartitionId, Assignment> partitions = new HashMap<>();
+            image.topics().values().forEach(topic -> add(topic, partitions));
+            view = new View(
+                    peers.isEmpty() ? Set.of(self()) : new TreeSet<>(metadata.running()),
+                    SavedMetadata.toJson(image, broker.folder().format()),
+                    partitions);
+            viewed = image;
+        }
+        return view;
+    }
+
+    private void add(TopicImage topic, Map<PartitionId, Assignment> partitions) {
+        for (TopicPartition id : topic.partitions()) {
+            OptionalInt epoch = peers.isEmpty()
+                    ? OptionalInt.empty()
+                    : OptionalInt.of(topic.replicas().get(id.partition()).leaderEpoch());
+            partitions.put(new PartitionId(topic.topicId(), id.partition()), new Assignment(id.toString(), epoch));
+        }
+    }
+
+    private MetadataImage awaitVersion(long version) {
+        while (true) {
+            CompletableFuture<Void> changed = nextImage;
+            MetadataImage image = metadata.image();
+            if (image.version() >= version) {
+                return image;
+            }
+            try {
+                Failures.await(changed.copy().orTimeout(SHORT_STEP.toMillis(), TimeUnit.MILLISECONDS));
+            } catch (BrokerException e) {
+                throw Failures.repeat("the metadata of broker " + self() + " is older than that of the others");
+            }
+        }
+    }
+
+    @Override
+    public CompletableFuture<StepResult> ask(int id, Step step) {
+        if (id == self()) {
+            return local.apply(step);
+        }
+        boolean usesStore = step.kind() == Step.Kind.FOLLOW || step.kind() == Step.Kind.UPLOAD;
+        JsonObject fields = asObject(step)
+                .with("url", broker.config().bucket().orElseThrow().url());
+        return peers.orElseThrow()
+                .ask(id, new BucketStep.Request(fields), usesStore ? LONG_STEP : SHORT_STEP)
+                .thenApply(result -> StepResult.read(result.fields));
+    }
+
+    static JsonObject asObject(Json.Writer value) {
+        return Json.readTrustedObject(
+                "step", new ByteArrayInputStream(Json.text(value).getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private int self() {
+        return broker.config().brokerId();
+    }
+}

@@ -1,0 +1,57 @@
+package io.minikafka.broker.feature.bucket;
+
+import io.minikafka.broker.config.BrokerConfig;
+import io.minikafka.broker.config.BucketConfig;
+import io.minikafka.broker.feature.bucket.core.Bucket;
+import io.minikafka.broker.feature.bucket.core.Failures;
+import io.minikafka.common.error.BrokerException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Checks the bucket of a broker whose data directory is new. This is the only time at which a start waits for the store. */
+final class FirstStart {
+    private static final Logger LOG = LoggerFactory.getLogger(FirstStart.class);
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    private FirstStart() {}
+
+    /** Throws a {@link BrokerException} if the bucket cannot be used, or if it has the backup of a broker that should be restored. */
+    static void requireUnusedBucket(BrokerConfig config) {
+        BucketConfig settings = config.bucket().orElseThrow();
+        try (MeteredStore store = new MeteredStore(settings)) {
+            Bucket bucket = new Bucket(settings.url(), store);
+            if (isUsed(bucket)) {
+                throw Failures.lasting(
+                        config.dataDir() + " is empty, but " + settings.url() + " has a backup. To get its"
+                                + " data back, run \"mini-kafka broker restore --take-over\" with the options of this broker. To"
+                                + " begin without data, choose another bucket.url");
+            }
+        }
+    }
+
+    /** The store may be starting together with the broker. */
+    private static boolean isUsed(Bucket bucket) {
+        long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
+        for (boolean isFirst = true; ; isFirst = false) {
+            try {
+                if (bucket.hasPoints()) {
+                    return true;
+                }
+                bucket.prepareForWrites();
+                return false;
+            } catch (BrokerException e) {
+                if (Failures.isLasting(e) || System.nanoTime() - deadlineNanos > 0) {
+                    throw e;
+                }
+                if (isFirst) {
+                    LOG.warn("Waiting up to {} s for the bucket: {}", PATIENCE.toSeconds(), e.getMessage());
+                }
+                Failures.await(new CompletableFuture<>().completeOnTimeout(0, PAUSE.toMillis(), TimeUnit.MILLISECONDS));
+            }
+        }
+    }
+}

@@ -1,0 +1,159 @@
+package io.minikafka.broker.feature.bucket;
+
+import io.minikafka.broker.feature.bucket.core.LocalBroker;
+import io.minikafka.broker.feature.bucket.core.PartitionId;
+import io.minikafka.broker.feature.bucket.core.PinnedLog;
+import io.minikafka.broker.log.EpochEnd;
+import io.minikafka.broker.log.PartitionLog;
+import io.minikafka.broker.log.PinnedSegments;
+import io.minikafka.broker.metadata.TopicNames;
+import io.minikafka.broker.topic.Partition;
+import io.minikafka.broker.topic.PartitionRole;
+import io.minikafka.common.TopicPartition;
+import java.nio.ByteBuffer;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+
+/** A partition that this broker leads, as a round sees it. It keeps the log and the leader epoch of the moment of its creation. */
+final class LedReplica implements LocalBroker.LedPartition {
+    private final Partition partition;
+    private final PartitionLog log;
+    private final int leaderEpoch;
+
+    LedReplica(Partition partition) {
+        this.partition = partition;
+        this.leaderEpoch = partition.leaderEpoch();
+        this.log = partition.log();
+    }
+
+    static PartitionId idOf(Partition partition) {
+        return new PartitionId(partition.topicId(), partition.id().partition());
+    }
+
+    static String remedyForEmptyLog(TopicPartition partition) {
+        return "its log has lost all records, which the bucket may still have. Stop this broker, and run \"mini-kafka broker"
+                + " restore --partition " + partition
+                + "\" with its options to get them back, or add --accept-loss to give"
+                + " them up";
+    }
+
+    @Override
+    public PartitionId id() {
+        return idOf(partition);
+    }
+
+    @Override
+    public String name() {
+        return partition.id().toString();
+    }
+
+    @Override
+    public LocalBroker.Kind kind() {
+        return switch (partition.id().topic()) {
+            case TopicNames.CONSUMER_OFFSETS -> LocalBroker.Kind.OFFSETS;
+            case TopicNames.SCHEMAS -> LocalBroker.Kind.SCHEMAS;
+            default -> LocalBroker.Kind.RECORDS;
+        };
+    }
+
+    @Override
+    public int leaderEpoch() {
+        return leaderEpoch;
+    }
+
+    @Override
+    public long startOffset() {
+        return log.logStartOffset();
+    }
+
+    @Override
+    public long highWatermark() {
+        log.requireInService();
+        PartitionRole role = partition.role();
+        long latest = role.latestOffset();
+        role.requireWritable(false); // without a lease, another broker may have committed more
+        return latest;
+    }
+
+    @Override
+    public long stableOffset(long highWatermark) {
+        return Math.min(highWatermark, log.transactions().lastStableOffset(highWatermark));
+    }
+
+    @Override
+    public PinnedLog pin() {
+        return new Pinned(log.pin());
+    }
+
+    @Override
+    public void withhold() {
+        log.takeOutOfService(remedyForEmptyLog(partition.id()));
+    }
+
+    private final class Pinned implements PinnedLog {
+        private final PinnedSegments segments;
+
+        Pinned(PinnedSegments segments) {
+            this.segments = segments;
+        }
+
+        @Override
+        public long firstOffset() {
+            return segments.firstOffset();
+        }
+
+        @Override
+        public long endOffset() {
+            return segments.endOffset();
+        }
+
+        @Override
+        public boolean isCompacted() {
+            return log.config().compaction().isPresent();
+        }
+
+        @Override
+        public long cleanedUpTo() {
+            return segments.cleanedUpTo();
+        }
+
+        @Override
+        public OptionalLong endOfEpoch(int epoch) {
+            EpochEnd end = log.epochs().endOf(epoch);
+            return end.epoch() == epoch ? OptionalLong.of(end.endOffset()) : OptionalLong.empty();
+        }
+
+        @Override
+        public long endOfSegment(long offset) {
+            return segments.endOfSegment(offset);
+        }
+
+        @Override
+        public long bytesBetween(long from, long upTo) {
+            return segments.bytesBetween(from, upTo);
+        }
+
+        @Override
+        public ByteBuffer read(long from, long upTo, int maxBytes) {
+            return segments.read(from, upTo, maxBytes);
+        }
+
+        @Override
+        public byte[] abortedBetween(long from, long upTo) {
+            return segments.abortedBetween(from, upTo);
+        }
+
+        /** A cluster needs no sync, because it begins a new leader epoch after a loss. */
+        @Override
+        public CompletableFuture<Void> whenDurable(long offset) {
+            return partition.isReplicated() || log.durableOffset() >= offset
+                    ? CompletableFuture.completedFuture(null)
+                    : log.syncNow();
+        }
+
+        @Override
+        public void close() {
+            segments.close();
+        }
+    }
+}

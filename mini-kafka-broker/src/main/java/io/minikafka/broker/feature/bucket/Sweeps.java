@@ -1,0 +1,83 @@
+package io.minikafka.broker.feature.bucket;
+
+import io.minikafka.broker.config.BucketConfig;
+import io.minikafka.broker.feature.bucket.core.Driver;
+import io.minikafka.broker.feature.bucket.core.PartitionId;
+import io.minikafka.broker.feature.bucket.core.PointHead;
+import io.minikafka.broker.feature.bucket.core.Sweeper;
+import io.minikafka.common.error.BrokerException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/**
+ * Runs the {@link Sweeper} beside the rounds: once when this broker begins to drive, and whenever a full restore point has become older
+ * than the history.
+ *
+ * <p>Threads: the driver's calls the methods and owns the fields. {@code thread} sweeps.
+ */
+final class Sweeps {
+    private static final Duration RETRY_AFTER = Duration.ofMinutes(1);
+
+    private final Sweeper sweeper;
+    private final Executor thread;
+    private final BackupStatus status;
+    private final long historyMs;
+    private final Set<PartitionId> lost = new HashSet<>();
+    private CompletableFuture<Sweeper.Result> running; // null between sweeps
+    private long dueMs = Long.MIN_VALUE;
+
+    Sweeps(Sweeper sweeper, Executor thread, BackupStatus status, BucketConfig config) {
+        this.sweeper = sweeper;
+        this.thread = thread;
+        this.status = status;
+        this.historyMs = config.history().toMillis();
+    }
+
+    void resign() {
+        dueMs = Long.MIN_VALUE;
+    }
+
+    /** Returns the partitions of which a sweep has found a remote segment missing since the last call. */
+    Set<PartitionId> takeLost() {
+        collect();
+        Set<PartitionId> taken = Set.copyOf(lost);
+        lost.clear();
+        return taken;
+    }
+
+    void afterRound(Driver.Outcome outcome) {
+        PointHead head = outcome.catalog().head();
+        if (outcome.hasWritten() && head.isFull()) {
+            dueMs = Math.min(dueMs, head.timeMs() + historyMs);
+        }
+        if (running == null && outcome.timeMs() >= dueMs && !head.isTakeOver()) {
+            dueMs = Long.MAX_VALUE;
+            running = CompletableFuture.supplyAsync(() -> sweeper.sweep(outcome.catalog(), outcome.timeMs()), thread)
+                    .whenComplete((result, failure) -> report(result, failure));
+        }
+    }
+
+    private void report(Sweeper.Result result, Throwable failure) {
+        if (failure == null) {
+            status.swept(result);
+        } else {
+            status.sweepFailed(BrokerException.of(failure));
+        }
+    }
+
+    private void collect() {
+        if (running == null || !running.isDone()) {
+            return;
+        }
+        if (running.isCompletedExceptionally()) {
+            dueMs = Math.min(dueMs, System.currentTimeMillis() + Math.min(historyMs, RETRY_AFTER.toMillis()));
+        } else {
+            dueMs = Math.min(dueMs, running.join().nextDueMs().orElse(Long.MAX_VALUE));
+            lost.addAll(running.join().missing().keySet());
+        }
+        running = null;
+    }
+}

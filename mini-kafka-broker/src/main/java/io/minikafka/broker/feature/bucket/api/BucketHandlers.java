@@ -1,0 +1,65 @@
+package io.minikafka.broker.feature.bucket.api;
+
+import io.minikafka.broker.feature.bucket.Backup;
+import io.minikafka.broker.feature.bucket.BackupStatus;
+import io.minikafka.broker.feature.bucket.core.Failures;
+import io.minikafka.broker.request.Dispatcher;
+import io.minikafka.broker.request.Handler;
+import io.minikafka.broker.request.HandlerSet;
+import io.minikafka.broker.security.Access;
+import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.BucketStep;
+import io.minikafka.common.api.DescribeBucket;
+import io.minikafka.common.api.SaveBucket;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** {@code describeBucket}, {@code saveBucket} and {@code bucketStep}. Threads: any. */
+public final class BucketHandlers implements HandlerSet {
+    private final Optional<Backup> backup;
+    private final int brokerId;
+
+    /** @param backup empty without a bucket */
+    public BucketHandlers(Optional<Backup> backup, int brokerId) {
+        this.backup = backup;
+        this.brokerId = brokerId;
+    }
+
+    @Override
+    public void addTo(Dispatcher dispatcher) {
+        Handler<DescribeBucket.Request, DescribeBucket.Result> describe =
+                (request, exchange) -> exchange.reply(describe(exchange.client().access()));
+        Handler<SaveBucket.Request, SaveBucket.Result> save = (request, exchange) -> exchange.replyWith(
+                required().save(Duration.ofMillis(request.timeoutMs)).thenApply(SaveBucket.Result::new));
+        Handler<BucketStep.Request, BucketStep.Result> step = (request, exchange) ->
+                exchange.replyWith(required().take(request.fields).thenApply(BucketStep.Result::new));
+        dispatcher
+                .with(ApiMethod.DESCRIBE_BUCKET, describe)
+                .with(ApiMethod.SAVE_BUCKET, save)
+                .with(ApiMethod.BUCKET_STEP, step);
+    }
+
+    private DescribeBucket.Result describe(Access access) {
+        if (backup.isEmpty()) {
+            return new DescribeBucket.Result("", -1, -1, 0, 0, List.of(), List.of(), List.of());
+        }
+        BackupStatus.Summary status = backup.get().status().summary();
+        return new DescribeBucket.Result(
+                status.url(),
+                status.savedUpToMs(),
+                status.restorableFromMs(),
+                status.unsavedMs(),
+                backup.get().savedBytes(),
+                backup.get().savedBytes(access).entrySet().stream()
+                        .map(topic -> new DescribeBucket.Topic(topic.getKey(), topic.getValue()))
+                        .toList(),
+                status.faults(),
+                status.warnings());
+    }
+
+    private Backup required() {
+        return backup.orElseThrow(
+                () -> Failures.lasting("broker " + brokerId + " has no bucket; start it with bucket.url"));
+    }
+}

@@ -1,0 +1,40 @@
+package io.minikafka.broker.feature.bucket.api;
+
+import io.minikafka.broker.feature.bucket.Backup;
+import io.minikafka.broker.feature.bucket.MeteredStore;
+import io.minikafka.broker.metrics.Family;
+import io.minikafka.broker.metrics.Meters;
+import io.minikafka.broker.metrics.MetricSet;
+
+/** The age and size of the backup, and this broker's requests to the store. Threads: one scrapes at a time. */
+public final class BucketMetrics implements MetricSet {
+    private final Backup backup;
+
+    public BucketMetrics(Backup backup) {
+        this.backup = backup;
+    }
+
+    @Override
+    public void addTo(Meters meters) {
+        meters.gauge(
+                "minikafka.bucket.unsaved",
+                "seconds",
+                "Time for which changes may have been unsaved; 0 if there are none, and on a broker that does not drive the backup",
+                () -> backup.status().summary().unsavedMs() / 1000.0);
+        meters.gauge("minikafka.bucket", "bytes", "Size of the records in the newest restore point", () ->
+                (double) backup.savedBytes());
+        Family requests = meters.counter(
+                "minikafka.bucket.requests", "", "Requests of this broker to the store", "operation", "outcome");
+        Family transferred = meters.counter(
+                "minikafka.bucket.transferred",
+                "bytes",
+                "Bytes that this broker has uploaded or downloaded",
+                "direction");
+        MeteredStore store = backup.store();
+        meters.onScrape(() -> {
+            store.forEachCount((kind, count) -> requests.set(count, kind.operation(), kind.outcome()));
+            transferred.set(store.uploadedBytes(), "upload");
+            transferred.set(store.downloadedBytes(), "download");
+        });
+    }
+}

@@ -1,0 +1,146 @@
+package io.minikafka.broker.feature.bucket.restore;
+
+import io.minikafka.broker.config.BrokerConfig;
+import io.minikafka.broker.feature.bucket.BucketFile;
+import io.minikafka.broker.feature.bucket.SavedMetadata;
+import io.minikafka.broker.feature.bucket.core.Bucket;
+import io.minikafka.broker.feature.bucket.core.Catalog;
+import io.minikafka.broker.feature.bucket.core.PartitionId;
+import io.minikafka.broker.feature.bucket.core.SavedRange;
+import io.minikafka.broker.feature.bucket.restore.RestoreOptions.Flag;
+import io.minikafka.broker.log.LogManager;
+import io.minikafka.broker.metadata.LocalMetadata;
+import io.minikafka.broker.metadata.MetadataImage;
+import io.minikafka.broker.metadata.TopicImage;
+import io.minikafka.broker.storage.DataFolder;
+import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.common.TopicPartition;
+import io.minikafka.common.text.StandardStreams;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Optional;
+
+/** Brings back the saved records of a partition whose only replica is empty, or gives them up. */
+final class PartitionRestore {
+    private final RestoreOptions options;
+    private final BrokerConfig config;
+    private final Source source;
+    private final Terminal terminal;
+    private final TopicPartition partition;
+    private final RestoreMarker marker;
+
+    PartitionRestore(RestoreOptions options, BrokerConfig config, Source source, Terminal terminal) {
+        this.options = options;
+        this.config = config;
+        this.source = source;
+        this.terminal = terminal;
+        this.partition = options.partition().orElseThrow();
+        this.marker = new RestoreMarker(config.dataDir());
+    }
+
+    void run() throws IOException {
+        if (!Files.exists(config.dataDir().resolve("meta.json"))) {
+            throw new IOException(config.dataDir() + " is not the data directory of a broker");
+        }
+        Optional<String> unfinished = marker.unfinished();
+        if (unfinished.isPresent() && !unfinished.get().equals(partition.toString())) {
+            throw new IOException("the restore of " + unfinished.get() + " is not finished; repeat that first");
+        }
+        try (DataFolder folder = DataFolder.open(config.dataDir(), config.brokerId(), FileSystem.local())) {
+            boolean isUnchanged = true;
+            try {
+                requireEmpty(folder, unfinished.isPresent());
+                if (options.has(Flag.ACCEPT_LOSS)) {
+                    acceptLoss(folder, unfinished.isPresent());
+                } else {
+                    Catalog catalog = newestCatalog();
+                    MetadataImage saved = savedWithPartition(folder, catalog);
+                    isUnchanged = options.has(Flag.DRY_RUN);
+                    restore(folder, catalog, saved);
+                }
+            } finally {
+                if (isUnchanged && folder.stoppedCleanly()) {
+                    folder.markClean(); // opening the directory has removed the mark
+                }
+            }
+        }
+    }
+
+    /** Records that clients wrote after the loss are not in the bucket, so the command never deletes them. */
+    private void requireEmpty(DataFolder folder, boolean isRepeated) throws IOException {
+        if (!isRepeated && !options.has(Flag.ACCEPT_LOSS) && !LogManager.isEmptyOnDisk(folder, partition)) {
+            throw new IOException(folder.path().resolve(partition.toString()) + " has records, which the restore would"
+                    + " replace. Move that directory away first");
+        }
+    }
+
+    private Catalog newestCatalog() {
+        Bucket bucket = source.bucket();
+        bucket.requireKnownFormat();
+        return source.load(options.choice().in(bucket, bucket.newestNumber()));
+    }
+
+    private MetadataImage savedWithPartition(DataFolder folder, Catalog catalog) throws IOException {
+        MetadataImage saved = SavedMetadata.read(catalog.metadata());
+        TopicImage topic = saved.topic(partition.topic())
+                .filter(found -> partition.partition() < found.partitionCount())
+                .orElseThrow(() -> new IOException(source.bucket().url() + " has no partition " + partition));
+        if (!folder.isInCluster()) {
+            Optional<TopicImage> local = LocalMetadata.read(
+                            folder.files(), folder.path().resolve("topics.json"))
+                    .topic(partition.topic());
+            if (local.filter(own -> own.topicId().equals(topic.topicId())).isEmpty()) {
+                throw new IOException(
+                        "topic " + topic.name() + " in the bucket is not the one of this broker. To read a"
+                                + " deleted topic, use --copy with --at and --topics");
+            }
+        }
+        return saved;
+    }
+
+    private void restore(DataFolder folder, Catalog catalog, MetadataImage saved) throws IOException {
+        SavedRange range = catalog.partition(
+                        new PartitionId(saved.existing(partition.topic()).topicId(), partition.partition()))
+                .range();
+        String what = partition + " from offset " + range.startOffset() + " up to its end offset " + range.endOffset();
+        if (options.has(Flag.DRY_RUN)) {
+            terminal.out().println("Would restore " + what + ". Nothing was changed.");
+            return;
+        }
+        marker.set(partition.toString());
+        folder.delete(folder.path().resolve(partition.toString()));
+        try (RestoredLogs logs = new RestoredLogs(folder, config, saved, terminal)) {
+            logs.fill(source, catalog, List.of(partition));
+        }
+        // The partition lacks what was written after its last upload, so groups and transactions have to be checked.
+        folder.markAsAfterPowerCut();
+        marker.remove();
+        terminal.out().println("Restored " + what + ". Later records are lost. Start the broker again.");
+    }
+
+    private void acceptLoss(DataFolder folder, boolean isInterrupted) throws IOException {
+        String loss = "the saved records of " + partition + ". The bucket deletes them when they leave its history";
+        if (options.has(Flag.DRY_RUN)) {
+            terminal.out().println("Would give up " + loss + ". Nothing was changed.");
+            return;
+        }
+        if (!options.has(Flag.YES) && terminal.person().isPresent()) {
+            terminal.err().print("This gives up " + loss + ". Continue? [y/N] ");
+            terminal.err().flush();
+            if (!StandardStreams.readLine(terminal.person().get())
+                    .orElse("")
+                    .strip()
+                    .matches("(?i)y|yes")) {
+                throw new IOException("nothing was changed");
+            }
+        }
+        marker.set(partition.toString());
+        if (isInterrupted) {
+            folder.delete(folder.path().resolve(partition.toString()));
+        }
+        new BucketFile(folder.files(), folder.path()).acceptLoss(partition.toString());
+        marker.remove();
+        terminal.out().println("Gave up " + loss + ". Start the broker again.");
+    }
+}

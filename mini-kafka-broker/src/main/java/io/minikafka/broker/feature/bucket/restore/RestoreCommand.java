@@ -1,0 +1,95 @@
+package io.minikafka.broker.feature.bucket.restore;
+
+import io.minikafka.broker.config.BrokerConfig;
+import io.minikafka.broker.config.BucketConfig;
+import io.minikafka.broker.config.CommandLineOptions;
+import io.minikafka.broker.feature.bucket.MeteredStore;
+import io.minikafka.broker.feature.bucket.core.BackupLimits;
+import io.minikafka.broker.feature.bucket.core.Bucket;
+import io.minikafka.broker.tool.ExitStatus;
+import io.minikafka.common.config.ConfigException;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.text.StandardStreams;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.FileSystemException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/** The command {@code restore}. */
+public final class RestoreCommand {
+    public static final String COMMAND = "restore";
+
+    private static final String USAGE = """
+            Usage: mini-kafka broker restore --take-over [--at TIME] [--if-empty] OPTION...
+                   mini-kafka broker restore --copy [--at TIME] [--topics PATTERN] [--if-empty] OPTION...
+                   mini-kafka broker restore --partition TOPIC-NUMBER [--accept-loss] OPTION...
+            Restores a stopped broker from its bucket. Give the options with which the broker starts, such as --broker-id 1
+            and --set bucket.url=URL. After an interruption, repeat the command.
+
+              --take-over          Fills an empty data directory, which then owns the bucket. Earlier brokers can no longer
+                                   write to it. To restore a cluster, run this for one broker, and start the others empty.
+              --copy               Fills an empty data directory, and only reads the bucket. Start the copy without bucket.url.
+              --at TIME            Restores the newest restore point up to this time, such as 2026-03-01T11:58:00Z.
+              --topics PATTERN     Copies only these topics and the internal ones, as in 'orders*,payments'.
+              --if-empty           Does nothing, and succeeds, if the directory has data or the bucket has no restore point.
+              --accept-incomplete  Also accepts a restore point in which some partitions have an earlier state.
+              --partition NAME     Restores one partition whose log has lost all its records.
+              --accept-loss        Gives up the records of that partition instead. On a terminal it asks, unless --yes is given.
+              --dry-run            Shows what would be restored, and changes nothing.""";
+
+    private RestoreCommand() {}
+
+    /** Returns the exit status. */
+    public static int run(String[] args, PrintStream out, PrintStream err) {
+        boolean hasPerson = StandardStreams.isTerminal(0) && StandardStreams.isTerminal(2);
+        return run(args, new Terminal(out, err, hasPerson ? Optional.of(System.in) : Optional.empty()));
+    }
+
+    static int run(String[] args, Terminal terminal) {
+        List<String> words = List.of(args);
+        if (words.isEmpty() || words.contains("--help") || words.contains("-h")) {
+            (words.isEmpty() ? terminal.err() : terminal.out()).println(USAGE);
+            return words.isEmpty() ? ExitStatus.USAGE : 0;
+        }
+        try {
+            RestoreOptions options = RestoreOptions.parse(words);
+            CommandLineOptions parsed =
+                    CommandLineOptions.parse(options.brokerOptions().toArray(new String[0]));
+            if (parsed.answer().isPresent()) {
+                terminal.out().println(parsed.answer().get());
+                return 0;
+            }
+            restore(options, parsed.config(), terminal);
+            return 0;
+        } catch (ConfigException e) {
+            terminal.err().println(COMMAND + ": " + e.getMessage());
+            return ExitStatus.USAGE;
+        } catch (IOException | BrokerException e) {
+            terminal.err().println(COMMAND + ": " + (e instanceof FileSystemException ? e : e.getMessage()));
+            return ExitStatus.FAILED;
+        }
+    }
+
+    private static void restore(RestoreOptions options, BrokerConfig config, Terminal terminal) throws IOException {
+        BucketConfig settings = config.bucket()
+                .orElseThrow(
+                        () -> new ConfigException(
+                                "bucket.url is not set; name the bucket with --set bucket.url=s3://BUCKET/PREFIX or file:///DIRECTORY"));
+        ExecutorService requests = Executors.newFixedThreadPool(
+                BackupLimits.PARALLEL_REQUESTS, new DefaultThreadFactory("mini-kafka-bucket-request", true));
+        try (MeteredStore store = new MeteredStore(settings)) {
+            Source source = new Source(new Bucket(settings.url(), store), requests);
+            if (options.partition().isPresent()) {
+                new PartitionRestore(options, config, source, terminal).run();
+            } else {
+                new DirectoryRestore(options, config, source, terminal).run();
+            }
+        } finally {
+            requests.shutdownNow();
+        }
+    }
+}
