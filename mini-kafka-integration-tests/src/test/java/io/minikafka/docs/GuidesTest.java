@@ -1,5 +1,7 @@
 package io.minikafka.docs;
 
+import java.net.ServerSocket;
+import io.minikafka.doubles.StablePort;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -101,6 +103,23 @@ final class GuidesTest {
         assumeTrue(runs("curl", "--json", "{}", "--version"), "curl 7.82 or newer is not installed");
 
         runCommandsOf("docs/guides/" + guide + ".md");
+    }
+
+    @Test
+    @Tag("slow")
+    void theRestoreDrillWorks() throws Exception {
+        String bucket = folder.resolve("backup").toUri().toString();
+        int port = StablePort.bind(0, address -> {
+            new ServerSocket(address.getPort(), 1, address.getAddress()).close();
+            return address.getPort();
+        });
+        ShownCommands.createLauncher(folder);
+        try (Broker broker = TestBroker.start(folder.resolve("data/broker-1"), "bucket.url=" + bucket)) {
+            new ShownCommands(folder, TestBroker.addressOf(broker))
+                    .replacing("file:///mnt/backup", bucket)
+                    .replacing("9192", Integer.toString(port))
+                    .run("docs/operate/backup.md");
+        }
     }
 
     private void runCommandsOf(String guide) throws Exception {

@@ -35,6 +35,7 @@ final class ManualTest {
             entry("docs/operate/containers.md", 700),
             entry("docs/operate/listeners.md", 800),
             entry("docs/operate/durability.md", 1600),
+            entry("docs/operate/backup.md", 900),
             entry("docs/operate/cluster.md", 1800),
             entry("docs/operate/security.md", 2800),
             entry("docs/operate/migrate.md", 2000),

@@ -53,7 +53,8 @@ final class MetricsDocTest {
 
     @BeforeAll
     void aBrokerWithSomethingToTell() throws Exception {
-        cluster = TestCluster.start(folder, 1);
+        cluster = new TestCluster(folder, 1, Map.of("bucket.url", folder.resolve("bucket").toUri().toString()));
+        cluster.start(1);
         broker = cluster.broker(1);
         Clients clients = new Clients("127.0.0.1:" + broker.address().getPort());
         try (MiniKafkaProducer<String, String> producer = clients.producer();
@@ -65,6 +66,7 @@ final class MetricsDocTest {
         }
         aQueueAtItsLimit();
         aMirror();
+        await().until(() -> scrape().contains("minikafka_bucket_requests_total{"));
         assertThat(broker.state().schemas().get()).isNotNull(); // the first use of the registry adds its metrics
     }
 

@@ -1,5 +1,7 @@
 package io.minikafka.docs;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.cli.Main;
@@ -28,6 +30,7 @@ public final class ShownCommands {
 
     private final Path folder;
     private final String address;
+    private final Map<String, String> replacements = new LinkedHashMap<>();
 
     /**
      * @param folder in which the commands run; it has the launcher
@@ -36,6 +39,12 @@ public final class ShownCommands {
     public ShownCommands(Path folder, String address) {
         this.folder = folder;
         this.address = address;
+    }
+
+    /** Runs the commands with {@code actual} in place of {@code shown}. */
+    ShownCommands replacing(String shown, String actual) {
+        replacements.put(shown, actual);
+        return this;
     }
 
     private static List<Step> steps(String paper) throws IOException {
@@ -86,7 +95,11 @@ public final class ShownCommands {
     }
 
     /** The same command with the classes of this test, and with the broker of this test. */
-    private String here(String command) {
+    private String here(String shown) {
+        String command = shown;
+        for (Map.Entry<String, String> replacement : replacements.entrySet()) {
+            command = command.replace(replacement.getKey(), replacement.getValue());
+        }
         return command.replace("127.0.0.1:9092", address)
                 .replace("java -cp " + JAR, JAVA + " -cp \"$CLASSES\"")
                 .replace("Example.java", "Example.java $MINI_KAFKA_BOOTSTRAP");
@@ -94,7 +107,9 @@ public final class ShownCommands {
 
     /** {@code ./mini-kafka} without building anything. */
     static void createLauncher(Path folder) throws IOException {
-        String run = "exec '" + JAVA + "' -XX:TieredStopAtLevel=1 -cp \"$CLASSES\" " + Main.class.getName() + " \"$@\"";
+        String java = "exec '" + JAVA + "' -XX:TieredStopAtLevel=1 -cp \"$CLASSES\" ";
+        String run = "[ \"$1\" != broker ] || { shift; " + java + "io.minikafka.broker.Main \"$@\"; }\n" + java
+                + Main.class.getName() + " \"$@\"";
         Path launcher = Files.writeString(folder.resolve("mini-kafka"), "#!/bin/sh\n" + run + "\n");
         assertThat(launcher.toFile().setExecutable(true)).isTrue();
     }

@@ -52,10 +52,12 @@ final class LazyLoadingTest {
             "io.minikafka.broker.feature.mirror.",
             "io.minikafka.broker.metadata.Mirror",
             "io.minikafka.common.mirror.");
+    private static final List<String> BUCKET = List.of("io.minikafka.broker.feature.bucket.");
     private static final List<String> FORMATS = List.of("io.minikafka.formats.", "org.apache.avro.", "com.networknt.");
 
     /** The classes through which features enter. Every broker loads them, with their nested classes. */
     private static final List<String> ENTRIES = List.of(
+            "io.minikafka.broker.feature.bucket.BucketFeature",
             "io.minikafka.broker.feature.mirror.MirrorFeature",
             "io.minikafka.broker.feature.queue.QueueFeature",
             "io.minikafka.broker.feature.queue.api.QueueSamples",
@@ -122,7 +124,7 @@ final class LazyLoadingTest {
             addClasses(Path.of(entry), classes);
         }
 
-        assertThat(Stream.of(HTTP, CODECS, CLUSTER, SECURITY, QUEUES, SCHEMAS, MIRRORS, FORMATS, ENTRIES)
+        assertThat(Stream.of(HTTP, CODECS, CLUSTER, SECURITY, QUEUES, SCHEMAS, MIRRORS, BUCKET, FORMATS, ENTRIES)
                         .flatMap(List::stream))
                 .allSatisfy(name -> assertThat(classes.stream().anyMatch(found -> found.startsWith(name)))
                         .as(name)
@@ -155,6 +157,13 @@ final class LazyLoadingTest {
     @Test
     void aSingleBrokerLoadsNothingOfClusters() throws IOException {
         assertThat(loaded()).doesNotContain(CLUSTER);
+    }
+
+    @Test
+    void aBrokerWithoutABucketLoadsNothingOfIt() throws IOException {
+        produce(Compression.NONE);
+
+        assertThat(loadedOf(BUCKET)).isEmpty();
     }
 
     @Test

@@ -45,7 +45,9 @@ public enum HeapBudgets {
     PARSED_SCHEMAS(8, Scope.REGISTRY),
 
     /** What one parsed schema retains together with its references. A comparison has two, and parsing takes more for a moment. */
-    ONE_SCHEMA(5, Scope.REGISTRY);
+    ONE_SCHEMA(5, Scope.REGISTRY),
+    /** One object for the bucket. A round with a backlog holds up to eight. */
+    BUCKET_OBJECT(32, Scope.BUCKET);
 
     /** What a share bounds. */
     enum Scope {
@@ -56,7 +58,9 @@ public enum HeapBudgets {
         RESPONSE,
 
         /** What the schema registry keeps. Its limits are outside the sum. */
-        REGISTRY
+        REGISTRY,
+        /** What a round of the backup holds while it uploads. It is outside the sum, too. */
+        BUCKET
     }
 
     final int divisor;

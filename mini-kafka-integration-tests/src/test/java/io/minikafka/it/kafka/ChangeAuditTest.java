@@ -105,6 +105,7 @@ final class ChangeAuditTest extends KafkaTestBase {
             ApiMethod.CHANGE_METADATA,
             ApiMethod.LOAD_QUEUE,
             ApiMethod.MIRROR_OFFSETS,
+            ApiMethod.BUCKET_STEP,
             ApiMethod.WRITE_QUEUE,
             ApiMethod.RESERVE_WORKER,
             ApiMethod.WRITE_DEAD_LETTER,
@@ -124,6 +125,7 @@ final class ChangeAuditTest extends KafkaTestBase {
             ApiMethod.REGISTER_SCHEMA,
             ApiMethod.DELETE_SCHEMAS,
             ApiMethod.ALTER_SUBJECTS,
+            ApiMethod.SAVE_BUCKET,
             ApiMethod.CREATE_MIRROR,
             ApiMethod.ALTER_MIRROR);
 
@@ -228,6 +230,7 @@ final class ChangeAuditTest extends KafkaTestBase {
                         "INVALID_CONFIG",
                         "{name:'move',source:'ann:" + PASSWORD + "@',schemasFrom:'http://ann:" + PASSWORD + "@',"
                                 + secret),
+                json("saveBucket", "timeoutMs", "POLICY_VIOLATION", "{timeoutMs:5}"),
                 json("alterMirror", "RESUME", "RESOURCE_NOT_FOUND", "{name:'move',action:'resume'," + secret));
     }
 
