@@ -236,6 +236,9 @@ final class RestoreTest {
             assertThat(broker.restore("data", "--take-over").err()).contains("has data", "--data-dir");
             assertThat(broker.restored("new", "--take-over", "--dry-run")).startsWith("Would restore the state of");
 
+            Ran inCluster = broker.restore("new", "--take-over", "--if-empty", "--cluster", "127.0.0.1:9092");
+            assertThat(inCluster.err()).contains("only for a single broker");
+
             assertThat(broker.objects("")).isEqualTo(objects);
             assertThat(folder.resolve("new")).doesNotExist();
             assertThat(broker.restored("new", "--take-over", "--if-empty")).startsWith("Restored");
@@ -249,6 +252,8 @@ final class RestoreTest {
         try (BackedUpBroker broker = new BackedUpBroker(folder).start("lost")) {
             broker.createTopic("orders", "'segment.bytes':'1024'");
             broker.produce("orders", Collections.nCopies(30, "value").toArray(new String[0]));
+            broker.createTopic("originals", "'segment.bytes':'1024'"); // named like a file of the data directory
+            broker.produce("originals", Collections.nCopies(30, "value").toArray(new String[0]));
             broker.save();
             broker.produce("orders", "last");
             broker.stop();
@@ -270,7 +275,8 @@ final class RestoreTest {
                 assertThatThrownBy(() -> broker.startWithoutBucket("new")).hasMessageContaining("is not finished");
             }
             Files.write(object, intact);
-            broker.restored("new", "--copy", "--if-empty");
+            broker.restored("new", "--copy", "--if-empty", "--topics", "orders");
+            assertThat(folder.resolve("new/originals-0")).doesNotExist();
             assertThat(broker.startWithoutBucket("new").read("orders")).hasSize(31);
         }
     }

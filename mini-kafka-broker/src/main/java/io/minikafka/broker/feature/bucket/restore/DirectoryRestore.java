@@ -1,5 +1,6 @@
 package io.minikafka.broker.feature.bucket.restore;
 
+import io.minikafka.common.config.ConfigException;
 import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.feature.bucket.BucketFeature;
 import io.minikafka.broker.feature.bucket.BucketFile;
@@ -30,9 +31,9 @@ import java.util.regex.Pattern;
 final class DirectoryRestore {
     private static final String TOPICS_FILE = "topics.json";
 
-    /** What opening a directory creates, and what a new volume has. */
-    private static final Pattern NO_DATA = Pattern.compile(
-            "\\..*|meta\\.json.*|origin.*|disk-reserve|lost\\+found|" + BucketFeature.RESTORE_MARKER + ".*");
+    /** What opening a directory creates, and what a new volume has. A hidden name that ends in a number may be a partition. */
+    private static final Pattern NO_DATA = Pattern.compile("\\.(?!.*-\\d+$).*|lost\\+found|disk-reserve|origin\\.mark|"
+            + "(meta\\.json|origin|" + BucketFeature.RESTORE_MARKER + ")(\\.tmp)?");
 
     private final RestoreOptions options;
     private final BrokerConfig config;
@@ -51,6 +52,10 @@ final class DirectoryRestore {
 
     void run() throws IOException {
         Bucket bucket = source.bucket();
+        if (options.has(Flag.TAKE_OVER) && options.has(Flag.IF_EMPTY) && config.cluster().isPresent()) {
+            throw new ConfigException("--take-over with --if-empty is only for a single broker. In a cluster, each broker"
+                    + " that gets a new disk would take the bucket away from the others");
+        }
         if (hasData()) {
             skip(config.dataDir() + " has data", "; choose a new or empty directory with --data-dir");
             return;

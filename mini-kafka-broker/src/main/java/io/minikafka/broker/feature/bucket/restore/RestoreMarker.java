@@ -7,9 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The file that keeps brokers off a data directory until its restore is finished. It says what is being restored. */
 final class RestoreMarker {
@@ -36,20 +34,25 @@ final class RestoreMarker {
         files.replace(file, (what + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Gives all files to the owner of the directory first, because the administrator may be root, and the broker not. */
+    /** If the administrator is root, all files first get the owner of the directory, as whom the broker runs. */
     void remove() throws IOException {
         UserPrincipal owner = Files.getOwner(directory);
-        List<Path> all;
-        try (Stream<Path> tree = Files.walk(directory)) {
-            all = tree.filter(path -> !path.startsWith(directory.resolve("lost+found")))
-                    .toList();
-        }
-        for (Path path : all) {
-            if (!Files.isSymbolicLink(path) && !Files.getOwner(path).equals(owner)) {
-                Files.setOwner(path, owner);
-            }
+        UserPrincipal self = Files.getOwner(file);
+        if (self.getName().equals("root") && !self.equals(owner)) {
+            giveAway(directory, owner);
         }
         files.delete(file);
         files.syncFolder(directory);
+    }
+
+    private void giveAway(Path parent, UserPrincipal owner) throws IOException {
+        for (Path path : files.list(parent)) {
+            if (!Files.isSymbolicLink(path) && !path.endsWith("lost+found")) {
+                Files.setOwner(path, owner);
+                if (Files.isDirectory(path)) {
+                    giveAway(path, owner);
+                }
+            }
+        }
     }
 }
