@@ -10,6 +10,7 @@ import io.minikafka.common.mirror.MirrorChange;
 import io.minikafka.common.mirror.MirrorDescription;
 import io.minikafka.common.mirror.NewMirror;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -293,6 +294,25 @@ public interface Admin extends AutoCloseable {
      */
     default CompletableFuture<List<String>> alterMirror(String name, MirrorChange change) {
         throw new UnsupportedOperationException(getClass().getName() + " has no mirrors");
+    }
+
+    /** The state of the backup; see docs/operate/backup.md. Empty if the broker has no {@code bucket.url}. */
+    default CompletableFuture<Optional<BucketDescription>> describeBucket() {
+        throw new UnsupportedOperationException(getClass().getName() + " has no bucket");
+    }
+
+    /**
+     * Saves to the bucket now, and completes when a restore point has everything that was acknowledged before this call. Fails with
+     * POLICY_VIOLATION if there is no bucket or the backup has a fault, and with REQUEST_TIMED_OUT if the store is slow or down. The
+     * message gives the cause.
+     *
+     * @param timeout how long to wait, in place of {@code default.api.timeout.ms}. The upload continues after it. If the broker does
+     *     not respond, the call fails up to two seconds later
+     * @return the time before which everything is saved
+     * @throws IllegalArgumentException if the timeout is not positive
+     */
+    default CompletableFuture<Instant> saveBucket(Duration timeout) {
+        throw new UnsupportedOperationException(getClass().getName() + " has no bucket");
     }
 
     /** The schema registry of the cluster. Its calls end with this client. */

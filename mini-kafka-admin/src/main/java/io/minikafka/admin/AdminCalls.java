@@ -21,6 +21,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**
@@ -29,6 +30,12 @@ import java.util.function.Supplier;
  * <p>Threads: the event loop owns the calls in flight; any thread may call the methods.
  */
 final class AdminCalls {
+    /** The time for the response of a broker that has waited until the deadline. That response says why the call has failed. */
+    private static final long RESPONSE_MS = 2_000;
+
+    /** Keeps a deadline in nanoseconds from overflowing. */
+    private static final Duration MAX_TIMEOUT = Duration.ofDays(365);
+
     private final ClientThread thread;
     private final EventLoop loop;
     private final ClusterClient cluster;
@@ -72,6 +79,15 @@ final class AdminCalls {
                 deadline -> retrier.run(what, attempt, failure -> cluster.coordinatorFailed(failure.code()), deadline));
     }
 
+    /** As {@link #retrying}, with its own timeout, for attempts that let the broker wait until the deadline that they are given. */
+    <R> CompletableFuture<R> waiting(String what, Duration timeout, LongFunction<CompletableFuture<R>> attempt) {
+        long timeoutMs = (timeout.compareTo(MAX_TIMEOUT) < 0 ? timeout : MAX_TIMEOUT).toMillis();
+        return start(what, timeoutMs + RESPONSE_MS, timeoutMs + " ms", end -> {
+            long deadline = end - TimeUnit.MILLISECONDS.toNanos(RESPONSE_MS);
+            return retrier.run(what, () -> attempt.apply(deadline), failure -> {}, deadline);
+        });
+    }
+
     /** Sends the request to any broker, once. */
     <R> CompletableFuture<R> send(RpcCall<R> request) {
         return cluster.callAny(request);
@@ -87,38 +103,41 @@ final class AdminCalls {
     }
 
     private <R> CompletableFuture<R> start(String what, Work<R> work) {
+        return start(what, apiTimeoutMs, apiTimeoutMs + " ms (default.api.timeout.ms)", work);
+    }
+
+    /** @param limit the time limit as the error names it */
+    private <R> CompletableFuture<R> start(String what, long timeoutMs, String limit, Work<R> work) {
         if (closed) {
             throw closedException();
         }
         CompletableFuture<R> result = new CompletableFuture<>();
         try {
-            loop.execute(() -> startOnLoop(what, work, result));
+            loop.execute(() -> startOnLoop(what, timeoutMs, limit, work, result));
         } catch (RejectedExecutionException e) {
             result.completeExceptionally(closedException());
         }
         return result;
     }
 
-    private <R> void startOnLoop(String what, Work<R> work, CompletableFuture<R> result) {
+    private <R> void startOnLoop(String what, long timeoutMs, String limit, Work<R> work, CompletableFuture<R> result) {
         assert loop.inEventLoop();
         long call = ++lastCall;
         underWay.put(call, result);
         Future<?> timer = loop.schedule(
-                () -> result.completeExceptionally(new BrokerException(
-                        ErrorCode.REQUEST_TIMED_OUT,
-                        what + " took longer than " + apiTimeoutMs + " ms (default.api.timeout.ms)")),
-                apiTimeoutMs,
+                () -> result.completeExceptionally(
+                        new BrokerException(ErrorCode.REQUEST_TIMED_OUT, what + " took longer than " + limit)),
+                timeoutMs,
                 TimeUnit.MILLISECONDS);
-        work.start(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(apiTimeoutMs))
-                .whenComplete((value, failure) -> {
-                    underWay.remove(call);
-                    timer.cancel(false);
-                    if (failure == null) {
-                        result.complete(value);
-                    } else {
-                        result.completeExceptionally(BrokerException.of(failure));
-                    }
-                });
+        work.start(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs)).whenComplete((value, failure) -> {
+            underWay.remove(call);
+            timer.cancel(false);
+            if (failure == null) {
+                result.complete(value);
+            } else {
+                result.completeExceptionally(BrokerException.of(failure));
+            }
+        });
     }
 
     /** Waits at most {@code timeout} for the calls in flight. The remaining ones fail. */

@@ -13,6 +13,7 @@ import io.minikafka.common.mirror.NewMirror;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,6 +48,7 @@ public final class MiniKafkaAdmin implements Admin {
     private final AccessCalls access;
     private final BrokerConfigCalls brokerConfigs;
     private final MirrorCalls mirrors;
+    private final BucketCalls bucket;
     private final Duration apiTimeout;
 
     /**
@@ -82,6 +84,7 @@ public final class MiniKafkaAdmin implements Admin {
         this.access = new AccessCalls(calls);
         this.brokerConfigs = new BrokerConfigCalls(calls);
         this.mirrors = new MirrorCalls(calls);
+        this.bucket = new BucketCalls(calls);
         this.apiTimeout = Duration.ofMillis(config.apiTimeoutMs);
     }
 
@@ -376,6 +379,16 @@ public final class MiniKafkaAdmin implements Admin {
     @Override
     public CompletableFuture<List<String>> alterMirror(String name, MirrorChange change) {
         return mirrors.alter(name, change);
+    }
+
+    @Override
+    public CompletableFuture<Optional<BucketDescription>> describeBucket() {
+        return bucket.describe();
+    }
+
+    @Override
+    public CompletableFuture<Instant> saveBucket(Duration timeout) {
+        return bucket.save(timeout);
     }
 
     @Override

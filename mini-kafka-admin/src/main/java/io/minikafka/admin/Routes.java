@@ -41,6 +41,11 @@ final class Routes {
         CompletableFuture<List<Outcome<V>>> ask(Connection broker, List<E> elements);
     }
 
+    /** Builds the request only when there is a connection, so that it can say how much time is left. */
+    <R> CompletableFuture<R> toAny(Supplier<RpcCall<R>> request) {
+        return cluster.any().thenCompose(broker -> cluster.call(broker, request.get()));
+    }
+
     <R> CompletableFuture<R> toCoordinator(CoordinatorKey key, RpcCall<R> request) {
         return cluster.refresh(Set.of(), false)
                 .thenCompose(view -> unlessSingle(view, () -> cluster.coordinator(key)))
