@@ -1,6 +1,7 @@
 // @ts-check
 import { call, readiness } from '../api.js';
 import { brokersPanel, lackingPanel } from '../components/brokers.js';
+import { backupTile } from '../components/bucket.js';
 import { chart } from '../components/chart.js';
 import { errorBox } from '../components/errors.js';
 import { ageOf, groupLink } from '../components/groups.js';
@@ -91,11 +92,18 @@ export function overviewPage({ root, signal, title }) {
         troubled = now;
         showHealth();
     });
+    const figures = h('div', { class: 'figures' }, health.root, rate.root, topics.root, groups.root, disk.root);
+    let isBackupTroubled = false;
+    const backup = backupTile(figures, signal, (now) => {
+        isBackupTroubled = now;
+        showHealth();
+    });
 
     fill(root,
         heading('Overview'),
         problems,
-        h('div', { class: 'figures' }, health.root, rate.root, topics.root, groups.root, disk.root),
+        figures,
+        backup,
         mirrors,
         brokers.root,
         lacking.root,
@@ -154,10 +162,14 @@ export function overviewPage({ root, signal, title }) {
 
     function showHealth() {
         if (answer === null) return;
-        const [text, state] = !answer.isReady ? ['Not ready', 'bad'] : troubled > 0 ? ['Needs attention', 'warn'] : ['Ready', 'good'];
+        const troubles = [
+            ...(troubled > 0 ? [`${counted(troubled, 'mirror')} in trouble`] : []),
+            ...(isBackupTroubled ? ['backup in trouble'] : []),
+        ];
+        const [text, state] = !answer.isReady ? ['Not ready', 'bad'] : troubles.length > 0 ? ['Needs attention', 'warn'] : ['Ready', 'good'];
         setText(health.value, text);
         health.root.dataset.state = state;
-        setText(health.note, troubled > 0 ? `${counted(troubled, 'mirror')} in trouble\n${answer.broker}` : answer.broker);
+        setText(health.note, [...troubles, answer.broker].join('\n'));
     }
 }
 

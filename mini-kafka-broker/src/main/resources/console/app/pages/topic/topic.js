@@ -1,5 +1,6 @@
 // @ts-check
 import { call } from '../../api.js';
+import { bucketNote } from '../../components/bucket.js';
 import { errorBox } from '../../components/errors.js';
 import { mirrorLink } from '../../components/mirrors.js';
 import { heading } from '../../components/panel.js';
@@ -59,7 +60,7 @@ export async function topicPage({ root, path, query, signal, title }) {
             }
             marks.setSubjects(await loadSubjects(now, signal));
         }, { everyMs: 5000, signal });
-        heads.after(replicasNote(found), note, marks.root, tabs(topic, tab));
+        heads.after(replicasNote(found), note, bucketNote(topic, signal), marks.root, tabs(topic, tab));
         (TABS[tab] ?? TABS.records).show({ root: content, topic, partitions, isMirrored: () => !!mirror, query, signal });
     } catch (e) {
         if (!signal.aborted) fill(content, errorBox(/** @type {Error} */ (e)));

@@ -203,7 +203,7 @@ final class ConsoleTopicsTest extends ConsoleTestBase {
             assertThat(browser.all("#produce")).isEmpty();
             assertThat((String) browser.script("return methods.join()"))
                     .contains("metadata")
-                    .doesNotContain("describeMirrors", "listSchemas");
+                    .doesNotContain("describeBucket", "describeMirrors", "listSchemas");
 
             call(admin, "registerSchema", "{'subject':'shop.carts-value','schema':'\\'int\\''}");
             call(admin, "registerSchema", "{'subject':'salaries-value','schema':'\\'long\\''}");

@@ -1,0 +1,100 @@
+package io.minikafka.it.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minikafka.broker.Broker;
+import io.minikafka.it.TestBroker;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the console shows of the backup. */
+@Tag("slow")
+final class ConsoleBucketTest extends ConsoleTestBase {
+    @Test
+    void theTileIsGreenUntilThereIsAFault(@TempDir Path own) throws IOException {
+        try (Broker broker = start(own)) {
+            Rpc there = new Rpc(broker.address());
+            there.createWith("orders", List.of("a", "b"));
+            long bytes = savedBytes(there);
+
+            open(broker, "topics/orders");
+            browser.awaitText("#in-bucket", bytes + " B in the bucket");
+            open(broker, "overview");
+            browser.awaitText("[data-state=good] #backup", "Fresh");
+            assertThat(browser.textOf("#backup + small")).contains("saved up to", bytes + " B in the bucket");
+            browser.assertNoComplaints();
+        }
+        browser.awaitText("[data-state=away] #backup", "No answer");
+        Files.move(own.resolve("data/orders-0"), own.resolve("orders-0"));
+
+        try (Broker broker = start(own)) {
+            open(broker, "overview");
+
+            browser.awaitText("[data-state=bad] #backup", "Failing");
+            browser.awaitText("#backup-problems", "restore --partition orders-0");
+            browser.awaitText("#health + small", "backup in trouble");
+            browser.screen(375, 740);
+            browser.assertFitsAPhone();
+        }
+    }
+
+    @Test
+    void aWarningIsNotGreenAndItsTextIsNoMarkup() {
+        open("topics");
+        browser.find("main h1");
+        browser.script("""
+                const send = fetch;
+                const result = {url: 'file:///<i>', savedUpToMs: 1, restorableFromMs: 1, unsavedMs: 40000, bytes: 0,
+                    topics: [], faults: [], warnings: ['<i>late</i>\\u202e']};
+                window.fetch = (path, init) => init?.body?.includes('describeBucket')
+                    ? Promise.resolve(Response.json({result})) : send(path, init);""");
+
+        visit("overview");
+
+        browser.awaitText("[data-state=warn] #backup", "Needs attention");
+        browser.awaitText("#backup-problems", "<i>late</i>\\u202e");
+        browser.awaitText("#health", "Needs attention");
+        assertThat(browser.all("#backup-problems i")).isEmpty();
+    }
+
+    @Test
+    void withoutABucketThereIsNoTile() {
+        open("topics");
+        browser.find("main h1");
+        browser.script("""
+                const send = fetch;
+                window.asked = 0;
+                window.fetch = (path, init) => {
+                    if (init?.body?.includes('describeBucket')) asked++;
+                    return send(path, init);
+                };""");
+
+        visit("overview");
+        browser.await().until(driver -> browser.script("return asked >= 2"));
+
+        assertThat(browser.all("#backup")).isEmpty();
+        assertThat(browser.all("#backup-problems")).noneMatch(panel -> panel.isDisplayed());
+        browser.awaitText("#health", "Ready");
+    }
+
+    private static long savedBytes(Rpc broker) {
+        broker.call("saveBucket", "{}");
+        return broker.call("describeBucket", "{}").get("bytes").asLong();
+    }
+
+    private static Broker start(Path own) throws IOException {
+        return TestBroker.start(
+                own.resolve("data"),
+                "bucket.url=file://" + Files.createDirectories(own.resolve("bucket")),
+                "bucket.interval.ms=200");
+    }
+
+    private void open(Broker broker, String page) {
+        browser.open("http://" + TestBroker.addressOf(broker) + "/#/" + page);
+    }
+}
