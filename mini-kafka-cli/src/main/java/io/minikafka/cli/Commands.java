@@ -5,6 +5,9 @@ import io.minikafka.cli.acls.AclsCommand;
 import io.minikafka.cli.acls.AclsExplain;
 import io.minikafka.cli.acls.AclsList;
 import io.minikafka.cli.acls.AclsRemove;
+import io.minikafka.cli.bucket.BucketCommand;
+import io.minikafka.cli.bucket.BucketDescribe;
+import io.minikafka.cli.bucket.BucketSave;
 import io.minikafka.cli.cluster.ClusterBalance;
 import io.minikafka.cli.cluster.ClusterCommand;
 import io.minikafka.cli.cluster.ClusterDescribe;
@@ -108,6 +111,7 @@ final class Commands {
             "schemas",
             "transactions",
             "mirror",
+            "bucket",
             "configs",
             "users",
             "tokens",
@@ -194,6 +198,10 @@ final class Commands {
                 mirror.addSubcommand(new MirrorPromote(streams));
                 yield mirror;
             }
+            case "bucket" ->
+                new CommandLine(new BucketCommand())
+                        .addSubcommand(new BucketDescribe(streams))
+                        .addSubcommand(new BucketSave(streams));
             case "configs" ->
                 new CommandLine(new ConfigsCommand())
                         .addSubcommand(new ConfigsShow(streams))

@@ -58,7 +58,7 @@ final class CliDocTest {
             | commands | in a script |
             |---|---|
             | `topics delete`, `topics trim`, `groups delete`, `groups reset-offsets`, `queues delete`, `queues reset`, `queues discard`, `schemas delete`, `mirror delete`, `users remove`, `transactions abort`, `cluster balance`, `cluster remove`, `cluster elect` | The command fails without one of the two options. |
-            | `tokens remove`, `acls remove`, `context remove`, `configs unset`, `quotas unset`, `mirror promote --force`, `broker accept-loss` | The command proceeds. It asks only if standard input and standard error are terminals. |
+            | `tokens remove`, `acls remove`, `context remove`, `configs unset`, `quotas unset`, `mirror promote --force`, `broker accept-loss`, `broker restore --accept-loss` | The command proceeds. It asks only if standard input and standard error are terminals. |
 
             On a terminal, `queues work` also asks before it creates a group or adds a topic to a queue, unless `--create` or `--yes` is given.
             `login` asks before it trusts an unknown certificate, unless `--yes` is given.

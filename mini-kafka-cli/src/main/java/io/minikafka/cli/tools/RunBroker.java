@@ -7,7 +7,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code broker}. Its program is the jar of the broker. */
-@Command(name = "broker", description = "Runs a broker, for example: broker --broker-id 1. See broker --help.")
+@Command(
+        name = "broker",
+        description = "Runs a broker, for example: broker --broker-id 1. See broker --help, "
+                + "which also lists restore and the other commands for a stopped broker.")
 public final class RunBroker implements Callable<Integer> {
     private final BrokerJar broker;
 

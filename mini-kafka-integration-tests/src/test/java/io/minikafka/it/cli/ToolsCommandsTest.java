@@ -106,6 +106,7 @@ final class ToolsCommandsTest extends CliTestBase {
         assertThat(completed(script, program, "topics", "list", "--i")).isEqualTo("--internal");
         assertThat(completed(script, program, "topics", "describe", "or")).isEqualTo("orders");
         assertThat(completed(script, program, "mirror", "promote", "m")).isEqualTo("move");
+        assertThat(completed(script, program, "bucket", "s")).isEqualTo("save");
         assertThat(completed(script, program, "consume", "--json", "")).isEqualTo("orders other");
         assertThat(completed(script, program, "consume", "orders", "--max", "")).isEmpty();
         assertThat(completed(script, program, "consume", "-b", "far:1", "--group", ""))

@@ -1,0 +1,64 @@
+package io.minikafka.cli.bucket;
+
+import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.Amount;
+import io.minikafka.cli.terminal.Output;
+import io.minikafka.cli.terminal.SafeText;
+import io.minikafka.cli.terminal.Streams;
+import io.minikafka.cli.terminal.TextTable;
+import io.minikafka.common.api.DescribeBucket;
+import java.time.Instant;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code bucket describe}. */
+@Command(
+        name = "describe",
+        description = {
+            "Shows the times that a restore can reach, the size of each topic in the newest restore point, and the"
+                    + " faults and warnings of the backup.",
+            "A fault does not change the exit code. To check the backup in a script, use doctor or bucket save."
+        })
+public final class BucketDescribe implements Callable<Integer> {
+    private final Streams streams;
+
+    @Mixin
+    private CommonOptions common;
+
+    public BucketDescribe(Streams streams) {
+        this.streams = streams;
+    }
+
+    @Override
+    public Integer call() {
+        try (Session session = new Session(common)) {
+            DescribeBucket.Result bucket = session.call(new DescribeBucket.Request());
+            if (common.json()) {
+                streams.out().json(bucket);
+            } else if (bucket.url.isEmpty()) {
+                streams.out()
+                        .line("no bucket, so there is no continuous backup; the broker setting bucket.url turns it on"
+                                + " (docs/operate/backup.md)");
+            } else {
+                print(bucket, streams.out());
+            }
+        }
+        return ExitCode.OK;
+    }
+
+    private static void print(DescribeBucket.Result bucket, Output out) {
+        out.line("bucket " + SafeText.of(bucket.url) + ", " + Amount.bytes(bucket.bytes) + " of records");
+        out.line(BucketText.times(bucket, Instant.now()));
+        bucket.faults.forEach(fault -> out.line("fault: " + SafeText.of(fault)));
+        bucket.warnings.forEach(warning -> out.line("warning: " + SafeText.of(warning)));
+        if (!bucket.topics.isEmpty()) {
+            TextTable table = new TextTable("TOPIC", ">SIZE");
+            bucket.topics.forEach(topic -> table.row(topic.name, Amount.bytes(topic.bytes)));
+            out.line("");
+            table.printTo(out);
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package io.minikafka.cli.bucket;
+
+import io.minikafka.cli.connection.CommonOptions;
+import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.api.SaveBucket;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code bucket save}. */
+@Command(
+        name = "save",
+        description = {
+            "Saves to the bucket now, and waits until a restore point has everything that was acknowledged before."
+                    + " --timeout limits the wait; the upload continues after it.",
+            "The exit code is 0 only if there is such a restore point. Otherwise it is 1, or 3 if nothing listens at"
+                    + " the broker's address."
+        })
+public final class BucketSave implements Callable<Integer> {
+    private final Streams streams;
+
+    @Mixin
+    private CommonOptions common;
+
+    public BucketSave(Streams streams) {
+        this.streams = streams;
+    }
+
+    @Override
+    public Integer call() {
+        try (Session session = new Session(common)) {
+            Instant savedUpTo = save(session);
+            if (common.json()) {
+                streams.out().json(new SaveBucket.Result(savedUpTo.toEpochMilli()));
+            } else {
+                streams.out().line("saved up to " + savedUpTo);
+            }
+        }
+        return ExitCode.OK;
+    }
+
+    private Instant save(Session session) {
+        try {
+            return session.get(session.admin().saveBucket(Duration.ofMillis(common.timeoutMs())));
+        } catch (CliException e) {
+            if (e.exitCode() != ExitCode.UNREACHABLE) {
+                throw e;
+            }
+            // Here a timeout usually means that the store is slow or down, and not that the broker is unreachable.
+            throw new CliException(
+                    ExitCode.FAILED,
+                    e.getMessage(),
+                    "--timeout TIME waits longer, and mini-kafka doctor looks for the cause",
+                    e);
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** The {@code bucket} commands. */
+package io.minikafka.cli.bucket;
