@@ -18,6 +18,7 @@
         <module>mini-kafka-formats</module>
         <module>mini-kafka-broker</module>
         <module>mini-kafka-quorum</module>
+        <module>mini-kafka-s3</module>
         <module>mini-kafka-test</module>
         <module>mini-kafka-producer</module>
         <module>mini-kafka-consumer</module>
@@ -173,6 +174,8 @@
         <ratis.version>3.3.0</ratis.version>
         <!-- As Ratis wants it. -->
         <ratis.thirdparty.version>1.1.0</ratis.thirdparty.version>
+        <!-- The client for a bucket in S3. -->
+        <aws.version>2.59.7</aws.version>
         <!-- The formats of schemas. The validator's line 2 is the one for Jackson 2. -->
         <avro.version>1.12.2</avro.version>
         <protobuf.version>4.36.2</protobuf.version>
@@ -236,6 +239,11 @@
             <dependency>
                 <groupId>io.minikafka</groupId>
                 <artifactId>mini-kafka-quorum</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.minikafka</groupId>
+                <artifactId>mini-kafka-s3</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
