@@ -11,7 +11,7 @@ COPY mini-kafka NOTICE /opt/mini-kafka/
 COPY licenses /opt/mini-kafka/licenses/
 COPY config/container-start.sh config/container-health.sh config/container-tools.sh config/container-links.sh /opt/mini-kafka/
 COPY config/broker-jvm.options /opt/mini-kafka/config/
-COPY lib/mini-kafka-broker.jar lib/mini-kafka-quorum.jar lib/mini-kafka-formats.jar lib/mini-kafka-cli.jar /opt/mini-kafka/lib/
+COPY lib/mini-kafka-broker.jar lib/mini-kafka-quorum.jar lib/mini-kafka-formats.jar lib/mini-kafka-s3.jar lib/mini-kafka-cli.jar /opt/mini-kafka/lib/
 # Earlier images had the jars here, and commands and derived images name them so.
 RUN ln -s lib/mini-kafka-broker.jar lib/mini-kafka-quorum.jar /opt/mini-kafka/
 # Compose files and Testcontainers call the start commands and tools of other images, and read or extend Confluent's bash-config.

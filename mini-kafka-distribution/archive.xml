@@ -28,6 +28,10 @@
             <outputDirectory>lib</outputDirectory>
         </file>
         <file>
+            <source>../mini-kafka-s3/target/mini-kafka-s3.jar</source>
+            <outputDirectory>lib</outputDirectory>
+        </file>
+        <file>
             <source>../mini-kafka-cli/target/mini-kafka-cli.jar</source>
             <outputDirectory>lib</outputDirectory>
         </file>

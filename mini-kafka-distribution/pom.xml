@@ -29,6 +29,10 @@
         </dependency>
         <dependency>
             <groupId>io.minikafka</groupId>
+            <artifactId>mini-kafka-s3</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.minikafka</groupId>
             <artifactId>mini-kafka-cli</artifactId>
         </dependency>
     </dependencies>
@@ -48,7 +52,24 @@
                         </goals>
                         <configuration>
                             <includeScope>runtime</includeScope>
-                            <excludeGroupIds>io.minikafka,io.netty</excludeGroupIds> <!-- NOTICE has these -->
+                            <!-- NOTICE has the first two, and the next execution the third. -->
+                            <excludeGroupIds>io.minikafka,io.netty,software.amazon.awssdk</excludeGroupIds>
+                            <includes>META-INF/**/*LICENSE*,META-INF/NOTICE*</includes>
+                            <outputDirectory>${project.build.directory}/licenses</outputDirectory>
+                            <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
+                            <stripVersion>true</stripVersion>
+                            <stripType>true</stripType>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <!-- The 30 jars of the AWS SDK have the same files, and its copy of Jackson has some more. -->
+                        <id>aws-licenses</id>
+                        <phase>prepare-package</phase>
+                        <goals>
+                            <goal>unpack-dependencies</goal>
+                        </goals>
+                        <configuration>
+                            <includeArtifactIds>sdk-core,third-party-jackson-core</includeArtifactIds>
                             <includes>META-INF/**/*LICENSE*,META-INF/NOTICE*</includes>
                             <outputDirectory>${project.build.directory}/licenses</outputDirectory>
                             <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>

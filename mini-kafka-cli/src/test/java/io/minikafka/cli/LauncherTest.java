@@ -54,7 +54,7 @@ final class LauncherTest {
     private static final String BUILDS = """
             #!/bin/sh
             echo "$*" >>mvn-calls
-            for m in broker quorum formats cli; do
+            for m in broker quorum formats s3 cli; do
                 mkdir -p mini-kafka-$m/target
                 echo jar >mini-kafka-$m/target/mini-kafka-$m.jar
             done
@@ -126,7 +126,7 @@ final class LauncherTest {
                 .content()
                 .hasLineCount(1)
                 .contains(
-                        "-pl mini-kafka-broker,mini-kafka-cli,mini-kafka-quorum,mini-kafka-formats -Dlint.skip -am package");
+                        "-pl mini-kafka-broker,mini-kafka-cli,mini-kafka-quorum,mini-kafka-formats,mini-kafka-s3 -Dlint.skip -am package");
         assertThat(home.resolve(".build/mini-kafka-cli.jar"))
                 .as("the first command after the broker needs no second build")
                 .exists();
@@ -152,7 +152,7 @@ final class LauncherTest {
                 .endsWith("a file with blanks.txt\n");
         assertThat(home.resolve("mvn-calls"))
                 .content()
-                .contains("-pl mini-kafka-broker,mini-kafka-cli,mini-kafka-quorum,mini-kafka-formats -Dlint.skip -am");
+                .contains("-pl mini-kafka-broker,mini-kafka-cli,mini-kafka-quorum,mini-kafka-formats,mini-kafka-s3 -Dlint.skip -am");
         assertThat(home.resolve(".build/holder")).doesNotExist();
     }
 
@@ -165,6 +165,7 @@ final class LauncherTest {
         assertThat(ended.status).isZero();
         assertThat(home.resolve(".build/mini-kafka-quorum.jar")).exists();
         assertThat(home.resolve(".build/mini-kafka-formats.jar")).exists();
+        assertThat(home.resolve(".build/mini-kafka-s3.jar")).exists();
     }
 
     @Test
@@ -447,7 +448,7 @@ final class LauncherTest {
                 .endsWith("-jar " + home.toRealPath() + "/.build/mini-kafka-broker.jar dump-log --check a folder\n");
         assertThat(home.resolve("mvn-calls"))
                 .content()
-                .contains("-pl mini-kafka-broker,mini-kafka-cli,mini-kafka-quorum,mini-kafka-formats -Dlint.skip -am");
+                .contains("-pl mini-kafka-broker,mini-kafka-cli,mini-kafka-quorum,mini-kafka-formats,mini-kafka-s3 -Dlint.skip -am");
     }
 
     @Test

@@ -133,7 +133,7 @@ final class ArchiveTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"broker", "cli", "quorum", "formats"})
+    @ValueSource(strings = {"broker", "cli", "quorum", "formats", "s3"})
     void eachJarNamesItsCommitAndItsLibraries(String module) throws IOException {
         String notice = Files.readString(home.resolve("NOTICE"));
         List<String> packages = Stream.concat(
