@@ -1,0 +1,136 @@
+package io.minikafka.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.minikafka.doubles.BrokerProcess;
+import io.minikafka.doubles.RawClient;
+import io.minikafka.doubles.SeaweedFs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The packaged jars with a real S3 store. Each broker logs at the level DEBUG, and has only the environment that the test gives it. */
+@Tag("slow")
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
+final class S3BucketTest {
+    private static final Path JAR = Path.of("../mini-kafka-broker/target/mini-kafka-broker.jar");
+    private static final String ACCESS_KEY = "AWS_ACCESS_KEY_ID=" + SeaweedFs.ACCESS_KEY;
+    private static final List<String> LOGIN = List.of(ACCESS_KEY, "AWS_SECRET_ACCESS_KEY=" + SeaweedFs.SECRET_KEY);
+
+    private static SeaweedFs store;
+
+    @TempDir
+    private Path folder;
+
+    @BeforeAll
+    static void startStore(@TempDir Path storeFolder) throws IOException {
+        assumeTrue(Files.exists(JAR), "mini-kafka-broker.jar is not built yet");
+        store = SeaweedFs.start(storeFolder);
+    }
+
+    @AfterAll
+    static void stopStore() {
+        if (store != null) {
+            store.close();
+        }
+    }
+
+    @Test
+    void aBrokerThatHasLostItsDirectoryIsRestored() throws IOException {
+        String url = "s3://" + SeaweedFs.BUCKET + "/brokers/first";
+        List<String> values = List.of("first", "x".repeat(300_000), "last");
+        try (BrokerProcess broker = launch(LOGIN, url)) {
+            broker.awaitReady();
+            try (RawClient client = broker.connect()) {
+                BrokerTestBase.createTopic(client, "orders", 1);
+                for (String value : values) {
+                    BrokerTestBase.produceJson(client, "orders", 0, value);
+                }
+                assertThat(client.call("saveBucket", "{}").result().get("savedUpToMs").asLong())
+                        .isPositive();
+            }
+            broker.kill();
+            assertShowsNoCredential(broker);
+        }
+        Files.move(folder.resolve("data"), folder.resolve("lost"));
+
+        try (BrokerProcess restore = launch(LOGIN, url, "restore", "--take-over")) {
+            assertThat(restore.awaitEnd()).as(restore::err).isZero();
+            assertShowsNoCredential(restore);
+        }
+
+        try (BrokerProcess broker = launch(LOGIN, url)) {
+            broker.awaitReady();
+            try (RawClient client = broker.connect()) {
+                assertThat(BrokerTestBase.values(BrokerTestBase.fetchJson(client, "orders", 0, 0)))
+                        .isEqualTo(values);
+            }
+        }
+    }
+
+    @Test
+    void aWrongSecretIsReportedAtTheStart() throws IOException {
+        assertRefused(
+                List.of(ACCESS_KEY, "AWS_SECRET_ACCESS_KEY=dummy-wrong-secret"),
+                "s3://" + SeaweedFs.BUCKET,
+                "the secret key does not match the access key");
+    }
+
+    /** The SDK would log the token with each signature. */
+    @Test
+    void aWrongSessionTokenIsReportedAtTheStart() throws IOException {
+        List<String> login = new ArrayList<>(LOGIN);
+        login.add("AWS_SESSION_TOKEN=dummy-session-token");
+
+        assertRefused(login, "s3://" + SeaweedFs.BUCKET, "s3://" + SeaweedFs.BUCKET + " cannot be used");
+    }
+
+    @Test
+    void aMissingBucketIsReportedAtTheStart() throws IOException {
+        assertRefused(LOGIN, "s3://missing/kafka", "the bucket missing does not exist");
+    }
+
+    @Test
+    void anErrorInAProfileIsReportedWithItsLine() throws IOException {
+        Files.writeString(Files.createDirectory(folder.resolve(".aws")).resolve("credentials"), "[default]\ndummy-secret\n");
+
+        assertRefused(LOGIN, "s3://" + SeaweedFs.BUCKET, "a profile file has an error on line 2");
+    }
+
+    private void assertRefused(List<String> login, String url, String cause) throws IOException {
+        try (BrokerProcess broker = launch(login, url)) {
+            assertThat(broker.awaitEnd()).as(broker::err).isEqualTo(1);
+            assertThat(broker.err()).contains(cause);
+            assertShowsNoCredential(broker);
+        }
+    }
+
+    private static void assertShowsNoCredential(BrokerProcess process) {
+        assertThat(process.out() + process.err()).doesNotContain("dummy-", "SLF4J(");
+    }
+
+    private BrokerProcess launch(List<String> login, String url, String... command) throws IOException {
+        List<String> environment = new ArrayList<>(List.of(
+                "env",
+                "-i",
+                "HOME=" + folder,
+                "MINI_KAFKA_LOG_LEVEL=DEBUG",
+                "AWS_EC2_METADATA_DISABLED=true",
+                "AWS_REGION=" + SeaweedFs.REGION));
+        environment.addAll(login);
+        List<String> words = new ArrayList<>(List.of(command));
+        words.addAll(List.of("--broker-id", "1", "--port", "0", "--data-dir", folder.resolve("data").toString()));
+        words.addAll(List.of("--set", "bucket.url=" + url, "--set", "bucket.endpoint=" + store.endpoint()));
+        return BrokerProcess.launch(environment, List.of("-jar", JAR.toString()), folder, words);
+    }
+}

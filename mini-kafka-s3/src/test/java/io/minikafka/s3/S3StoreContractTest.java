@@ -1,0 +1,51 @@
+package io.minikafka.s3;
+
+import io.minikafka.broker.feature.bucket.store.ObjectStore;
+import io.minikafka.doubles.SeaweedFs;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.regions.Region;
+
+@Tag("slow")
+final class S3StoreContractTest extends ObjectStoreContract {
+    private static SeaweedFs server;
+
+    private final String test = UUID.randomUUID().toString();
+
+    @BeforeAll
+    static void startServer(@TempDir Path folder) throws IOException {
+        server = SeaweedFs.start(folder);
+    }
+
+    @AfterAll
+    static void stopServer() {
+        if (server != null) {
+            server.close();
+        }
+    }
+
+    @Override
+    ObjectStore open(String prefix) {
+        return open(SeaweedFs.BUCKET, test + "/" + prefix + "/");
+    }
+
+    private static ObjectStore open(String bucket, String prefix) {
+        return S3Store.open(
+                new Location(bucket, prefix, Optional.of(server.endpoint()), Region.of(SeaweedFs.REGION)),
+                () -> AwsBasicCredentials.create(SeaweedFs.ACCESS_KEY, SeaweedFs.SECRET_KEY),
+                Duration.ofSeconds(30));
+    }
+
+    @Override
+    ObjectStore openMissingBucket() {
+        return open("missing", "");
+    }
+}
