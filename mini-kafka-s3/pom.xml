@@ -178,6 +178,12 @@
                             <shadedArtifactAttached>true</shadedArtifactAttached>
                             <shadedClassifierName>runnable</shadedClassifierName>
                             <createDependencyReducedPom>false</createDependencyReducedPom>
+                            <artifactSet>
+                                <includes>
+                                    <include>software.amazon.awssdk:*</include>
+                                    <include>org.reactivestreams:*</include>
+                                </includes>
+                            </artifactSet>
                             <relocations>
                                 <!-- The SDK's log would show credentials. -->
                                 <relocation>

@@ -152,7 +152,8 @@ final class LauncherTest {
                 .endsWith("a file with blanks.txt\n");
         assertThat(home.resolve("mvn-calls"))
                 .content()
-                .contains("-pl mini-kafka-broker,mini-kafka-cli,mini-kafka-quorum,mini-kafka-formats,mini-kafka-s3 -Dlint.skip -am");
+                .contains(
+                        "-pl mini-kafka-broker,mini-kafka-cli,mini-kafka-quorum,mini-kafka-formats,mini-kafka-s3 -Dlint.skip -am");
         assertThat(home.resolve(".build/holder")).doesNotExist();
     }
 
@@ -448,7 +449,8 @@ final class LauncherTest {
                 .endsWith("-jar " + home.toRealPath() + "/.build/mini-kafka-broker.jar dump-log --check a folder\n");
         assertThat(home.resolve("mvn-calls"))
                 .content()
-                .contains("-pl mini-kafka-broker,mini-kafka-cli,mini-kafka-quorum,mini-kafka-formats,mini-kafka-s3 -Dlint.skip -am");
+                .contains(
+                        "-pl mini-kafka-broker,mini-kafka-cli,mini-kafka-quorum,mini-kafka-formats,mini-kafka-s3 -Dlint.skip -am");
     }
 
     @Test

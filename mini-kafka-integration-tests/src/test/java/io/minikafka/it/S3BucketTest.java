@@ -56,7 +56,10 @@ final class S3BucketTest {
                 for (String value : values) {
                     BrokerTestBase.produceJson(client, "orders", 0, value);
                 }
-                assertThat(client.call("saveBucket", "{}").result().get("savedUpToMs").asLong())
+                assertThat(client.call("saveBucket", "{}")
+                                .result()
+                                .get("savedUpToMs")
+                                .asLong())
                         .isPositive();
             }
             broker.kill();
@@ -102,7 +105,8 @@ final class S3BucketTest {
 
     @Test
     void anErrorInAProfileIsReportedWithItsLine() throws IOException {
-        Files.writeString(Files.createDirectory(folder.resolve(".aws")).resolve("credentials"), "[default]\ndummy-secret\n");
+        Files.writeString(
+                Files.createDirectory(folder.resolve(".aws")).resolve("credentials"), "[default]\ndummy-secret\n");
 
         assertRefused(LOGIN, "s3://" + SeaweedFs.BUCKET, "a profile file has an error on line 2");
     }
@@ -129,7 +133,13 @@ final class S3BucketTest {
                 "AWS_REGION=" + SeaweedFs.REGION));
         environment.addAll(login);
         List<String> words = new ArrayList<>(List.of(command));
-        words.addAll(List.of("--broker-id", "1", "--port", "0", "--data-dir", folder.resolve("data").toString()));
+        words.addAll(List.of(
+                "--broker-id",
+                "1",
+                "--port",
+                "0",
+                "--data-dir",
+                folder.resolve("data").toString()));
         words.addAll(List.of("--set", "bucket.url=" + url, "--set", "bucket.endpoint=" + store.endpoint()));
         return BrokerProcess.launch(environment, List.of("-jar", JAR.toString()), folder, words);
     }

@@ -54,7 +54,8 @@ final class Diagnosis {
                         "create it, or correct bucket.url");
             case "InvalidAccessKeyId" ->
                 refused(location.server() + " does not know the access key", answer, CREDENTIALS);
-            case "SignatureDoesNotMatch" -> refused("the secret key does not match the access key", answer, CREDENTIALS);
+            case "SignatureDoesNotMatch" ->
+                refused("the secret key does not match the access key", answer, CREDENTIALS);
             case "ExpiredToken", "InvalidToken", "TokenRefreshRequired" ->
                 refused(
                         "the session token has expired or is not valid",
@@ -144,7 +145,8 @@ final class Diagnosis {
                     + " another name; " + check + ", or name a trust store with -Djavax.net.ssl.trustStore");
         }
         if (has(e, SSLException.class) && !has(e, SocketException.class)) {
-            return new IOException("TLS with " + server + " has failed; " + check + ", and whether the store uses https");
+            return new IOException(
+                    "TLS with " + server + " has failed; " + check + ", and whether the store uses https");
         }
         if (has(e, XMLStreamException.class) && !has(e, IOException.class)) {
             return new IOException(notS3("its response is not complete XML").getMessage());
@@ -152,7 +154,8 @@ final class Diagnosis {
         // Only the type is shown, because Java quotes a header that is not valid, such as a token with a line break.
         String type = causes(e).reduce(e, (outer, inner) -> inner).getClass().getSimpleName();
         return has(e, IOException.class)
-                ? new IOException("the connection to " + server + " was lost (" + type + "); " + check + " and the network")
+                ? new IOException(
+                        "the connection to " + server + " was lost (" + type + "); " + check + " and the network")
                 : new IOException("the request to " + server + " cannot be made (" + type + "); " + check + ", and "
                         + CREDENTIALS);
     }

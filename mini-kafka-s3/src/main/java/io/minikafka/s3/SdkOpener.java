@@ -24,7 +24,8 @@ public final class SdkOpener implements S3Opener {
         ContextLoader loader = ContextLoader.enter();
         try (loader) {
             return S3Store.open(
-                    new Location(bucket, prefix, endpoint, region.map(Region::of).orElseGet(SdkOpener::defaultRegion)),
+                    new Location(
+                            bucket, prefix, endpoint, region.map(Region::of).orElseGet(SdkOpener::defaultRegion)),
                     DefaultCredentialsProvider.builder().build(),
                     PATIENCE);
         } catch (RuntimeException e) {
@@ -33,7 +34,9 @@ public final class SdkOpener implements S3Opener {
             throw new BrokerException(
                     ErrorCode.POLICY_VIOLATION,
                     "the configuration of the AWS SDK is not valid ("
-                            + (line.find() ? "a profile file has an error " + line.group() : e.getClass().getSimpleName())
+                            + (line.find()
+                                    ? "a profile file has an error " + line.group()
+                                    : e.getClass().getSimpleName())
                             + "); check the variables that begin with AWS_, ~/.aws/config and ~/.aws/credentials");
         }
     }

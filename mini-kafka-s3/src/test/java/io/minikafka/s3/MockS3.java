@@ -107,8 +107,8 @@ final class MockS3 implements AutoCloseable {
     }
 
     ObjectStore open(AwsCredentialsProvider credentials, Duration patience) {
-        URI endpoint =
-                URI.create((server instanceof SSLServerSocket ? "https" : "http") + "://127.0.0.1:" + server.getLocalPort());
+        URI endpoint = URI.create(
+                (server instanceof SSLServerSocket ? "https" : "http") + "://127.0.0.1:" + server.getLocalPort());
         return S3Store.open(
                 new Location("acme", "kafka/", Optional.of(endpoint), Region.US_EAST_1), credentials, patience);
     }

@@ -187,8 +187,8 @@ final class S3StoreTest {
     @Test
     void aCredentialThatIsNotAValidHeaderIsNotShown() {
         answerWith(404, "NoSuchKey");
-        try (ObjectStore wrong =
-                server.open(() -> AwsSessionCredentials.create("dummy-key", "dummy-secret", "dummy\ntoken"), PATIENCE)) {
+        try (ObjectStore wrong = server.open(
+                () -> AwsSessionCredentials.create("dummy-key", "dummy-secret", "dummy\ntoken"), PATIENCE)) {
             assertFails(() -> wrong.get("k"), false, "cannot be made.*AWS_ACCESS_KEY_ID");
         }
     }
@@ -199,7 +199,8 @@ final class S3StoreTest {
                 status,
                 code.isEmpty()
                         ? ""
-                        : "<Error><Code>" + code + "</Code><Message>" + exchange.headers().values() + "</Message></Error>");
+                        : "<Error><Code>" + code + "</Code><Message>"
+                                + exchange.headers().values() + "</Message></Error>");
     }
 
     private static List<ThrowingCallable> eachRequest(ObjectStore target) {

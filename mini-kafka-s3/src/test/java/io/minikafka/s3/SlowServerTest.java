@@ -45,7 +45,8 @@ final class SlowServerTest {
 
     @Test
     void aResponseThatStopsEnds() throws IOException {
-        try (MockS3 server = MockS3.start(exchange -> exchange.write("HTTP/1.1 200 OK\r\nContent-Length: 99\r\n\r\n<a>"));
+        try (MockS3 server =
+                        MockS3.start(exchange -> exchange.write("HTTP/1.1 200 OK\r\nContent-Length: 99\r\n\r\n<a>"));
                 ObjectStore store = server.open(PATIENCE)) {
             assertStalls(() -> store.get("k"));
             assertStalls(() -> store.list("points/", key -> {}));
@@ -118,7 +119,8 @@ final class SlowServerTest {
     private static SSLContext selfSigned(Path file) throws Exception {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-keystore", file.toString()));
-        command.addAll(List.of("-genkeypair -keyalg EC -dname CN=mock -ext san=ip:127.0.0.1 -storepass password".split(" ")));
+        command.addAll(
+                List.of("-genkeypair -keyalg EC -dname CN=mock -ext san=ip:127.0.0.1 -storepass password".split(" ")));
         Process keytool = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
