@@ -75,8 +75,11 @@ final class S3BucketTest {
         try (BrokerProcess broker = launch(LOGIN, url)) {
             broker.awaitReady();
             try (RawClient client = broker.connect()) {
-                assertThat(BrokerTestBase.values(BrokerTestBase.fetchJson(client, "orders", 0, 0)))
-                        .isEqualTo(values);
+                assertThat(BrokerTestBase.latestOffset(client, "orders", 0)).isEqualTo(values.size());
+                for (int offset = 0; offset < values.size(); offset++) {
+                    assertThat(BrokerTestBase.values(BrokerTestBase.fetchJson(client, "orders", 0, offset)))
+                            .startsWith(values.get(offset));
+                }
             }
         }
     }
