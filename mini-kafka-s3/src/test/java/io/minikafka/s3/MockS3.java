@@ -67,7 +67,7 @@ final class MockS3 implements AutoCloseable {
     static MockS3 start(ServerSocketFactory sockets, Script script) throws IOException {
         MockS3 mock = new MockS3(sockets.createServerSocket());
         mock.server.setReceiveBufferSize(64 << 10); // so that an upload cannot disappear into the buffer
-        mock.server.bind(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0));
+        mock.server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         mock.threads.submit(() -> {
             while (true) {
                 Socket socket = mock.server.accept();
