@@ -62,6 +62,11 @@ public final class Driver {
         unconfirmed = null;
     }
 
+    /** Makes the next round fail as repeatable if a partition has no leader, however often that has happened before. */
+    public void requireLeaders() {
+        unnoted = Set.of();
+    }
+
     /** Has the next round upload these partitions anew, because the bucket has lost one of their remote segments. */
     public void resave(Set<PartitionId> partitions) {
         resave.addAll(partitions);

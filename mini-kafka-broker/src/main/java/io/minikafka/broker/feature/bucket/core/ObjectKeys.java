@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /** The keys of the objects in a bucket. */
 public final class ObjectKeys {
-    static final String FORMAT = "mini-kafka.json";
+    public static final String FORMAT = "mini-kafka.json";
     public static final String POINTS = "restore-points/";
     public static final String SEGMENTS = "segments/";
     public static final String TAILS = "tails/";
