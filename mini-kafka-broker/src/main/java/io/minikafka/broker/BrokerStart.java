@@ -169,6 +169,7 @@ final class BrokerStart {
         Broker broker = serve(identity, folder, metadata, state, security);
         if (cluster != null) {
             context.teardown.onClose("clean stop in the cluster", cluster::leave);
+            context.teardown.onClose("features of a leader", context.beforeHandOver);
             context.awaitReady = cluster::awaitRedundancy;
         }
 

@@ -1,5 +1,6 @@
 package io.minikafka.broker;
 
+import io.minikafka.broker.topic.Tier;
 import io.minikafka.broker.cluster.ClusterConfig;
 import io.minikafka.broker.cluster.ClusterContext;
 import io.minikafka.broker.cluster.ClusterLag;
@@ -83,6 +84,7 @@ final class ClusterStart {
         mode = new ClusterMode(
                 context, folder, opener, metadataThread, start.failure::complete, () -> start.removal.complete(null));
         start.teardown.onClose("metadata log", mode);
+        mode.beforeFounding(() -> start.features.bucket.checkFounder(start.config, folder.files()));
         start.gate.explainWith(mode::waitingFor);
     }
 
@@ -166,7 +168,8 @@ final class ClusterStart {
                 folder,
                 logs.logs(),
                 new ReplicaThreads(loops, start.threads.start("mini-kafka-truncation"), logs::onCleaner));
-        mode.reportLogEnds(replicas::endsWithoutLeader);
+        Tier tier = start.features.bucket;
+        mode.reportLogEnds(() -> replicas.endsWithoutLeader(tier::mayLeadWithEmptyLog));
         mode.reportLostTails(replicas.lostTails());
         start.metrics.with(new ClusterMetrics(context.brokerId(), mode.metadata(), replicas.isrChanges()));
         start.threads

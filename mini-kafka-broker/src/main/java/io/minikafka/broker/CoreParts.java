@@ -195,6 +195,11 @@ final class CoreParts implements FeatureContext {
     }
 
     @Override
+    public void beforeHandOver(String name, AutoCloseable step) {
+        context.beforeHandOver.onClose(name, step);
+    }
+
+    @Override
     public void beforeDrain(String name, AutoCloseable step) {
         context.beforeDrain.onClose(name, step);
     }

@@ -41,6 +41,9 @@ final class StartContext {
     /** The steps of features that come just before clients are admitted. */
     final List<Runnable> beforeServing = new ArrayList<>();
 
+    /** The steps of the stop that come before other brokers take over the partitions. */
+    final Teardown beforeHandOver = new Teardown();
+
     /** The steps of the stop that come before the requests in flight are drained. */
     final Teardown beforeDrain = new Teardown();
 

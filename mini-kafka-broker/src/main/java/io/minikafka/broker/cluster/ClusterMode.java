@@ -74,6 +74,7 @@ public final class ClusterMode implements AutoCloseable {
     private volatile Supplier<Map<TopicPartition, EpochEnd>> logEnds = Map::of; // written by the same thread
     private volatile Supplier<List<TopicPartition>> offline = List::of; // the same
     private volatile Set<TopicPartition> lostTails = Set.of(); // the same
+    private Runnable beforeFounding = () -> {}; // only for that thread
 
     /**
      * @param metadataThread applies the metadata
@@ -143,6 +144,11 @@ public final class ClusterMode implements AutoCloseable {
     /** Connections to the other brokers, for short requests. */
     public Peers peers() {
         return peers;
+    }
+
+    /** Sets a check that runs before this broker founds a cluster. If it throws, the data folder stays as it is. */
+    public void beforeFounding(Runnable check) {
+        beforeFounding = check;
     }
 
     /** Sets where to find the ends of the replicas that have no leader. The controller compares them. */
@@ -227,7 +233,7 @@ public final class ClusterMode implements AutoCloseable {
      * @throws BrokerException if only an administrator can help
      */
     public void join(InetSocketAddress address, List<Endpoint> endpoints) throws IOException, InterruptedException {
-        String clusterId = search.find(address);
+        String clusterId = search.find(address, beforeFounding);
         BrokerEpochFile lastStart = new BrokerEpochFile(folder);
         RegisterBroker.Request registration = new RegisterBroker.Request(
                 clusterId,

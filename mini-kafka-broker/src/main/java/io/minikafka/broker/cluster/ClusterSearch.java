@@ -68,7 +68,7 @@ final class ClusterSearch {
      * @param address at which the other brokers reach this one
      * @throws BrokerException if only an administrator can help
      */
-    String find(InetSocketAddress address) throws IOException, InterruptedException {
+    String find(InetSocketAddress address, Runnable beforeFounding) throws IOException, InterruptedException {
         if (folder.isInCluster()) {
             requireSameName();
             if (voter.hadLog()) {
@@ -96,6 +96,7 @@ final class ClusterSearch {
                     "process.roles is broker, and this node would found the cluster; allowed in the list of the cluster:"
                             + " nodes with the role controller");
         }
+        beforeFounding.run();
         found(address);
         return folder.clusterId();
     }

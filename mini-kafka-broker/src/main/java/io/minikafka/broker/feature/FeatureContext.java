@@ -95,6 +95,9 @@ public interface FeatureContext {
      */
     void beforeServing(Runnable step);
 
+    /** Runs {@code step} when a broker of a cluster stops, while it still leads its partitions. A single broker never runs it. */
+    void beforeHandOver(String name, AutoCloseable step);
+
     /** Runs {@code step} when the broker stops, before it waits for the requests in flight. */
     void beforeDrain(String name, AutoCloseable step);
 

@@ -1,5 +1,6 @@
 package io.minikafka.broker.cluster.replica;
 
+import java.util.function.Predicate;
 import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.log.LogManager;
 import io.minikafka.broker.log.PartitionLog;
@@ -37,6 +38,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaManager.class);
+    private static final EpochEnd NO_CANDIDATE = new EpochEnd(-1, -1);
 
     private final ReplicaContext context;
     private final LogManager logs;
@@ -282,12 +284,15 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
 
     /**
      * Where the logs end of the replicas that have no leader. With this the controller finds out who has most. On any thread.
+     *
+     * @param mayLeadEmpty whether a replica without records may be elected. If not, its end offset is reported as -1
      */
-    public Map<TopicPartition, EpochEnd> endsWithoutLeader() {
+    public Map<TopicPartition, EpochEnd> endsWithoutLeader(Predicate<TopicPartition> mayLeadEmpty) {
         Map<TopicPartition, EpochEnd> ends = new TreeMap<>();
         followers.forEach((id, follower) -> {
             if (follower.leader() == PartitionImage.NO_LEADER && !follower.isOutOfService()) {
-                ends.put(id, follower.logEnd());
+                EpochEnd end = follower.logEnd();
+                ends.put(id, end.endOffset() > 0 || mayLeadEmpty.test(id) ? end : NO_CANDIDATE);
             }
         });
         return ends;

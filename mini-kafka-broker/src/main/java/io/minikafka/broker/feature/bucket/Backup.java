@@ -1,5 +1,7 @@
 package io.minikafka.broker.feature.bucket;
 
+import io.minikafka.common.TopicPartition;
+import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.config.BucketConfig;
 import io.minikafka.broker.feature.FeatureContext;
 import io.minikafka.broker.feature.bucket.core.BackupLimits;
@@ -62,6 +64,9 @@ public final class Backup implements AutoCloseable {
             threads("mini-kafka-bucket-request", BackupLimits.PARALLEL_REQUESTS);
     private final Follower follower;
     private final Participant participant;
+    private final BucketPeers peers;
+    private final SharedDirectory directory;
+    private final EmptyReplicas emptyReplicas;
     private final ClusterBrokers brokers;
     private final BackupStatus status;
     private final Rounds rounds;
@@ -79,13 +84,16 @@ public final class Backup implements AutoCloseable {
         Uploader.Identity self = new Uploader.Identity(
                 broker.config().brokerId(), random.nextLong(), () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         this.follower = new Follower(bucket, requests);
+        this.emptyReplicas = new EmptyReplicas(broker, follower, owner);
         this.participant = new Participant(
-                new ThisBroker(broker), owner, follower, new Uploader(bucket, requests, owner, limits, self));
-        this.brokers = new ClusterBrokers(broker, this::take);
+                new ThisBroker(broker, emptyReplicas), owner, follower, new Uploader(bucket, requests, owner, limits, self));
+        this.peers = new BucketPeers(broker);
+        this.directory = new SharedDirectory(config, broker.config().brokerId(), requests);
+        this.brokers = new ClusterBrokers(broker, peers, directory, this::take);
         this.status = new BackupStatus(config, InstantSource.system());
         Driver driver = new Driver(bucket, brokers, follower, limits, InstantSource.system(), random);
         Sweeps sweeps = new Sweeps(new Sweeper(bucket, owner, limits.historyMs()), sweepThread, status, config);
-        this.rounds = new Rounds(driver, this::mayDrive, sweeps, status, driverThread, config.interval());
+        this.rounds = new Rounds(driver, peers, sweeps, status, driverThread, config.interval());
     }
 
     private static ScheduledThreadPoolExecutor threads(String name, int count) {
@@ -97,41 +105,54 @@ public final class Backup implements AutoCloseable {
     }
 
     void start() {
-        broker.metadata().onChange(brokers::metadataChanged);
+        broker.metadata().onChange(this::metadataChanged);
         isStarted = true;
         rounds.start();
     }
 
-    /** Throws a {@link BrokerException} while the cluster has a broker of an earlier release. */
-    private boolean mayDrive() {
-        if (!brokers.isDriver()) {
-            return false;
+    private void metadataChanged(MetadataImage before, MetadataImage after) {
+        brokers.metadataChanged(before, after);
+        emptyReplicas.metadataChanged(after);
+        if (!before.brokers().equals(after.brokers())) { // a new driver begins, or a broker needs the catalog
+            rounds.runSoon();
         }
-        Failures.await(broker.metadata().useFormat(MetadataFormat.BUCKET));
-        return true;
+    }
+
+    boolean mayLeadWithEmptyLog(TopicPartition partition) {
+        return emptyReplicas.mayLead(partition);
     }
 
     long compactionLimit(Partition replica) {
         return follower.compactionLimit(LedReplica.idOf(replica));
     }
 
-    /** Takes a step for the driver on another broker. */
+    /** Serves a {@code bucketStep} of another broker, which has the same {@code bucket.url}. */
     public CompletableFuture<JsonObject> take(JsonObject request) {
-        if (!request.string("url").equals(config.url())) {
-            throw Failures.lasting("broker " + broker.config().brokerId() + " has bucket.url=" + config.url()
-                    + "; all brokers need the same value");
+        if (request.string("kind").equals(BucketPeers.LAST_SAVE)) {
+            return rounds.saveIfComplete(LAST_ROUND).thenApply(timeMs -> JsonObject.EMPTY);
         }
-        return take(Step.read(request)).thenApply(ClusterBrokers::asObject);
+        return take(Step.read(request), () -> directory.requireProof(request)).thenApply(ClusterBrokers::asObject);
+    }
+
+    private CompletableFuture<StepResult> take(Step step) {
+        return take(step, () -> {});
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // abandon throws nothing
-    private CompletableFuture<StepResult> take(Step step) {
+    private CompletableFuture<StepResult> take(Step step, Runnable check) {
         try {
             if (step.kind() == Step.Kind.RELEASE) {
                 stepThread.schedule(
                         () -> participant.abandon(step.point()), ABANDONED_ROUND.toMillis(), TimeUnit.MILLISECONDS);
             }
-            return CompletableFuture.supplyAsync(() -> participant.take(step), stepThread);
+            return CompletableFuture.supplyAsync(() -> {
+                check.run();
+                StepResult result = participant.take(step);
+                if (step.kind() == Step.Kind.FOLLOW) {
+                    emptyReplicas.compareWithCatalog();
+                }
+                return result;
+            }, stepThread);
         } catch (RejectedExecutionException e) {
             return CompletableFuture.failedFuture(
                     new BrokerException(ErrorCode.NETWORK_EXCEPTION, "the broker stops", e));
@@ -174,11 +195,24 @@ public final class Backup implements AutoCloseable {
         return byTopic;
     }
 
-    /** Writes a last restore point if this broker is the driver, and then ends the threads without waiting for the store. */
+    /** Has the driver of a cluster write a last restore point while this broker still leads its partitions. */
+    void saveBeforeHandOver() {
+        try {
+            if (peers.isDriver()) {
+                Failures.await(rounds.saveIfComplete(LAST_ROUND));
+            } else {
+                Failures.await(peers.askForLastSave(LAST_ROUND));
+            }
+        } catch (BrokerException e) {
+            LOG.warn("No restore point was written before the stop: {}", e.getMessage());
+        }
+    }
+
+    /** Writes a last restore point on a single broker, and then ends the threads without waiting for the store. */
     @Override
     public void close() {
         try {
-            if (isStarted && brokers.isDriver()) {
+            if (isStarted && !broker.metadata().isCluster()) {
                 Failures.await(rounds.save(LAST_ROUND));
             }
         } catch (BrokerException e) {

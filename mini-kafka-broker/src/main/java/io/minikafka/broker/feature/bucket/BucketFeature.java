@@ -39,9 +39,16 @@ public final class BucketFeature implements Feature, Tier {
         hasBucket = config.bucket().isPresent();
         if (hasBucket) {
             owner = new BucketFile(files, config.dataDir());
-            if (config.cluster().isEmpty() && !files.exists(config.dataDir().resolve("topics.json"))) {
-                FirstStart.requireUnusedBucket(config);
+            if (config.cluster().isEmpty()) {
+                checkFounder(config, files);
             }
+        }
+    }
+
+    /** Refuses to begin without data while the bucket has a backup. It is for a single broker, and for one that founds a cluster. */
+    public void checkFounder(BrokerConfig config, FileSystem files) {
+        if (hasBucket && !files.exists(config.dataDir().resolve("topics.json"))) {
+            FirstStart.requireUnusedBucket(config);
         }
     }
 
@@ -56,9 +63,8 @@ public final class BucketFeature implements Feature, Tier {
     public void start(FeatureContext broker) {
         broker.dispatcher()
                 .withOnDemand(
-                        () -> new BucketHandlers(
-                                Optional.ofNullable(backup), broker.config().brokerId()),
-                        ApiMethod.DESCRIBE_BUCKET,
+                        () -> new BucketHandlers(Optional.ofNullable(backup), new BucketPeers(broker)),
+ApiMethod.DESCRIBE_BUCKET,
                         ApiMethod.SAVE_BUCKET,
                         ApiMethod.BUCKET_STEP);
         if (hasBucket) {
@@ -66,6 +72,7 @@ public final class BucketFeature implements Feature, Tier {
             backup = new Backup(broker, owner);
             broker.metrics().with(new BucketMetrics(backup));
             broker.onStop("backup", backup);
+            broker.beforeHandOver("last restore point", backup::saveBeforeHandOver);
             broker.beforeServing(backup::start);
         }
     }
@@ -73,14 +80,15 @@ public final class BucketFeature implements Feature, Tier {
     @Override
     public void addRouting(Forwarder forwarder) {
         forwarder.withRouter(
-                (method, params, named) -> forwarder.to(
-                        named.isPresent()
-                                ? named
-                                : ClusterBrokers.driverOf(forwarder.brokers().metadata()),
-                        method,
-                        params),
+                (method, params, named) -> BucketPeers.route(forwarder.brokers(), method, params, named),
                 ApiMethod.DESCRIBE_BUCKET,
                 ApiMethod.SAVE_BUCKET);
+    }
+
+    @Override
+    public boolean mayLeadWithEmptyLog(TopicPartition partition) {
+        Backup running = backup;
+        return running == null ? !hasBucket : running.mayLeadWithEmptyLog(partition);
     }
 
     @Override

@@ -42,26 +42,23 @@ final class ClusterBrokers implements Brokers {
 
     private final FeatureContext broker;
     private final MetadataStore metadata;
-    private final Optional<Peers> peers;
+    private final BucketPeers peers;
+    private final SharedDirectory directory;
     private final Function<Step, CompletableFuture<StepResult>> local;
     private volatile CompletableFuture<Void> nextImage = new CompletableFuture<>(); // replaced by the metadata thread
     private MetadataImage viewed; // null before the first view
     private View view;
 
-    ClusterBrokers(FeatureContext broker, Function<Step, CompletableFuture<StepResult>> local) {
+    ClusterBrokers(
+            FeatureContext broker,
+            BucketPeers peers,
+            SharedDirectory directory,
+            Function<Step, CompletableFuture<StepResult>> local) {
         this.broker = broker;
         this.metadata = broker.metadata();
-        this.peers = broker.newBulkPeers();
+        this.peers = peers;
+        this.directory = directory;
         this.local = local;
-    }
-
-    /** The running broker with the lowest id, or empty on a single broker. */
-    static OptionalInt driverOf(MetadataStore metadata) {
-        return metadata.running().stream().mapToInt(Integer::intValue).min();
-    }
-
-    boolean isDriver() {
-        return peers.isEmpty() || driverOf(metadata).equals(OptionalInt.of(self()));
     }
 
     /** On the metadata thread. */
@@ -70,8 +67,9 @@ final class ClusterBrokers implements Brokers {
         nextImage = new CompletableFuture<>();
         waiting.complete(null);
         before.brokers().forEach((id, was) -> {
-            if (was.state() != BrokerImage.State.FENCED && !metadata.running().contains(id)) {
-                peers.orElseThrow().disconnect(id);
+            BrokerImage now = after.brokers().get(id);
+            if (was.state() != BrokerImage.State.FENCED && (now == null || now.state() == BrokerImage.State.FENCED)) {
+                peers.disconnect(id);
             }
         });
     }
@@ -85,17 +83,18 @@ final class ClusterBrokers implements Brokers {
             Map<PartitionId, Assignment> partitions = new HashMap<>();
             image.topics().values().forEach(topic -> add(topic, partitions));
             view = new View(
-                    peers.isEmpty() ? Set.of(self()) : new TreeSet<>(metadata.running()),
+                    Set.of(),
                     SavedMetadata.toJson(image, broker.folder().format()),
                     partitions);
             viewed = image;
         }
-        return view;
+        // Without a controller, brokers become unreachable although the image stays the same.
+        return new View(peers.participants(), view.metadata(), view.partitions());
     }
 
     private void add(TopicImage topic, Map<PartitionId, Assignment> partitions) {
         for (TopicPartition id : topic.partitions()) {
-            OptionalInt epoch = peers.isEmpty()
+            OptionalInt epoch = !metadata.isCluster()
                     ? OptionalInt.empty()
                     : OptionalInt.of(topic.replicas().get(id.partition()).leaderEpoch());
             partitions.put(new PartitionId(topic.topicId(), id.partition()), new Assignment(id.toString(), epoch));
@@ -123,11 +122,9 @@ final class ClusterBrokers implements Brokers {
             return local.apply(step);
         }
         boolean usesStore = step.kind() == Step.Kind.FOLLOW || step.kind() == Step.Kind.UPLOAD;
-        JsonObject fields = asObject(step)
-                .with("url", broker.config().bucket().orElseThrow().url());
-        return peers.orElseThrow()
-                .ask(id, new BucketStep.Request(fields), usesStore ? LONG_STEP : SHORT_STEP)
-                .thenApply(result -> StepResult.read(result.fields));
+        return peers.ask(id, directory.withProof(step, asObject(step)), usesStore ? LONG_STEP : SHORT_STEP)
+                .thenApply(StepResult::read)
+                .thenCompose(result -> directory.requireUploads(id, result));
     }
 
     static JsonObject asObject(Json.Writer value) {

@@ -1,5 +1,7 @@
 package io.minikafka.broker.feature.bucket;
 
+import io.minikafka.broker.feature.bucket.core.Failures;
+import java.util.Optional;
 import io.minikafka.broker.feature.bucket.core.LocalBroker;
 import io.minikafka.broker.feature.bucket.core.PartitionId;
 import io.minikafka.broker.feature.bucket.core.PinnedLog;
@@ -19,8 +21,11 @@ final class LedReplica implements LocalBroker.LedPartition {
     private final Partition partition;
     private final PartitionLog log;
     private final int leaderEpoch;
+    private final Optional<String> refusal;
 
-    LedReplica(Partition partition) {
+    /** @param refusal why the partition has no leader, if this replica is the reason. No snapshot offset is noted then */
+    LedReplica(Partition partition, Optional<String> refusal) {
+        this.refusal = refusal;
         this.partition = partition;
         this.leaderEpoch = partition.leaderEpoch();
         this.log = partition.log();
@@ -31,10 +36,12 @@ final class LedReplica implements LocalBroker.LedPartition {
     }
 
     static String remedyForEmptyLog(TopicPartition partition) {
-        return "its log has lost all records, which the bucket may still have. Stop this broker, and run \"mini-kafka broker"
-                + " restore --partition " + partition
-                + "\" with its options to get them back, or add --accept-loss to give"
-                + " them up";
+        return "its log has lost all records, which the bucket may still have. Stop this broker, and " + commands(partition);
+    }
+
+    static String commands(TopicPartition partition) {
+        return "run \"mini-kafka broker restore --partition " + partition
+                + "\" with its options to get them back, or add --accept-loss to give them up";
     }
 
     @Override
@@ -68,6 +75,9 @@ final class LedReplica implements LocalBroker.LedPartition {
 
     @Override
     public long highWatermark() {
+        if (refusal.isPresent()) {
+            throw Failures.lasting(refusal.get());
+        }
         log.requireInService();
         PartitionRole role = partition.role();
         long latest = role.latestOffset();

@@ -1,5 +1,6 @@
 package io.minikafka.broker.feature.bucket;
 
+import java.util.concurrent.RejectedExecutionException;
 import io.minikafka.broker.feature.bucket.core.Driver;
 import io.minikafka.broker.feature.bucket.core.Failures;
 import io.minikafka.broker.feature.bucket.core.PartitionId;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides when the driver runs a round: at the interval, at once for a backlog, and for whoever waits in {@link #save}.
  *
- * <p>Threads: {@code thread} runs the rounds and owns the fields, except {@code waiting}. Any thread may call the methods.
+ * <p>Threads: {@code thread} runs the rounds and owns the fields, except the two sets. Any thread may call the methods.
  */
 final class Rounds {
     private static final Logger LOG = LoggerFactory.getLogger(Rounds.class);
@@ -32,29 +33,38 @@ final class Rounds {
     private static final int QUICK_REPETITIONS = 5;
     private static final Duration REPEAT_AFTER = Duration.ofMillis(100);
 
+    /** For so long, a partition without a leader postpones the restore points of a cluster instead of making them incomplete. */
+    private static final Duration ELECTION = Duration.ofSeconds(3);
+
+    /** The same while a node is down: it may be restarting, or the whole cluster may be stopping. */
+    private static final Duration RESTART = Duration.ofSeconds(30);
+
     /** A lasting fault is checked with requests to the store, which cost money. */
     private static final Duration RECHECK_FAULT_AFTER = Duration.ofSeconds(1);
 
     private final Driver driver;
-    private final BooleanSupplier mayDrive;
+    private final BucketPeers peers;
     private final Sweeps sweeps;
     private final BackupStatus status;
     private final ScheduledExecutorService thread;
     private final Duration interval;
     private final Set<CompletableFuture<Long>> waiting = ConcurrentHashMap.newKeySet();
+    private final Set<CompletableFuture<Long>> stopping = ConcurrentHashMap.newKeySet(); // those of saveIfComplete
     private final AtomicBoolean isRequested = new AtomicBoolean();
     private Future<?> next = CompletableFuture.completedFuture(null);
     private int repetitions;
+    private long repeatingSinceNanos; // valid while repetitions is above 0
+    private boolean isIncomplete; // the result of the last round
 
     Rounds(
             Driver driver,
-            BooleanSupplier mayDrive,
+            BucketPeers peers,
             Sweeps sweeps,
             BackupStatus status,
             ScheduledExecutorService thread,
             Duration interval) {
         this.driver = driver;
-        this.mayDrive = mayDrive;
+        this.peers = peers;
         this.sweeps = sweeps;
         this.status = status;
         this.thread = thread;
@@ -65,19 +75,40 @@ final class Rounds {
         thread.execute(this::run);
     }
 
+    /** Runs a round without waiting for the interval. */
+    void runSoon() {
+        try {
+            if (!isRequested.getAndSet(true)) {
+                thread.execute(this::run);
+            }
+        } catch (RejectedExecutionException e) {
+            fail(List.copyOf(waiting), new BrokerException(ErrorCode.NETWORK_EXCEPTION, "the broker stops", e));
+        }
+    }
+
     /** Fails with a {@link BrokerException} that says why nothing, or not everything, was saved. */
     CompletableFuture<Long> save(Duration timeout) {
+        return await(new CompletableFuture<>(), timeout);
+    }
+
+    /** The same for a broker of a cluster that stops. It causes no incomplete restore point, and does not wait for a failure to pass. */
+    CompletableFuture<Long> saveIfComplete(Duration timeout) {
+        CompletableFuture<Long> saved = new CompletableFuture<>();
+        stopping.add(saved);
+        return await(saved, timeout);
+    }
+
+    private CompletableFuture<Long> await(CompletableFuture<Long> saved, Duration timeout) {
         if (waiting.size() >= MAX_WAITING) {
+            stopping.remove(saved);
             throw new BrokerException(
                     ErrorCode.THROTTLING_QUOTA_EXCEEDED, MAX_WAITING + " requests are waiting for the bucket already");
         }
-        CompletableFuture<Long> saved = new CompletableFuture<>();
         waiting.add(saved);
-        if (!isRequested.getAndSet(true)) {
-            thread.execute(this::run);
-        }
+        runSoon();
         return saved.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS).handle((timeMs, failure) -> {
             waiting.remove(saved);
+            stopping.remove(saved);
             if (failure instanceof TimeoutException) {
                 throw new BrokerException(
                         ErrorCode.REQUEST_TIMED_OUT,
@@ -115,14 +146,21 @@ final class Rounds {
 
     /** Returns the time until the next round. */
     private Duration round(List<CompletableFuture<Long>> earlier) {
-        if (!mayDrive.getAsBoolean()) {
+        if (!peers.isDriver()) {
             driver.resign();
             sweeps.resign();
+            repetitions = 0;
+            isIncomplete = false;
+            peers.requireSameUrlAsDriver();
             status.notDriving();
             fail(earlier, new BrokerException(ErrorCode.NOT_CONTROLLER, "another broker drives the backup now"));
             return interval;
         }
         status.driving();
+        peers.requireFormat();
+        if (waitsForLeaders(earlier)) {
+            driver.requireLeaders();
+        }
         if (!earlier.isEmpty()) {
             driver.checkNewest();
         }
@@ -133,6 +171,7 @@ final class Rounds {
         status.ended(outcome);
         sweeps.afterRound(outcome);
         PointHead head = outcome.catalog().head();
+        isIncomplete = !head.unsaved().isEmpty();
         if (head.isComplete()) {
             earlier.forEach(saved -> saved.complete(outcome.timeMs()));
         } else if (!head.isBacklog()) {
@@ -141,10 +180,27 @@ final class Rounds {
         return head.isBacklog() ? Duration.ZERO : interval;
     }
 
-    private Duration failed(BrokerException failure, List<CompletableFuture<Long>> earlier) {
-        if (Failures.isRepeatable(failure) && ++repetitions <= QUICK_REPETITIONS) {
-            return REPEAT_AFTER.multipliedBy(repetitions);
+    /** A restore refuses an incomplete restore point by default, so a restart or a stop of the cluster should not leave one. */
+    private boolean waitsForLeaders(List<CompletableFuture<Long>> earlier) {
+        if (!peers.isCluster() || isIncomplete) {
+            return false;
         }
+        boolean isAwaited = !stopping.containsAll(earlier);
+        if (repetitions == 0 || (!isAwaited && !earlier.isEmpty())) {
+            return true;
+        }
+        Duration patience = isAwaited || peers.areAllNodesActive() ? ELECTION : RESTART;
+        return System.nanoTime() - repeatingSinceNanos < patience.toNanos();
+    }
+
+    private Duration failed(BrokerException failure, List<CompletableFuture<Long>> earlier) {
+        if (Failures.isRepeatable(failure)) {
+            repeatingSinceNanos = repetitions == 0 ? System.nanoTime() : repeatingSinceNanos;
+            if (++repetitions <= QUICK_REPETITIONS) {
+                return REPEAT_AFTER.multipliedBy(repetitions);
+            }
+        }
+        fail(earlier.stream().filter(stopping::contains).toList(), failure);
         if (!thread.isShutdown()) {
             status.failed(failure);
         }
@@ -152,7 +208,8 @@ final class Rounds {
             fail(earlier, failure);
         }
         boolean isAwaited = !Failures.isLasting(failure) && !waiting.isEmpty();
-        return isAwaited || interval.compareTo(RECHECK_FAULT_AFTER) < 0 ? RECHECK_FAULT_AFTER : interval;
+        boolean mayPassSoon = Failures.isRepeatable(failure) && System.nanoTime() - repeatingSinceNanos < RESTART.toNanos();
+        return isAwaited || mayPassSoon || interval.compareTo(RECHECK_FAULT_AFTER) < 0 ? RECHECK_FAULT_AFTER : interval;
     }
 
     private static void fail(List<CompletableFuture<Long>> waiters, BrokerException failure) {

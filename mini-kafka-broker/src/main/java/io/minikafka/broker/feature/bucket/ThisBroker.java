@@ -1,5 +1,6 @@
 package io.minikafka.broker.feature.bucket;
 
+import java.util.Optional;
 import io.minikafka.broker.feature.FeatureContext;
 import io.minikafka.broker.feature.bucket.core.Failures;
 import io.minikafka.broker.feature.bucket.core.LocalBroker;
@@ -19,8 +20,10 @@ final class ThisBroker implements LocalBroker {
     private static final long HOLD_MS = 1_000;
 
     private final FeatureContext broker;
+    private final EmptyReplicas emptyReplicas;
 
-    ThisBroker(FeatureContext broker) {
+    ThisBroker(FeatureContext broker, EmptyReplicas emptyReplicas) {
+        this.emptyReplicas = emptyReplicas;
         this.broker = broker;
     }
 
@@ -36,11 +39,13 @@ final class ThisBroker implements LocalBroker {
         for (Partition replica : registry.partitions()) {
             // The epoch is read first: if the broker leads afterwards, it has not noted an epoch in which it only
             // follows.
-            LedReplica candidate = new LedReplica(replica);
+            LedReplica candidate = new LedReplica(replica, Optional.empty());
             TopicPartition id = replica.id();
             if (registry.find(Access.BROKER, AclOperation.READ, id.topic(), id.partition())
                     .isPresent()) {
                 led.add(candidate);
+            } else { // the restore point and describeBucket then have the remedy
+                emptyReplicas.whyLeaderless(replica).ifPresent(why -> led.add(new LedReplica(replica, Optional.of(why))));
             }
         }
         return led;

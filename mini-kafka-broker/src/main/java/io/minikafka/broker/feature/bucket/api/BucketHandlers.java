@@ -1,5 +1,8 @@
 package io.minikafka.broker.feature.bucket.api;
 
+import io.minikafka.common.rpc.JsonObject;
+import java.util.concurrent.CompletableFuture;
+import io.minikafka.broker.feature.bucket.BucketPeers;
 import io.minikafka.broker.feature.bucket.Backup;
 import io.minikafka.broker.feature.bucket.BackupStatus;
 import io.minikafka.broker.feature.bucket.core.Failures;
@@ -18,32 +21,43 @@ import java.util.Optional;
 /** {@code describeBucket}, {@code saveBucket} and {@code bucketStep}. Threads: any. */
 public final class BucketHandlers implements HandlerSet {
     private final Optional<Backup> backup;
-    private final int brokerId;
+    private final BucketPeers peers;
 
     /** @param backup empty without a bucket */
-    public BucketHandlers(Optional<Backup> backup, int brokerId) {
+    public BucketHandlers(Optional<Backup> backup, BucketPeers peers) {
         this.backup = backup;
-        this.brokerId = brokerId;
+        this.peers = peers;
     }
 
     @Override
     public void addTo(Dispatcher dispatcher) {
         Handler<DescribeBucket.Request, DescribeBucket.Result> describe =
-                (request, exchange) -> exchange.reply(describe(exchange.client().access()));
+                (request, exchange) -> exchange.replyWith(backup.isPresent()
+ ? CompletableFuture.completedFuture(describe(exchange.client().access())) : describeWithoutBucket());
         Handler<SaveBucket.Request, SaveBucket.Result> save = (request, exchange) -> exchange.replyWith(
                 required().save(Duration.ofMillis(request.timeoutMs)).thenApply(SaveBucket.Result::new));
         Handler<BucketStep.Request, BucketStep.Result> step = (request, exchange) ->
-                exchange.replyWith(required().take(request.fields).thenApply(BucketStep.Result::new));
+                exchange.replyWith(take(request.fields).thenApply(BucketStep.Result::new));
         dispatcher
                 .with(ApiMethod.DESCRIBE_BUCKET, describe)
                 .with(ApiMethod.SAVE_BUCKET, save)
                 .with(ApiMethod.BUCKET_STEP, step);
     }
 
+    private CompletableFuture<JsonObject> take(JsonObject step) {
+        peers.requireSameUrl(step);
+        return step.string("kind").equals(BucketPeers.COMPARE_URL)
+                ? CompletableFuture.completedFuture(JsonObject.EMPTY)
+                : required().take(step);
+    }
+
+    /** In a cluster, this broker may be the only one without a bucket. It then keeps the others from saving. */
+    private CompletableFuture<DescribeBucket.Result> describeWithoutBucket() {
+        return peers.otherUrls()
+                .thenApply(faults -> new DescribeBucket.Result("", -1, -1, 0, 0, List.of(), faults, List.of()));
+    }
+
     private DescribeBucket.Result describe(Access access) {
-        if (backup.isEmpty()) {
-            return new DescribeBucket.Result("", -1, -1, 0, 0, List.of(), List.of(), List.of());
-        }
         BackupStatus.Summary status = backup.get().status().summary();
         return new DescribeBucket.Result(
                 status.url(),
@@ -60,6 +74,6 @@ public final class BucketHandlers implements HandlerSet {
 
     private Backup required() {
         return backup.orElseThrow(
-                () -> Failures.lasting("broker " + brokerId + " has no bucket; start it with bucket.url"));
+                () -> Failures.lasting("broker " + peers.self() + " has no bucket; start it with bucket.url"));
     }
 }

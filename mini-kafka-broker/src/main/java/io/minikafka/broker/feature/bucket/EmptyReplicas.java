@@ -1,0 +1,85 @@
+package io.minikafka.broker.feature.bucket;
+
+import io.minikafka.broker.feature.FeatureContext;
+import io.minikafka.broker.feature.bucket.core.Catalog;
+import io.minikafka.broker.feature.bucket.core.Follower;
+import io.minikafka.broker.feature.bucket.core.OwnerFile;
+import io.minikafka.broker.metadata.BrokerImage;
+import io.minikafka.broker.metadata.MetadataImage;
+import io.minikafka.broker.metadata.PartitionImage;
+import io.minikafka.broker.topic.Partition;
+import io.minikafka.common.TopicPartition;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Keeps the empty replicas of a broker in a cluster out of the elections that can lose records, while the bucket has records of their
+ * partitions. Such a partition has no leader, so no client can give the saved offsets to other records.
+ *
+ * <p>Threads: that of the participant, unless a method says otherwise.
+ */
+final class EmptyReplicas {
+    private final FeatureContext broker;
+    private final Follower follower;
+    private final OwnerFile owner;
+    private volatile Set<TopicPartition> candidates = Set.of(); // the metadata thread only empties it
+
+    EmptyReplicas(FeatureContext broker, Follower follower, OwnerFile owner) {
+        this.broker = broker;
+        this.follower = follower;
+        this.owner = owner;
+    }
+
+    /** On any thread. It is false until the driver has named the newest restore point. */
+    boolean mayLead(TopicPartition partition) {
+        return candidates.contains(partition);
+    }
+
+    /** On the metadata thread. A broker that is not active misses restore points. */
+    void metadataChanged(MetadataImage image) {
+        BrokerImage self = image.brokers().get(broker.config().brokerId());
+        if (self == null || self.state() != BrokerImage.State.ACTIVE) {
+            candidates = Set.of();
+        }
+    }
+
+    /** To be called when the catalog is that of the newest restore point. */
+    void compareWithCatalog() {
+        if (broker.metadata().isCluster()) {
+            candidates = broker.registry().partitions().stream()
+                    .filter(replica -> replica.log().logEndOffset() == 0 && !wouldReplaceBackup(replica))
+                    .map(Partition::id)
+                    .collect(Collectors.toSet());
+        }
+    }
+
+    /** Returns the reason and the remedy if the partition has no leader, and this replica is kept from leading it. */
+    Optional<String> whyLeaderless(Partition replica) {
+        TopicPartition id = replica.id();
+        if (replica.log().logEndOffset() > 0 || !isLeaderless(id) || !wouldReplaceBackup(replica)) {
+            return Optional.empty();
+        }
+        String self = "broker " + broker.config().brokerId();
+        return Optional.of(replica.log()
+                .outOfService()
+                .map(why -> "on " + self + ", " + why.reason())
+                .orElse("its replica on " + self + " is empty, while the bucket has its records. Unless another replica"
+                        + " comes back with them, stop " + self + ", and " + LedReplica.commands(id)));
+    }
+
+    private boolean wouldReplaceBackup(Partition replica) {
+        Catalog catalog = follower.catalog().orElse(Catalog.EMPTY);
+        return catalog.partition(LedReplica.idOf(replica)).range().hasRecords()
+                && !owner.acceptsLoss(replica.id().toString());
+    }
+
+    private boolean isLeaderless(TopicPartition id) {
+        return broker.metadata()
+                .image()
+                .topic(id.topic())
+                .filter(topic -> id.partition() < topic.partitionCount())
+                .filter(topic -> topic.replicas().get(id.partition()).leader() == PartitionImage.NO_LEADER)
+                .isPresent();
+    }
+}
