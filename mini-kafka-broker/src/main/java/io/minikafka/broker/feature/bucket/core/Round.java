@@ -117,7 +117,7 @@ final class Round {
         boolean isSame = changes.isEmpty()
                 && point.metadata().isEmpty()
                 && point.head().isBacklog() == catalog.head().isBacklog()
-                && unsaved.keySet().equals(catalog.head().unsaved().keySet());
+                && unsaved.equals(catalog.head().unsaved());
         return isSame ? Optional.empty() : Optional.of(point);
     }
 
