@@ -1,6 +1,5 @@
 package io.minikafka.broker;
 
-import io.minikafka.broker.topic.Tier;
 import io.minikafka.broker.cluster.ClusterConfig;
 import io.minikafka.broker.cluster.ClusterContext;
 import io.minikafka.broker.cluster.ClusterLag;
@@ -30,6 +29,7 @@ import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Forwarding;
 import io.minikafka.broker.request.HandlerSet;
 import io.minikafka.broker.storage.DataFolder;
+import io.minikafka.broker.topic.Tier;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.transaction.TransactionRouting;
 import io.minikafka.common.client.ClientThread;

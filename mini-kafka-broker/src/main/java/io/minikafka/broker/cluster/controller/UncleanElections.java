@@ -91,7 +91,9 @@ final class UncleanElections {
         int leader = longest(id, partition, draft)
                 .orElseThrow(() -> new BrokerException(
                         ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE,
-                        partition.replicas().stream().anyMatch(replica -> end(id, replica, draft).isPresent())
+                        partition.replicas().stream()
+                                        .anyMatch(replica ->
+                                                end(id, replica, draft).isPresent())
                                 ? "the running replicas of " + id + " are empty, and the bucket may have its records;"
                                         + " see \"mini-kafka bucket describe\""
                                 : "no replica of " + id + " is alive: " + partition.replicas()));
@@ -105,7 +107,9 @@ final class UncleanElections {
     /** A replica with the end offset -1 is back, so nobody waits for it, but its empty log must not replace a backup. */
     private Optional<Integer> longest(TopicPartition id, PartitionImage partition, Draft draft) {
         return partition.replicas().stream()
-                .filter(replica -> end(id, replica, draft).filter(end -> end.endOffset() >= 0).isPresent())
+                .filter(replica -> end(id, replica, draft)
+                        .filter(end -> end.endOffset() >= 0)
+                        .isPresent())
                 .max(Comparator.comparing(replica -> end(id, replica, draft).orElseThrow(), BY_LENGTH));
     }
 

@@ -1,7 +1,5 @@
 package io.minikafka.broker.feature.bucket;
 
-import io.minikafka.common.TopicPartition;
-import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.config.BucketConfig;
 import io.minikafka.broker.feature.FeatureContext;
 import io.minikafka.broker.feature.bucket.core.BackupLimits;
@@ -17,10 +15,11 @@ import io.minikafka.broker.feature.bucket.core.Step;
 import io.minikafka.broker.feature.bucket.core.StepResult;
 import io.minikafka.broker.feature.bucket.core.Sweeper;
 import io.minikafka.broker.feature.bucket.core.Uploader;
-import io.minikafka.broker.metadata.MetadataFormat;
+import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
+import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.JsonObject;
@@ -86,7 +85,10 @@ public final class Backup implements AutoCloseable {
         this.follower = new Follower(bucket, requests);
         this.emptyReplicas = new EmptyReplicas(broker, follower, owner);
         this.participant = new Participant(
-                new ThisBroker(broker, emptyReplicas), owner, follower, new Uploader(bucket, requests, owner, limits, self));
+                new ThisBroker(broker, emptyReplicas),
+                owner,
+                follower,
+                new Uploader(bucket, requests, owner, limits, self));
         this.peers = new BucketPeers(broker);
         this.directory = new SharedDirectory(config, broker.config().brokerId(), requests);
         this.brokers = new ClusterBrokers(broker, peers, directory, this::take);
@@ -145,14 +147,16 @@ public final class Backup implements AutoCloseable {
                 stepThread.schedule(
                         () -> participant.abandon(step.point()), ABANDONED_ROUND.toMillis(), TimeUnit.MILLISECONDS);
             }
-            return CompletableFuture.supplyAsync(() -> {
-                check.run();
-                StepResult result = participant.take(step);
-                if (step.kind() == Step.Kind.FOLLOW) {
-                    emptyReplicas.compareWithCatalog();
-                }
-                return result;
-            }, stepThread);
+            return CompletableFuture.supplyAsync(
+                    () -> {
+                        check.run();
+                        StepResult result = participant.take(step);
+                        if (step.kind() == Step.Kind.FOLLOW) {
+                            emptyReplicas.compareWithCatalog();
+                        }
+                        return result;
+                    },
+                    stepThread);
         } catch (RejectedExecutionException e) {
             return CompletableFuture.failedFuture(
                     new BrokerException(ErrorCode.NETWORK_EXCEPTION, "the broker stops", e));

@@ -123,7 +123,11 @@ public final class BackupStatus {
     void failed(BrokerException why) {
         synchronized (lock) {
             if (failure.filter(earlier -> earlier.code() == why.code()).isEmpty()) {
-                LOG.error("Nothing is being saved to the bucket: {}", why.getMessage());
+                if (Failures.isRepeatable(why)) { // as during each restart of a broker
+                    LOG.warn("The next restore point has to wait: {}", why.getMessage());
+                } else {
+                    LOG.error("Nothing is being saved to the bucket: {}", why.getMessage());
+                }
             }
             failure = Optional.of(why);
             drivingSinceMs = drivingSinceMs < 0 ? clock.millis() : drivingSinceMs;

@@ -64,7 +64,7 @@ public final class BucketFeature implements Feature, Tier {
         broker.dispatcher()
                 .withOnDemand(
                         () -> new BucketHandlers(Optional.ofNullable(backup), new BucketPeers(broker)),
-ApiMethod.DESCRIBE_BUCKET,
+                        ApiMethod.DESCRIBE_BUCKET,
                         ApiMethod.SAVE_BUCKET,
                         ApiMethod.BUCKET_STEP);
         if (hasBucket) {

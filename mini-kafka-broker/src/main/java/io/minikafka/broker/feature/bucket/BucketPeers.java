@@ -3,9 +3,9 @@ package io.minikafka.broker.feature.bucket;
 import io.minikafka.broker.cluster.Peers;
 import io.minikafka.broker.cluster.forward.Brokers;
 import io.minikafka.broker.cluster.forward.JsonResult;
+import io.minikafka.broker.config.BucketConfig;
 import io.minikafka.broker.feature.FeatureContext;
 import io.minikafka.broker.feature.bucket.core.Failures;
-import io.minikafka.broker.config.BucketConfig;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataStore;
@@ -75,7 +75,8 @@ public final class BucketPeers {
     private static SortedSet<Integer> participantsOf(MetadataStore metadata) {
         Set<Integer> running = metadata.running();
         return metadata.brokers().values().stream()
-                .filter(broker -> broker.state() == BrokerImage.State.ACTIVE && broker.format() >= MetadataFormat.BUCKET)
+                .filter(broker ->
+                        broker.state() == BrokerImage.State.ACTIVE && broker.format() >= MetadataFormat.BUCKET)
                 .map(BrokerImage::id)
                 .filter(running::contains)
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -104,7 +105,8 @@ public final class BucketPeers {
     /** It includes the nodes that are only controllers. */
     boolean areAllNodesActive() {
         return metadata.controller().isPresent()
-                && metadata.image().brokers().values().stream().allMatch(node -> node.state() == BrokerImage.State.ACTIVE);
+                && metadata.image().brokers().values().stream()
+                        .allMatch(node -> node.state() == BrokerImage.State.ACTIVE);
     }
 
     /** Throws a {@link BrokerException} while the cluster has a broker of an earlier release. Otherwise it admits none any more. */
@@ -133,9 +135,10 @@ public final class BucketPeers {
 
     /** A driver without a bucket runs no round, so only the other brokers can notice it. Waits for the response. */
     void requireSameUrlAsDriver() {
-        driverOf(metadata).ifPresent(driver -> Failures.await(compareUrl(driver)).ifPresent(why -> {
-            throw Failures.lasting(why);
-        }));
+        driverOf(metadata)
+                .ifPresent(driver -> Failures.await(compareUrl(driver)).ifPresent(why -> {
+                    throw Failures.lasting(why);
+                }));
     }
 
     /** Completes with a message for each running broker whose {@code bucket.url} differs. */
@@ -143,7 +146,8 @@ public final class BucketPeers {
         List<CompletableFuture<Optional<String>>> all =
                 participants().stream().map(this::compareUrl).toList();
         return CompletableFuture.allOf(all.toArray(new CompletableFuture<?>[0]))
-                .thenApply(done -> all.stream().flatMap(one -> one.join().stream()).toList());
+                .thenApply(
+                        done -> all.stream().flatMap(one -> one.join().stream()).toList());
     }
 
     /** Completes with empty also if the broker does not respond. */

@@ -1,6 +1,5 @@
 package io.minikafka.broker.feature.bucket;
 
-import io.minikafka.broker.cluster.Peers;
 import io.minikafka.broker.feature.FeatureContext;
 import io.minikafka.broker.feature.bucket.core.Brokers;
 import io.minikafka.broker.feature.bucket.core.Failures;
@@ -12,7 +11,6 @@ import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.common.TopicPartition;
-import io.minikafka.common.api.BucketStep;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
@@ -21,10 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -47,7 +42,8 @@ final class ClusterBrokers implements Brokers {
     private final Function<Step, CompletableFuture<StepResult>> local;
     private volatile CompletableFuture<Void> nextImage = new CompletableFuture<>(); // replaced by the metadata thread
     private MetadataImage viewed; // null before the first view
-    private View view;
+    private String viewedJson;
+    private Map<PartitionId, Assignment> partitions;
 
     ClusterBrokers(
             FeatureContext broker,
@@ -80,19 +76,16 @@ final class ClusterBrokers implements Brokers {
     public View view(long leastVersion) {
         MetadataImage image = awaitVersion(leastVersion);
         if (image != viewed) {
-            Map<PartitionId, Assignment> partitions = new HashMap<>();
-            image.topics().values().forEach(topic -> add(topic, partitions));
-            view = new View(
-                    Set.of(),
-                    SavedMetadata.toJson(image, broker.folder().format()),
-                    partitions);
+            partitions = new HashMap<>(); // earlier views keep theirs
+            image.topics().values().forEach(this::add);
+            viewedJson = SavedMetadata.toJson(image, broker.folder().format());
             viewed = image;
         }
         // Without a controller, brokers become unreachable although the image stays the same.
-        return new View(peers.participants(), view.metadata(), view.partitions());
+        return new View(peers.participants(), viewedJson, partitions);
     }
 
-    private void add(TopicImage topic, Map<PartitionId, Assignment> partitions) {
+    private void add(TopicImage topic) {
         for (TopicPartition id : topic.partitions()) {
             OptionalInt epoch = !metadata.isCluster()
                     ? OptionalInt.empty()

@@ -4,6 +4,7 @@ import io.minikafka.broker.feature.FeatureContext;
 import io.minikafka.broker.feature.bucket.core.Catalog;
 import io.minikafka.broker.feature.bucket.core.Follower;
 import io.minikafka.broker.feature.bucket.core.OwnerFile;
+import io.minikafka.broker.log.OutOfService;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionImage;
@@ -54,18 +55,23 @@ final class EmptyReplicas {
         }
     }
 
-    /** Returns the reason and the remedy if the partition has no leader, and this replica is kept from leading it. */
-    Optional<String> whyLeaderless(Partition replica) {
+    /** Returns the reason and the remedy if this replica keeps its partition from being saved. They name this broker. */
+    Optional<String> refusal(Partition replica, boolean isLed) {
         TopicPartition id = replica.id();
-        if (replica.log().logEndOffset() > 0 || !isLeaderless(id) || !wouldReplaceBackup(replica)) {
+        Optional<OutOfService> broken = replica.log().outOfService();
+        boolean isSuspect = broken.isPresent() || (!isLed && replica.log().logEndOffset() == 0);
+        if (!isSuspect || !broker.metadata().isCluster() || !(isLed || isLeaderless(id))) {
             return Optional.empty();
         }
         String self = "broker " + broker.config().brokerId();
-        return Optional.of(replica.log()
-                .outOfService()
-                .map(why -> "on " + self + ", " + why.reason())
-                .orElse("its replica on " + self + " is empty, while the bucket has its records. Unless another replica"
-                        + " comes back with them, stop " + self + ", and " + LedReplica.commands(id)));
+        if (broken.isPresent()) {
+            return Optional.of("on " + self + ", " + broken.get().reason());
+        }
+        return wouldReplaceBackup(replica)
+                ? Optional.of(
+                        "its replica on " + self + " is empty, while the bucket has its records. Unless another replica"
+                                + " comes back with them, stop " + self + ", and " + LedReplica.commands(id))
+                : Optional.empty();
     }
 
     private boolean wouldReplaceBackup(Partition replica) {

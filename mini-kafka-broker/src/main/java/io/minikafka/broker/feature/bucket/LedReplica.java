@@ -1,7 +1,6 @@
 package io.minikafka.broker.feature.bucket;
 
 import io.minikafka.broker.feature.bucket.core.Failures;
-import java.util.Optional;
 import io.minikafka.broker.feature.bucket.core.LocalBroker;
 import io.minikafka.broker.feature.bucket.core.PartitionId;
 import io.minikafka.broker.feature.bucket.core.PinnedLog;
@@ -13,6 +12,7 @@ import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.PartitionRole;
 import io.minikafka.common.TopicPartition;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
@@ -23,7 +23,7 @@ final class LedReplica implements LocalBroker.LedPartition {
     private final int leaderEpoch;
     private final Optional<String> refusal;
 
-    /** @param refusal why the partition has no leader, if this replica is the reason. No snapshot offset is noted then */
+    /** @param refusal why this replica cannot serve the partition. No snapshot offset is noted then */
     LedReplica(Partition partition, Optional<String> refusal) {
         this.refusal = refusal;
         this.partition = partition;
@@ -36,7 +36,8 @@ final class LedReplica implements LocalBroker.LedPartition {
     }
 
     static String remedyForEmptyLog(TopicPartition partition) {
-        return "its log has lost all records, which the bucket may still have. Stop this broker, and " + commands(partition);
+        return "its log has lost all records, which the bucket may still have. Stop this broker, and "
+                + commands(partition);
     }
 
     static String commands(TopicPartition partition) {

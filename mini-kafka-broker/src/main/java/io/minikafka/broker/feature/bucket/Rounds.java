@@ -1,6 +1,5 @@
 package io.minikafka.broker.feature.bucket;
 
-import java.util.concurrent.RejectedExecutionException;
 import io.minikafka.broker.feature.bucket.core.Driver;
 import io.minikafka.broker.feature.bucket.core.Failures;
 import io.minikafka.broker.feature.bucket.core.PartitionId;
@@ -14,11 +13,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -208,7 +207,8 @@ final class Rounds {
             fail(earlier, failure);
         }
         boolean isAwaited = !Failures.isLasting(failure) && !waiting.isEmpty();
-        boolean mayPassSoon = Failures.isRepeatable(failure) && System.nanoTime() - repeatingSinceNanos < RESTART.toNanos();
+        boolean mayPassSoon =
+                Failures.isRepeatable(failure) && System.nanoTime() - repeatingSinceNanos < RESTART.toNanos();
         return isAwaited || mayPassSoon || interval.compareTo(RECHECK_FAULT_AFTER) < 0 ? RECHECK_FAULT_AFTER : interval;
     }
 

@@ -1,6 +1,5 @@
 package io.minikafka.broker.feature.bucket;
 
-import java.util.Optional;
 import io.minikafka.broker.feature.FeatureContext;
 import io.minikafka.broker.feature.bucket.core.Failures;
 import io.minikafka.broker.feature.bucket.core.LocalBroker;
@@ -12,6 +11,7 @@ import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.error.BrokerException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -41,11 +41,13 @@ final class ThisBroker implements LocalBroker {
             // follows.
             LedReplica candidate = new LedReplica(replica, Optional.empty());
             TopicPartition id = replica.id();
-            if (registry.find(Access.BROKER, AclOperation.READ, id.topic(), id.partition())
-                    .isPresent()) {
+            boolean isLed = registry.find(Access.BROKER, AclOperation.READ, id.topic(), id.partition())
+                    .isPresent();
+            Optional<String> refusal = emptyReplicas.refusal(replica, isLed);
+            if (refusal.isPresent()) { // the restore point and describeBucket then have the remedy
+                led.add(new LedReplica(replica, refusal));
+            } else if (isLed) {
                 led.add(candidate);
-            } else { // the restore point and describeBucket then have the remedy
-                emptyReplicas.whyLeaderless(replica).ifPresent(why -> led.add(new LedReplica(replica, Optional.of(why))));
             }
         }
         return led;

@@ -1,10 +1,8 @@
 package io.minikafka.broker.feature.bucket.api;
 
-import io.minikafka.common.rpc.JsonObject;
-import java.util.concurrent.CompletableFuture;
-import io.minikafka.broker.feature.bucket.BucketPeers;
 import io.minikafka.broker.feature.bucket.Backup;
 import io.minikafka.broker.feature.bucket.BackupStatus;
+import io.minikafka.broker.feature.bucket.BucketPeers;
 import io.minikafka.broker.feature.bucket.core.Failures;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Handler;
@@ -14,9 +12,11 @@ import io.minikafka.common.api.ApiMethod;
 import io.minikafka.common.api.BucketStep;
 import io.minikafka.common.api.DescribeBucket;
 import io.minikafka.common.api.SaveBucket;
+import io.minikafka.common.rpc.JsonObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** {@code describeBucket}, {@code saveBucket} and {@code bucketStep}. Threads: any. */
 public final class BucketHandlers implements HandlerSet {
@@ -31,13 +31,15 @@ public final class BucketHandlers implements HandlerSet {
 
     @Override
     public void addTo(Dispatcher dispatcher) {
-        Handler<DescribeBucket.Request, DescribeBucket.Result> describe =
-                (request, exchange) -> exchange.replyWith(backup.isPresent()
- ? CompletableFuture.completedFuture(describe(exchange.client().access())) : describeWithoutBucket());
+        Handler<DescribeBucket.Request, DescribeBucket.Result> describe = (request, exchange) -> exchange.replyWith(
+                backup.isPresent()
+                        ? CompletableFuture.completedFuture(
+                                describe(exchange.client().access()))
+                        : describeWithoutBucket());
         Handler<SaveBucket.Request, SaveBucket.Result> save = (request, exchange) -> exchange.replyWith(
                 required().save(Duration.ofMillis(request.timeoutMs)).thenApply(SaveBucket.Result::new));
-        Handler<BucketStep.Request, BucketStep.Result> step = (request, exchange) ->
-                exchange.replyWith(take(request.fields).thenApply(BucketStep.Result::new));
+        Handler<BucketStep.Request, BucketStep.Result> step =
+                (request, exchange) -> exchange.replyWith(take(request.fields).thenApply(BucketStep.Result::new));
         dispatcher
                 .with(ApiMethod.DESCRIBE_BUCKET, describe)
                 .with(ApiMethod.SAVE_BUCKET, save)
