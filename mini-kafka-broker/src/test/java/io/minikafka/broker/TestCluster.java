@@ -9,6 +9,7 @@ import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.security.LoginPolicy;
 import io.minikafka.broker.storage.FileSystem;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -55,6 +56,12 @@ public final class TestCluster implements AutoCloseable {
             cluster.close();
             throw t;
         }
+    }
+
+    /** Starts one broker, for a test whose brokers need different settings. The caller stops it. */
+    public static Broker startBroker(BrokerConfig config, MemoryQuorum quorum) throws IOException {
+        return Broker.start(
+                config, FileSystem.local(), BrokerClock.system(), Optional.empty(), LoginPolicy.OPEN, () -> quorum);
     }
 
     /** Only the first {@code count} brokers are in the lists of the brokers. The others join later. */

@@ -1,0 +1,150 @@
+package io.minikafka.it.bucket;
+
+import static io.minikafka.it.bucket.ClusterNodes.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minikafka.doubles.BrokerProcess;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Clusters that cannot save say why, and claim nothing. */
+@Tag("slow")
+@Timeout(180)
+final class ClusterFaultsTest {
+    @TempDir
+    private Path folder;
+
+    @Test
+    void allBrokersNeedTheSameUrl() throws IOException {
+        try (ClusterNodes nodes = new ClusterNodes(folder, 2)) {
+            nodes.set(1, "bucket.url", "");
+            nodes.start(1, 2);
+            assertNothingIsSaved(nodes, "broker 1 has no bucket.url", "broker 2 has bucket.url=" + nodes.url());
+            eventually()
+                    .untilAsserted(() -> assertThat(nodes.call(2, "describeBucket", "{forwardTo:2}")
+                                    .at("/result/faults")
+                                    .toString())
+                            .contains("broker 1 has no bucket.url"));
+
+            nodes.stop(2);
+            nodes.stop(1);
+            nodes.set(1, "bucket.url", nodes.url());
+            nodes.set(2, "bucket.url", "");
+            nodes.start(1, 2);
+            assertNothingIsSaved(nodes, "broker 2 has no bucket.url");
+
+            nodes.stop(2);
+            nodes.set(2, "bucket.url", nodes.url() + "-other");
+            nodes.start(2);
+            nodes.awaitFault(2, "broker 2 has bucket.url=" + nodes.url() + "-other");
+            assertThat(nodes.call(2, "saveBucket", "{}").at("/error/message").asText())
+                    .contains("the same value");
+
+            nodes.stop(2);
+            nodes.set(2, "bucket.url", nodes.url());
+            nodes.start(2);
+            nodes.save(2);
+            assertThat(nodes.describe(2).get("faults")).isEmpty();
+        }
+    }
+
+    private static void assertNothingIsSaved(ClusterNodes nodes, String... fault) throws IOException {
+        for (int id = 1; id <= 2; id++) {
+            nodes.awaitFault(id, fault);
+            assertThat(nodes.call(id, "saveBucket", "{}").has("error")).isTrue();
+        }
+    }
+
+    /** The URL leads through the working directory, so it names another directory in each process. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aDirectoryThatIsNotSharedIsNoBucket() throws IOException {
+        try (ClusterNodes nodes = new ClusterNodes(folder, 2)) {
+            nodes.setAll("bucket.url", "file:///proc/self/cwd/bucket");
+            try (BrokerProcess first = launchInOwnDirectory(nodes, 1);
+                    BrokerProcess second = launchInOwnDirectory(nodes, 2)) {
+                first.awaitReady();
+                second.awaitReady();
+
+                assertNothingIsSaved(nodes, "broker 2 does not see", "share that directory");
+            }
+        }
+    }
+
+    private BrokerProcess launchInOwnDirectory(ClusterNodes nodes, int id) throws IOException {
+        Path own = Files.createDirectory(folder.resolve("machine-" + id));
+        return BrokerProcess.launch(
+                List.of("env", "-C", own.toString()), BrokerProcess.classPathAndMain(), folder, nodes.options(id));
+    }
+
+    @Test
+    void theBackupWaitsForABrokerOfAnEarlierRelease() throws IOException {
+        try (ClusterNodes nodes = new ClusterNodes(folder, 1)) {
+            nodes.set(1, "bucket.url", "");
+            nodes.start(1);
+            String clusterId =
+                    nodes.insist(1, "metadata", "{}").get("clusterId").asText();
+            nodes.insist(
+                    1,
+                    "registerBroker",
+                    "{clusterId:'" + clusterId + "',brokerId:0,folderId:'old',host:'127.0.0.1',port:" + nodes.port(1)
+                            + ",format:8}");
+            nodes.stop(1);
+
+            nodes.set(1, "bucket.url", nodes.url());
+            nodes.start(1);
+
+            nodes.awaitFault(1, "the brokers [0] have to be upgraded");
+            assertThat(nodes.describe(1).get("savedUpToMs").asLong()).isEqualTo(-1);
+            assertThat(nodes.call(1, "saveBucket", "{}").has("error")).isTrue();
+        }
+    }
+
+    @Test
+    void noReplicaIsCompactedBeyondWhatIsSaved() throws IOException {
+        try (ClusterNodes nodes = new ClusterNodes(folder, 2)) {
+            nodes.setAll("bucket.interval.ms", "3600000");
+            nodes.setAll("log.cleaner.backoff.ms", "50");
+            nodes.start(1, 2);
+            nodes.createTopic(
+                    "prices", "1,2", "'cleanup.policy':'compact','segment.ms':'1','min.cleanable.dirty.ratio':'0'");
+            nodes.save(1);
+            Path segment = nodes.data(2).resolve("prices-0/00000000000000000000.log");
+            nodes.produce(1, "prices", "first");
+            eventually().until(() -> {
+                nodes.produce(1, "prices", "later");
+                return segmentCount(segment.getParent()) >= 4;
+            });
+
+            eventually().during(Duration.ofSeconds(1)).until(() -> contains(segment, "first"));
+            nodes.save(1);
+            eventually().until(() -> !contains(segment, "first"));
+        }
+    }
+
+    private static long segmentCount(Path partition) throws IOException {
+        try (Stream<Path> files = Files.list(partition)) {
+            return files.filter(file -> file.toString().endsWith(".log")).count();
+        }
+    }
+
+    private static boolean contains(Path segment, String value) throws IOException {
+        try {
+            return Files.readString(segment, StandardCharsets.ISO_8859_1).contains(value);
+        } catch (NoSuchFileException e) {
+            return false; // compaction replaces it
+        }
+    }
+}
