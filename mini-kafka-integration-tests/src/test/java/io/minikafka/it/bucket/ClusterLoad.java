@@ -1,5 +1,7 @@
 package io.minikafka.it.bucket;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
@@ -130,15 +132,14 @@ final class ClusterLoad implements AutoCloseable {
     /** Returns when each client has finished some more operations. */
     void awaitProgress() {
         long sinceMs = System.currentTimeMillis();
-        ClusterNodes.eventually().until(() -> {
+        ClusterNodes.eventually().untilAsserted(() -> {
             if (failure != null) {
                 throw failure;
             }
-            return Stream.of(committedMs, pricedMs, queuedMs, acceptedMs)
-                    .allMatch(times -> times.values().stream()
-                                    .filter(timeMs -> timeMs > sinceMs)
-                                    .count()
-                            >= 20);
+            List<Integer> counts = Stream.of(committedMs, pricedMs, queuedMs, acceptedMs)
+                    .map(times -> times.size() - before(sinceMs, times).size())
+                    .toList();
+            assertThat(counts).as("commits, prices, jobs, accepted jobs").allMatch(count -> count >= 20);
         });
     }
 
