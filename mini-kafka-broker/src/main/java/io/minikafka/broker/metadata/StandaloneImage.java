@@ -39,7 +39,9 @@ public final class StandaloneImage {
         Map<String, TopicImage> topics = new TreeMap<>();
         for (TopicImage topic : image.topics().values()) {
             if (lastEpochs.containsKey(new TopicPartition(topic.name(), 0))) {
-                topics.put(topic.name(), topic.withReplicas(inLaterEpochs(topic, lastEpochs)));
+                // A cluster adds replicas only to internal topics, and to those that follow its size, as 1 does.
+                TopicImage growing = topic.isInternal() ? topic : topic.withReplicationFactor(1);
+                topics.put(topic.name(), growing.withReplicas(inLaterEpochs(topic, lastEpochs)));
             }
         }
         for (MirrorImage mirror : saved.mirrors().values()) {
