@@ -29,6 +29,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 final class ClusterLoad implements AutoCloseable {
     static final String GROUP = "etl";
     static final TopicPartition LEFT = new TopicPartition("left", 0);
+    private static final int PROBE_JOB = -2;
 
     final Map<Integer, Long> committedMs = new ConcurrentHashMap<>();
     final Map<Integer, Long> pricedMs = new ConcurrentHashMap<>();
@@ -71,6 +72,12 @@ final class ClusterLoad implements AutoCloseable {
             plain.send(price(number)).get();
             pricedMs.put(number, System.currentTimeMillis());
         });
+        // A queue begins at the end of its topic, so it has to exist before the numbered jobs.
+        ClusterNodes.eventually().until(() -> {
+            work(PROBE_JOB);
+            return !acceptedMs.isEmpty();
+        });
+        List.of(queuedMs, acceptedMs).forEach(Map::clear);
         repeat(this::work);
     }
 
