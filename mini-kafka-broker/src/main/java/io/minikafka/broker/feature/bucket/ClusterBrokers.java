@@ -1,6 +1,5 @@
 package io.minikafka.broker.feature.bucket;
 
-import io.minikafka.broker.cluster.Peers;
 import io.minikafka.broker.feature.FeatureContext;
 import io.minikafka.broker.feature.bucket.core.Brokers;
 import io.minikafka.broker.feature.bucket.core.Failures;
@@ -12,7 +11,6 @@ import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.common.TopicPartition;
-import io.minikafka.common.api.BucketStep;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
@@ -21,10 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -42,26 +37,24 @@ final class ClusterBrokers implements Brokers {
 
     private final FeatureContext broker;
     private final MetadataStore metadata;
-    private final Optional<Peers> peers;
+    private final BucketPeers peers;
+    private final SharedDirectory directory;
     private final Function<Step, CompletableFuture<StepResult>> local;
     private volatile CompletableFuture<Void> nextImage = new CompletableFuture<>(); // replaced by the metadata thread
     private MetadataImage viewed; // null before the first view
-    private View view;
+    private String viewedJson;
+    private Map<PartitionId, Assignment> partitions;
 
-    ClusterBrokers(FeatureContext broker, Function<Step, CompletableFuture<StepResult>> local) {
+    ClusterBrokers(
+            FeatureContext broker,
+            BucketPeers peers,
+            SharedDirectory directory,
+            Function<Step, CompletableFuture<StepResult>> local) {
         this.broker = broker;
         this.metadata = broker.metadata();
-        this.peers = broker.newBulkPeers();
+        this.peers = peers;
+        this.directory = directory;
         this.local = local;
-    }
-
-    /** The running broker with the lowest id, or empty on a single broker. */
-    static OptionalInt driverOf(MetadataStore metadata) {
-        return metadata.running().stream().mapToInt(Integer::intValue).min();
-    }
-
-    boolean isDriver() {
-        return peers.isEmpty() || driverOf(metadata).equals(OptionalInt.of(self()));
     }
 
     /** On the metadata thread. */
@@ -70,8 +63,9 @@ final class ClusterBrokers implements Brokers {
         nextImage = new CompletableFuture<>();
         waiting.complete(null);
         before.brokers().forEach((id, was) -> {
-            if (was.state() != BrokerImage.State.FENCED && !metadata.running().contains(id)) {
-                peers.orElseThrow().disconnect(id);
+            BrokerImage now = after.brokers().get(id);
+            if (was.state() != BrokerImage.State.FENCED && (now == null || now.state() == BrokerImage.State.FENCED)) {
+                peers.disconnect(id);
             }
         });
     }
@@ -82,20 +76,18 @@ final class ClusterBrokers implements Brokers {
     public View view(long leastVersion) {
         MetadataImage image = awaitVersion(leastVersion);
         if (image != viewed) {
-            Map<PartitionId, Assignment> partitions = new HashMap<>();
-            image.topics().values().forEach(topic -> add(topic, partitions));
-            view = new View(
-                    peers.isEmpty() ? Set.of(self()) : new TreeSet<>(metadata.running()),
-                    SavedMetadata.toJson(image, broker.folder().format()),
-                    partitions);
+            partitions = new HashMap<>(); // earlier views keep theirs
+            image.topics().values().forEach(this::add);
+            viewedJson = SavedMetadata.toJson(image, broker.folder().format());
             viewed = image;
         }
-        return view;
+        // Without a controller, brokers become unreachable although the image stays the same.
+        return new View(peers.participants(), viewedJson, partitions);
     }
 
-    private void add(TopicImage topic, Map<PartitionId, Assignment> partitions) {
+    private void add(TopicImage topic) {
         for (TopicPartition id : topic.partitions()) {
-            OptionalInt epoch = peers.isEmpty()
+            OptionalInt epoch = !metadata.isCluster()
                     ? OptionalInt.empty()
                     : OptionalInt.of(topic.replicas().get(id.partition()).leaderEpoch());
             partitions.put(new PartitionId(topic.topicId(), id.partition()), new Assignment(id.toString(), epoch));
@@ -123,11 +115,9 @@ final class ClusterBrokers implements Brokers {
             return local.apply(step);
         }
         boolean usesStore = step.kind() == Step.Kind.FOLLOW || step.kind() == Step.Kind.UPLOAD;
-        JsonObject fields = asObject(step)
-                .with("url", broker.config().bucket().orElseThrow().url());
-        return peers.orElseThrow()
-                .ask(id, new BucketStep.Request(fields), usesStore ? LONG_STEP : SHORT_STEP)
-                .thenApply(result -> StepResult.read(result.fields));
+        return peers.ask(id, directory.withProof(step, asObject(step)), usesStore ? LONG_STEP : SHORT_STEP)
+                .thenApply(StepResult::read)
+                .thenCompose(result -> directory.requireUploads(id, result));
     }
 
     static JsonObject asObject(Json.Writer value) {

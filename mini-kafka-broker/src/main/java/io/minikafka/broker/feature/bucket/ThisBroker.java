@@ -11,6 +11,7 @@ import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.error.BrokerException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -19,8 +20,10 @@ final class ThisBroker implements LocalBroker {
     private static final long HOLD_MS = 1_000;
 
     private final FeatureContext broker;
+    private final EmptyReplicas emptyReplicas;
 
-    ThisBroker(FeatureContext broker) {
+    ThisBroker(FeatureContext broker, EmptyReplicas emptyReplicas) {
+        this.emptyReplicas = emptyReplicas;
         this.broker = broker;
     }
 
@@ -36,10 +39,14 @@ final class ThisBroker implements LocalBroker {
         for (Partition replica : registry.partitions()) {
             // The epoch is read first: if the broker leads afterwards, it has not noted an epoch in which it only
             // follows.
-            LedReplica candidate = new LedReplica(replica);
+            LedReplica candidate = new LedReplica(replica, Optional.empty());
             TopicPartition id = replica.id();
-            if (registry.find(Access.BROKER, AclOperation.READ, id.topic(), id.partition())
-                    .isPresent()) {
+            boolean isLed = registry.find(Access.BROKER, AclOperation.READ, id.topic(), id.partition())
+                    .isPresent();
+            Optional<String> refusal = emptyReplicas.refusal(replica, isLed);
+            if (refusal.isPresent()) { // the restore point and describeBucket then have the remedy
+                led.add(new LedReplica(replica, refusal));
+            } else if (isLed) {
                 led.add(candidate);
             }
         }
