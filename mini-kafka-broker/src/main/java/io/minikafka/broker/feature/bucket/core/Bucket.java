@@ -124,6 +124,23 @@ public final class Bucket {
                 .isPresent();
     }
 
+    /** Tells a take-over that the restore points before this number may be deleted at any time. It replaces the earlier notices. */
+    void announceSweep(long firstKept) {
+        put(ObjectKeys.sweep(firstKept), FORMAT);
+        list(ObjectKeys.SWEEPS, key -> {
+            if (ObjectKeys.numberOfSweep(key).orElse(firstKept) < firstKept) {
+                delete(key);
+            }
+        });
+    }
+
+    /** Returns the numbers that sweeps have announced. */
+    List<Long> announcedSweeps() {
+        List<Long> numbers = new ArrayList<>();
+        list(ObjectKeys.SWEEPS, key -> ObjectKeys.numberOfSweep(key).ifPresent(numbers::add));
+        return numbers;
+    }
+
     /** No other round uses the key, so an object that exists already is from an earlier attempt of this upload. */
     void upload(String key, byte[] content) {
         put(key, content);

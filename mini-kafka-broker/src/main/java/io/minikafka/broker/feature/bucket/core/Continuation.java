@@ -1,6 +1,7 @@
 package io.minikafka.broker.feature.bucket.core;
 
 import io.minikafka.common.record.RecordBatch;
+import io.minikafka.common.record.RecordBatches;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.OptionalLong;
@@ -11,6 +12,7 @@ import java.util.OptionalLong;
  * @param kept the part of the saved partition that the log continues
  */
 record Continuation(Verdict verdict, SavedPartition kept) {
+    private static final int SCAN_BYTES = 1 << 20;
 
     /** How the log relates to the saved partition. */
     enum Verdict {
@@ -34,18 +36,50 @@ record Continuation(Verdict verdict, SavedPartition kept) {
         }
         SavedPartition unstaged = new SavedPartition(range, saved.segments(), List.of());
         Continuation byRecords = compare(unstaged, log);
-        // Compaction may have removed a tombstone whose key the kept part still has.
-        boolean mayReviveKeys =
-                log.cleanedUpTo() > byRecords.kept.range().segmentEnd() || (log.isCompacted() && range.isBehind());
-        if (!mayReviveKeys) {
+        if (!byRecords.kept.range().hasRecords() || !mayMixCompactions(byRecords, range, log)) {
             return byRecords;
         }
         return new Continuation(
                 byRecords.verdict == Verdict.CONTINUES ? Verdict.STARTS_OVER : byRecords.verdict, SavedPartition.EMPTY);
     }
 
+    /**
+     * The log may lack a tombstone whose key the kept part still has. And if the kept part is only the beginning of a compacted log, it
+     * may lack a value because of a later one that this log does not have.
+     */
+    private static boolean mayMixCompactions(Continuation found, SavedRange saved, PinnedLog log) {
+        long segmentEnd = found.kept.range().segmentEnd();
+        if (log.cleanedUpTo() > segmentEnd) {
+            return true;
+        }
+        return log.isCompacted() && (saved.isBehind() || found.verdict == Verdict.CUT_BACK || hasGap(log, segmentEnd));
+    }
+
+    /** A replica that has fetched a compacted log has its gaps, although it has not compacted anything itself. */
+    private static boolean hasGap(PinnedLog log, long from) {
+        long next = from;
+        while (next < log.endOffset()) {
+            ByteBuffer batches = log.read(next, log.endOffset(), SCAN_BYTES);
+            if (!batches.hasRemaining()) {
+                return true;
+            }
+            for (RecordBatch batch : RecordBatches.in(batches)) {
+                if (batch.baseOffset() > next
+                        || batch.nextOffset() <= next
+                        || batch.recordCount() <= batch.lastOffsetDelta()) {
+                    return true;
+                }
+                next = batch.nextOffset();
+            }
+        }
+        return false;
+    }
+
     private static Continuation compare(SavedPartition saved, PinnedLog log) {
         SavedRange range = saved.range();
+        if (range.lastEpoch() < 0) { // only offsets whose records compaction had removed
+            return new Continuation(Verdict.STARTS_OVER, SavedPartition.EMPTY);
+        }
         OptionalLong epochEnd = log.endOfEpoch(range.lastEpoch());
         if (epochEnd.orElse(-1) >= range.endOffset()) {
             return hasLastBatch(range, log)

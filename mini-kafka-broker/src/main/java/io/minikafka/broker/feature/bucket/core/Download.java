@@ -1,8 +1,11 @@
 package io.minikafka.broker.feature.bucket.core;
 
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.record.Compression;
 import io.minikafka.common.record.RecordBatch;
+import io.minikafka.common.record.RecordBatchBuilder;
 import io.minikafka.common.record.RecordBatches;
+import io.minikafka.common.record.TimestampType;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -146,10 +149,19 @@ public final class Download {
             target.begin(id, range.startOffset());
         }
         long end = ends.getOrDefault(id, range.startOffset());
-        if (end != range.endOffset()) {
+        if (end < range.endOffset() && range.endOffset() == range.segmentEnd()) {
+            target.append(id, emptyBatch(range));
+        } else if (end != range.endOffset()) {
             throw incomplete(id, end);
         }
         target.finish(id, range.startOffset());
+    }
+
+    /** Compaction has removed the last records. The log still has to end after them, because groups may have read them. */
+    private static ByteBuffer emptyBatch(SavedRange range) {
+        RecordBatchBuilder builder = new RecordBatchBuilder(new byte[RecordBatch.HEADER_BYTES], Compression.NONE);
+        builder.skipOffsets(1);
+        return builder.build(range.endOffset() - 1, Math.max(0, range.lastEpoch()), TimestampType.CREATE_TIME);
     }
 
     private BrokerException incomplete(PartitionId id, long offset) {

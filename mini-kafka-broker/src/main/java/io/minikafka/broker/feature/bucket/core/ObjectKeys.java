@@ -10,8 +10,10 @@ public final class ObjectKeys {
     public static final String POINTS = "restore-points/";
     public static final String SEGMENTS = "segments/";
     public static final String TAILS = "tails/";
+    static final String SWEEPS = "sweeps/";
 
     private static final Pattern POINT = Pattern.compile(POINTS + "0{2}(\\d{18})\\.json\\.gz");
+    private static final Pattern SWEEP = Pattern.compile(SWEEPS + "0{2}(\\d{18})");
     private static final Pattern DATA = Pattern.compile(
             "(?:" + SEGMENTS + "[\\w-]+/\\d+/\\d{20}-|" + TAILS + ")(\\d{1,18})-\\p{XDigit}{16}(?:-\\d+-\\d+)?\\.log");
 
@@ -27,6 +29,16 @@ public final class ObjectKeys {
 
     static String tail(PointId round, int broker, int index) {
         return TAILS + round + "-" + broker + "-" + index + ".log";
+    }
+
+    /** The key of the notice that a sweep may delete the restore points before this number. */
+    static String sweep(long firstKept) {
+        return SWEEPS + padded(firstKept);
+    }
+
+    /** Returns the number in the notice of a sweep, or empty for any other key. */
+    static OptionalLong numberOfSweep(String key) {
+        return number(SWEEP.matcher(key));
     }
 
     /** Returns the number of a restore point, or empty for any other key. */

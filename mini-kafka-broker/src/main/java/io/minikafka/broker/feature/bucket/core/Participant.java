@@ -77,6 +77,11 @@ public final class Participant {
 
     private StepResult follow(Step step) {
         catalog = step.isFull() ? follower.set(Catalog.emptyAfter(step.point())) : follower.follow(step.point());
+        // A broker that has missed the round needs the tag to sweep, and to continue without the others.
+        long tag = step.point().tag();
+        if (step.point().number() > 0 && !owner.tags().contains(tag)) {
+            owner.claim(tag, tag);
+        }
         return StepResult.DONE;
     }
 

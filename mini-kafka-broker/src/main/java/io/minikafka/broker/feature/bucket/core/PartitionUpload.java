@@ -57,15 +57,22 @@ final class PartitionUpload {
         if (snapshot.endOffset() < endOffset) {
             throw Failures.repeat(snapshot.partition().name() + " has not committed all saved records yet");
         }
+        if (Math.min(log.cleanedUpTo(), log.endOffset()) > snapshot.endOffset()) {
+            throw Failures.repeat(snapshot.partition().name() + " was compacted beyond its snapshot offset");
+        }
         long savedSegmentEnd = segmentEnd;
         long savedEnd = endOffset;
         moveStart();
         int count = segments.size();
         uploadSegments();
-        if (round.step.isFull() || endOffset <= segmentEnd) {
+        if (endOffset <= segmentEnd) {
             dropTails();
+            uploadTail();
+        } else if (round.step.isFull()) {
+            uploadTailAnew();
+        } else {
+            uploadTail();
         }
-        uploadTail();
         if (segmentEnd != savedSegmentEnd || endOffset != savedEnd) {
             tailBytes = read(() -> log.bytesBetween(segmentEnd, endOffset)).orElse(0L);
         }
@@ -147,10 +154,49 @@ final class PartitionUpload {
     }
 
     private void dropTails() {
-        endOffset = segmentEnd;
-        lastEpoch = segments.isEmpty() ? -1 : segments.get(segments.size() - 1).lastEpoch();
+        if (endOffset != segmentEnd) {
+            endOffset = segmentEnd;
+            lastEpoch = epochAtSegmentEnd();
+        }
         lastCrc = 0;
         tailsSince = round.step.point().number();
+    }
+
+    /** Compaction may have removed the last batches before that offset, and with them whole leader epochs. */
+    private int epochAtSegmentEnd() {
+        if (segmentEnd == startOffset) {
+            return -1;
+        }
+        int epoch = 0;
+        if (!segments.isEmpty()) {
+            RemoteSegment last = segments.get(segments.size() - 1);
+            if (last.endOffset() == segmentEnd) {
+                return last.lastEpoch();
+            }
+            epoch = last.lastEpoch();
+        }
+        while (epoch < snapshot.partition().leaderEpoch()
+                && log.endOfEpoch(epoch).orElse(-1) < segmentEnd) {
+            epoch++;
+        }
+        return epoch;
+    }
+
+    /** Keeps the earlier tail objects if the time runs out, so that the newest restore point does not lose records. */
+    private void uploadTailAnew() {
+        long savedEnd = endOffset;
+        int savedEpoch = lastEpoch;
+        long savedCrc = lastCrc;
+        long savedSince = tailsSince;
+        dropTails();
+        uploadTail();
+        if (isBehind && endOffset < savedEnd) {
+            tails.clear();
+            endOffset = savedEnd;
+            lastEpoch = savedEpoch;
+            lastCrc = savedCrc;
+            tailsSince = savedSince;
+        }
     }
 
     private void uploadTail() {

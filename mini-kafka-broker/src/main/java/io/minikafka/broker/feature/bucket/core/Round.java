@@ -68,19 +68,38 @@ final class Round {
             withOffsets.addAll(result.leaderEpochs().keySet());
             addUnsaved(result);
         }
-        // A partition that is newer than the round, and that nobody has noted, had no records yet.
+        requireNoTopicCreatedAgain();
+        // A partition that is newer than the round, and that its first leader has not noted, had no records yet.
         after.partitions().forEach((partition, assignment) -> {
-            if (!withOffsets.contains(partition) && before.partitions().containsKey(partition)) {
+            boolean isNew = !before.partitions().containsKey(partition)
+                    && assignment.leaderEpoch().orElse(0) == 0;
+            if (!withOffsets.contains(partition) && !isNew) {
                 unsaved.putIfAbsent(assignment.name(), "it has no leader");
             }
         });
         return Set.copyOf(unsaved.keySet());
     }
 
+    /** Groups commit offsets by topic name, so the noted ones may belong to the deleted topic. */
+    private void requireNoTopicCreatedAgain() {
+        Set<String> deleted = before.partitions().entrySet().stream()
+                .filter(old -> !after.partitions().containsKey(old.getKey()))
+                .map(old -> old.getValue().name())
+                .collect(Collectors.toSet());
+        for (Brokers.Assignment now : after.partitions().values()) {
+            if (deleted.contains(now.name())) {
+                throw Failures.repeat(now.name() + " was deleted and created again");
+            }
+        }
+    }
+
+    /** The leader must not have changed since before the hold, because another one may not have been held. */
     private void requireSameLeader(PartitionId partition, int notedEpoch) {
-        Brokers.Assignment now = after.partitions().get(partition);
-        if (now != null && now.leaderEpoch().orElse(notedEpoch) != notedEpoch) {
-            throw Failures.repeat(now.name() + " has a new leader");
+        for (Brokers.View view : List.of(before, after)) {
+            Brokers.Assignment then = view.partitions().get(partition);
+            if (then != null && then.leaderEpoch().orElse(notedEpoch) != notedEpoch) {
+                throw Failures.repeat(then.name() + " has a new leader");
+            }
         }
     }
 

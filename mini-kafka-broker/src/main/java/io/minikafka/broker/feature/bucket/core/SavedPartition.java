@@ -26,8 +26,9 @@ public record SavedPartition(SavedRange range, List<RemoteSegment> segments, Lis
 
     /** Returns what is left without tail objects. */
     SavedPartition withoutTails(long point) {
-        int lastEpoch =
+        int ofSegments =
                 segments.isEmpty() ? -1 : segments.get(segments.size() - 1).lastEpoch();
+        int lastEpoch = range.endOffset() == range.segmentEnd() ? range.lastEpoch() : ofSegments;
         return new SavedPartition(
                 new SavedRange(
                         range.startOffset(),

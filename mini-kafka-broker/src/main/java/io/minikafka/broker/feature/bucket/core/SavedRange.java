@@ -4,7 +4,7 @@ package io.minikafka.broker.feature.bucket.core;
  * How much of a partition the bucket has. Remote segments hold the records from {@code startOffset} to {@code segmentEnd}, and tail
  * objects hold the rest, up to {@code endOffset}.
  *
- * @param lastEpoch the leader epoch of the last batch, or -1 if there is none
+ * @param lastEpoch the leader epoch of the last offset, or -1 if there is none
  * @param lastCrc the CRC of the last batch, if that is in a tail object
  * @param tailsSince the tail ranges of earlier restore points do not count
  * @param tailBytes the size of the batches after {@code segmentEnd}

@@ -46,15 +46,10 @@ public final class Sweeper {
     public Result sweep(Catalog catalog, long nowMs) {
         List<Full> kept = new ArrayList<>();
         Optional<PointHead> boundary = findBoundary(catalog.head(), nowMs, kept);
-        long firstKept = boundary.map(PointHead::number).orElse(0L);
+        PointId firstKept = boundary.map(PointHead::id).orElse(PointId.NONE);
         if (boundary.isPresent()) {
             requireOwn();
-            bucket.pointNumbers().stream()
-                    .filter(number -> number < firstKept)
-                    .forEach(number -> bucket.delete(ObjectKeys.point(number)));
-            // A take-over checks its restore points after it has fenced this broker, so one of the two notices the
-            // other.
-            requireOwn();
+            deletePointsBefore(firstKept.number());
             bucket.list(ObjectKeys.TAILS, key -> deleteIfBefore(key, firstKept));
         }
         Map<PartitionId, String> missing = sweepSegments(catalog, kept, firstKept);
@@ -70,6 +65,18 @@ public final class Sweeper {
                         .filter(dueMs -> dueMs > nowMs)
                         .min(),
                 missing);
+    }
+
+    /** A take-over looks for the notice after it has fenced this broker, so at least one of the two notices the other. */
+    private void deletePointsBefore(long firstKept) {
+        List<Long> expired = bucket.pointNumbers().stream()
+                .filter(number -> number < firstKept)
+                .toList();
+        if (!expired.isEmpty()) {
+            bucket.announceSweep(firstKept);
+            requireOwn();
+            expired.forEach(number -> bucket.delete(ObjectKeys.point(number)));
+        }
     }
 
     /** Goes back from one full restore point to the one before, and adds each to {@code kept}. */
@@ -120,7 +127,7 @@ public final class Sweeper {
         }
     }
 
-    private Map<PartitionId, String> sweepSegments(Catalog catalog, List<Full> kept, long firstKept) {
+    private Map<PartitionId, String> sweepSegments(Catalog catalog, List<Full> kept, PointId firstKept) {
         LongStream.Builder listed = LongStream.builder();
         bucket.list(ObjectKeys.SEGMENTS, key -> {
             long hash = hash(key);
@@ -139,8 +146,10 @@ public final class Sweeper {
         return missing;
     }
 
-    private void deleteIfBefore(String key, long firstKept) {
-        if (ObjectKeys.roundOfData(key).orElse(firstKept) < firstKept) {
+    /** Failed attempts at the number of the boundary count too, because an idle cluster never has a later boundary. */
+    private void deleteIfBefore(String key, PointId firstKept) {
+        long round = ObjectKeys.roundOfData(key).orElse(Long.MAX_VALUE);
+        if (round < firstKept.number() || (round == firstKept.number() && !key.contains(firstKept.toString()))) {
             bucket.delete(key);
         }
     }

@@ -1,5 +1,6 @@
 package io.minikafka.broker.feature.bucket.core;
 
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ public final class TakeOver {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             long number = bucket.newestNumber();
             PointHead chosen = choice.in(bucket, number);
+            requireNotSwept(bucket, chosen, number);
             PointId previous = previous(bucket, number);
             PointId id = new PointId(number + 1, random.nextLong());
             owner.claim(id.tag(), id.tag());
@@ -26,10 +28,19 @@ public final class TakeOver {
                     new PointHead(id, previous.tag(), clock.millis(), chosen.full(), chosen.number(), false, Map.of());
             if (bucket.put(new RestorePoint(head, Optional.empty(), List.of(), List.of(), List.of()))
                     && bucket.newestNumber() == id.number()) {
+                requireNotSwept(bucket, chosen, id.number());
                 return chosen;
             }
         }
         throw Failures.lasting("another broker keeps writing to " + bucket.url() + "; stop it first");
+    }
+
+    /** Fencing does not stop a sweep that has begun. A notice beyond the newest restore point is left over from a deleted chain. */
+    private static void requireNotSwept(Bucket bucket, PointHead chosen, long newest) {
+        if (bucket.announcedSweeps().stream().anyMatch(firstKept -> chosen.full() < firstKept && firstKept <= newest)) {
+            throw Failures.lasting("the restore point of " + Instant.ofEpochMilli(chosen.timeMs())
+                    + " has left the history, and is being deleted. Choose a later time with --at");
+        }
     }
 
     private static PointId previous(Bucket bucket, long number) {

@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -28,8 +27,11 @@ public final class Uploader {
     private final BackupLimits limits;
     private final Identity self;
 
-    /** For each partition, the source that needs no comparison with the bucket any more. It saves reads of idle partitions. */
-    private final Map<PartitionId, Long> compared = new HashMap<>();
+    /** For each partition, the last comparison that has found no difference. It saves reads of idle partitions. */
+    private final Map<PartitionId, Comparison> compared = new HashMap<>();
+
+    /** Has the saved range too, because a restore point of an earlier leader may appear after the comparison. */
+    private record Comparison(long source, SavedRange saved) {}
 
     /**
      * Who uploads.
@@ -82,7 +84,8 @@ public final class Uploader {
     private void upload(UploadRound round, Snapshot snapshot, PinnedLog log, SavedPartition saved, Report report) {
         PartitionId id = snapshot.partition().id();
         long source = sourceOf(snapshot, log);
-        boolean isCompared = saved.range().source() == source || Objects.equals(compared.get(id), source);
+        Comparison comparison = new Comparison(source, saved.range());
+        boolean isCompared = saved.range().source() == source || comparison.equals(compared.get(id));
         Optional<Continuation> found = continuation(snapshot, log, saved, isCompared, report);
         if (found.isEmpty()) {
             return;
@@ -98,7 +101,7 @@ public final class Uploader {
             report.changes.add(PartitionChange.between(id, saved, next, upload.tails()));
             report.syncs.add(log.whenDurable(next.range().endOffset()));
         } else if (upload.damage().isEmpty()) {
-            compared.put(id, source);
+            compared.put(id, comparison);
         }
     }
 
