@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Runs the core of the backup with faults, and then without. It throws an {@link AssertionError} if a promise is broken. */
@@ -22,7 +23,7 @@ final class BucketSimulation implements LongConsumer {
     }
 
     private static final class Run {
-        private static final int TURNS = 30;
+        private static final int TURNS = 20;
         private static final int MAX_DEPTH = 2;
 
         private final SimWorld world;
@@ -44,7 +45,7 @@ final class BucketSimulation implements LongConsumer {
             this.store = new SimStore(world);
             this.chain = store.chain;
             this.cluster = new SimCluster(world, store);
-            this.callsPerWrite = world.pick(List.of(5, 12, 40));
+            this.callsPerWrite = world.pick(List.of(6, 15, 40));
         }
 
         void run() {
@@ -87,7 +88,7 @@ final class BucketSimulation implements LongConsumer {
         }
 
         private void turn() {
-            world.nowMs += world.random.nextInt(400);
+            world.nowMs += world.random.nextInt(700);
             for (int i = world.random.nextInt(6); i > 0; i--) {
                 cluster.clients.act();
             }
@@ -138,10 +139,18 @@ final class BucketSimulation implements LongConsumer {
                 world.pick(faults).run();
             } else if (world.oneIn(caller == null ? 60 : 300)) {
                 interleave();
-            } else if (depth == 1 && world.oneIn(1_500)) {
+            } else if (world.oneIn(1_000)) {
+                pause();
+            } else if (depth == 1 && world.oneIn(1_000)) {
                 sleep(caller);
             }
             depth--;
+        }
+
+        /** Outlasts a hold, but no broker is fenced. */
+        private void pause() {
+            world.nowMs += 1_000;
+            IntStream.range(0, 10).forEach(i -> cluster.clients.act());
         }
 
         private void interleave() {
@@ -159,10 +168,10 @@ final class BucketSimulation implements LongConsumer {
             if (caller != null && !caller.isDead) {
                 caller.cluster.fence(caller.id());
             }
-            int turns = world.pick(List.of(1, 8, 8));
+            int turns = world.pick(List.of(1, 5, 5));
             world.hasFaults = false;
             for (int i = 0; i < turns; i++) {
-                world.nowMs += SimWorld.HISTORY_MS / 2;
+                world.nowMs += SimWorld.HISTORY_MS;
                 turn();
                 if (i == 0) {
                     restoreOthers(caller);

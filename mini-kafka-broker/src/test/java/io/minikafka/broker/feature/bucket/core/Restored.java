@@ -42,16 +42,17 @@ final class Restored implements Download.Target {
     }
 
     /** Fails the simulation unless the restore point has a state of {@code writer}, in all partitions that it does not name as unsaved. */
-    static Restored from(SimWorld world, Bucket bucket, PointHead head, SimCluster writer) {
-        Restored restored = new Restored(world, Catalog.load(bucket, head, SimWorld.DIRECT));
+    static Restored from(SimWorld world, Bucket bucket, Catalog catalog, SimCluster writer) {
+        PointHead head = catalog.head();
+        Restored restored = new Restored(world, catalog);
         for (String name : SimCluster.TOPICS) {
-            Topic topic = new Topic(writer.everCreated.get(SimCluster.topicId(name, restored.catalog.metadata())));
+            Topic topic = new Topic(writer.everCreated.get(SimCluster.topicId(name, catalog.metadata())));
             if (!head.unsaved().containsKey(name)) {
                 restored.topics.put(name, topic);
                 restored.byId.put(topic.source.id, topic);
             }
         }
-        new Download(bucket, restored.catalog, SimWorld.DIRECT, restored).run(restored.byId.keySet());
+        new Download(bucket, catalog, SimWorld.DIRECT, restored).run(restored.byId.keySet());
         restored.topics.values().forEach(restored::checkRecords);
         if (head.isComplete()) {
             restored.checkTransactions();

@@ -37,6 +37,8 @@ final class SimChain {
         /** False for a backlog, and for a take-over until it has succeeded. */
         boolean isRestorable;
 
+        boolean isSwept;
+
         Link(PointHead head, SimCluster writer) {
             this.head = head;
             this.writer = writer;
@@ -92,7 +94,7 @@ final class SimChain {
     }
 
     private boolean isIntact(Link link) {
-        return link.isRestorable && store.objects.keySet().containsAll(link.needs);
+        return link.isRestorable && !link.isSwept;
     }
 
     void stored(long number, SimCluster writer) {
@@ -100,7 +102,8 @@ final class SimChain {
             world.reach(Situation.SWEPT_NUMBER_WRITTEN_AGAIN);
             return;
         }
-        PointHead head = bucket.point(number).head();
+        RestorePoint point = bucket.point(number);
+        PointHead head = point.head();
         world.check(
                 number == links.size() + 1
                         && (number == 1 || head.previousTag() == newest().id().tag()),
@@ -112,21 +115,25 @@ final class SimChain {
             return;
         }
         world.check(writer.equals(owner), () -> "a stranger has written restore point " + number);
-        read = link.needs;
-        link.catalog = orFail(
-                "restore point " + number,
-                () -> head.isBacklog()
-                        ? Catalog.load(bucket, head, SimWorld.DIRECT)
-                        : restore(bucket, head).catalog);
-        read = new HashSet<>();
-        link.isRestorable = !head.isBacklog();
+        link.catalog = (head.isFull() ? Catalog.EMPTY : link(number - 1).catalog).with(point);
+        if (!head.isBacklog()) {
+            read = link.needs;
+            orFail("restore point " + number, () -> Restored.from(world, bucket, link.catalog, writer));
+            read = new HashSet<>();
+            link.isRestorable = true;
+        }
+        noteSituations(link);
+    }
+
+    private void noteSituations(Link link) {
+        PointHead head = link.head;
         link.catalog.partitions().forEach((id, saved) -> {
             segmentEnds.merge(id, saved.range().segmentEnd(), Math::max);
             saved.staged().forEach(segment -> link.needs.add(segment.object(id).key()));
             world.reachIf(!saved.staged().isEmpty(), Situation.REPLACEMENT_STAGED);
         });
         world.reachIf(head.isComplete(), Situation.COMPLETE_POINT);
-        world.reachIf(head.isFull() && number > 1, Situation.FULL_POINT);
+        world.reachIf(head.isFull() && head.number() > 1, Situation.FULL_POINT);
         world.reachIf(head.isBacklog(), Situation.BACKLOG);
         world.reachIf(head.unsaved().containsValue("it has no leader"), Situation.LEADERLESS_PARTITION);
         world.reachIf(head.unsaved().toString().contains("damaged on disk"), Situation.DAMAGED_BATCH);
@@ -136,7 +143,7 @@ final class SimChain {
         world.check(
                 link(head.number()).head.id().equals(head.id()),
                 () -> "restore point " + head.number() + " is chosen, which was written after its number was swept");
-        return Restored.from(world, from, head, link(head.number()).writer);
+        return Restored.from(world, from, Catalog.load(from, head, SimWorld.DIRECT), link(head.number()).writer);
     }
 
     /** A driver has reported that its restore point is written, so {@code bucket save} has succeeded. */
@@ -155,6 +162,7 @@ final class SimChain {
         own.needs.addAll(link(chosen.number()).needs);
         own.needs.add(ObjectKeys.point(own.head.number()));
         own.isRestorable = true;
+        own.isSwept = link(chosen.number()).isSwept;
         world.check(
                 !promised().contains(own) || isIntact(own),
                 () -> "a take-over has succeeded with a restore point that is being swept");
@@ -181,11 +189,12 @@ final class SimChain {
                     !link.needs.contains(key),
                     () -> key + " is deleted, which restore point " + link.head.number() + " within the history needs");
         }
-        if (!key.startsWith(ObjectKeys.POINTS)) {
-            for (Link link : links) {
+        for (Link link : links) {
+            if (isIntact(link) && link.needs.contains(key)) {
                 world.check(
-                        link.head.isTakeOver() || !link.needs.contains(key) || !isIntact(link),
+                        key.startsWith(ObjectKeys.POINTS) || link.head.isTakeOver(),
                         () -> key + " is deleted before restore point " + link.head.number() + ", which needs it");
+                link.isSwept = true;
             }
         }
         world.reachIf(store.objects.remove(key) != null && key.startsWith(ObjectKeys.SEGMENTS), Situation.SEGMENT_SWEPT);

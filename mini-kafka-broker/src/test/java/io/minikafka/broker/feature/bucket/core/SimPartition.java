@@ -101,7 +101,7 @@ final class SimPartition {
             if (broker != leader) {
                 replicas.get(broker).follow(log());
             }
-            if (world.oneIn(isCompacted() ? 3 : 6)) {
+            if (world.oneIn(isCompacted() ? 3 : 10)) {
                 replicas.get(broker).roll();
             }
         }

@@ -19,6 +19,9 @@ final class SimStore {
     private final List<Runnable> inFlight = new ArrayList<>();
     long requests;
 
+    /** False for tests that damage the bucket on purpose. */
+    boolean isWatched = true;
+
     SimStore(SimWorld world) {
         this.world = world;
         this.chain = new SimChain(world, content);
@@ -67,7 +70,7 @@ final class SimStore {
 
         private boolean store(String key, byte[] bytes) {
             boolean isNew = content.objects.putIfAbsent(key, bytes) == null;
-            if (isNew) {
+            if (isNew && isWatched) {
                 ObjectKeys.numberOfPoint(key).ifPresent(number -> chain.stored(number, cluster));
             }
             return isNew;

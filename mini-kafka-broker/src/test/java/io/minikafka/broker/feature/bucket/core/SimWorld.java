@@ -46,7 +46,7 @@ final class SimWorld {
 
     SimWorld(long seed) {
         random = new Random(new SplittableRandom(seed).nextLong());
-        limits = new BackupLimits(oneIn(2) ? 160 : 400, 150, 400, 3 + random.nextInt(5), HISTORY_MS);
+        limits = new BackupLimits(oneIn(2) ? 230 : 600, 220, 400, 3 + random.nextInt(5), HISTORY_MS);
     }
 
     boolean oneIn(int count) {

@@ -1,0 +1,105 @@
+package io.minikafka.broker.feature.bucket.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minikafka.broker.simulation.Mutant;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Breaks one rule of the bucket at a time. The simulation must find each, by a broken promise. */
+@Tag("slow")
+final class BucketMutantsTest {
+    private static final int SEEDS = 500;
+
+    static Stream<Mutant> mutants() {
+        return Stream.of(snapshots(), uploads(), ownership()).flatMap(List::stream);
+    }
+
+    private static List<Mutant> snapshots() {
+        return List.of(
+                mutant("no hold", "Participant", "broker.holdTransactions()", "() -> true", 0),
+                mutant(
+                        "committed offsets are noted after the records",
+                        "Round",
+                        "take(Kind.NOTE_RECORDS);",
+                        "take(Kind.NOTE_RECORDS); take(Kind.NOTE_OFFSETS);",
+                        0),
+                mutant(
+                        "the log start offset is noted after the committed offsets",
+                        "Participant",
+                        "now.startOffsets.getOrDefault(partition.id(), 0L)",
+                        "partition.startOffset()",
+                        0),
+                mutant(
+                        "schemas are noted before the records",
+                        "Participant",
+                        "partition.kind() == kind",
+                        "kind != Kind.SCHEMAS && (partition.kind() == Kind.RECORDS) == (kind == Kind.RECORDS)",
+                        0));
+    }
+
+    private static List<Mutant> uploads() {
+        return List.of(
+                mutant("a damaged batch is uploaded", "Batches", " || !batch.isCrcValid()", "", 0),
+                mutant("a remote segment has an open transaction", "Participant", "partition.stableOffset(end)", "end", 0),
+                mutant(
+                        "compaction passes the remote segments",
+                        "SavedPartition",
+                        "? 0 : range.segmentEnd()",
+                        "? 0 : range.endOffset()",
+                        0),
+                mutant(
+                        "a log that was compacted further continues the remote segments",
+                        "Continuation",
+                        "!mayMixCompactions(byRecords, range, log)",
+                        "true",
+                        0),
+                mutant("outdated remote segments stay", "PartitionUpload", "mayReplace && isTwiceTheLog()", "false", 0),
+                mutant(
+                        "a log is not compared after an election",
+                        "Continuation",
+                        "compare(unstaged, log);",
+                        "new Continuation(Verdict.CONTINUES, unstaged);",
+                        0),
+                mutant(
+                        "an empty log replaces the saved records",
+                        "Uploader",
+                        "!owner.acceptsLoss(partition.name())",
+                        "false",
+                        0));
+    }
+
+    private static List<Mutant> ownership() {
+        return List.of(
+                mutant("the tag of an existing restore point is not compared", "Bucket", "|| has(id)", "|| true", 0),
+                mutant("the predecessor is not checked", "Driver", "!hasPredecessor(head)", "false", 0),
+                mutant("a foreign restore point is continued", "Driver", "if (!isOwn)", "if (false)", 0),
+                mutant("the sweep ignores the history", "Sweeper", " && nowMs - head.timeMs() >= historyMs", "", 0),
+                mutant(
+                        "the sweep deletes named remote segments",
+                        "Sweeper",
+                        "Arrays.binarySearch(full.keys, hash) >= 0",
+                        "false",
+                        0),
+                mutant("a stranger sweeps", "Sweeper", "!owner.tags().contains(newest.id().tag())", "false", 0),
+                mutant("a sweep leaves no notice", "TakeOver", "chosen.full() < firstKept", "false", 0));
+    }
+
+    @ParameterizedTest
+    @MethodSource("mutants")
+    void theSimulationFinds(Mutant mutant) throws IOException, ReflectiveOperationException {
+        Optional<String> found = mutant.found(BucketSimulation.class, SEEDS);
+
+        System.out.println(mutant + ": " + found.orElse("not found"));
+        assertThat(found).as(mutant.name()).get().asString().doesNotContain("Throws");
+    }
+
+    private static Mutant mutant(String name, String type, String rule, String broken, long firstSeed) {
+        return new Mutant(name, "feature/bucket/core/" + type + ".java", rule, broken, firstSeed);
+    }
+}

@@ -1,0 +1,115 @@
+package io.minikafka.broker.feature.bucket.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** Orders of events that few seeds of the simulation reach. */
+final class BucketRacesTest {
+    private final QuietCluster quiet = new QuietCluster();
+    private final SimCluster cluster = quiet.cluster;
+
+    @Test
+    void aLogIsComparedAgainIfARestorePointOfItsEarlierLeaderLandsLate() {
+        SimPartition clicks = quiet.topic(SimCluster.CLICKS);
+        clicks.elect(1);
+        clicks.appendAndCommit(new SimBatch.Data(-1, 0));
+        quiet.round();
+        long commonEnd = clicks.highWatermark();
+        clicks.inSync.remove(2);
+        clicks.appendAndCommit(new SimBatch.Data(-1, 0));
+        quiet.round();
+        byte[] late = quiet.objects.remove(ObjectKeys.point(2));
+        quiet.driver().resign();
+        clicks.elect(2);
+        assertThat(quiet.round().hasWritten()).isFalse();
+
+        quiet.objects.put(ObjectKeys.point(2), late);
+        quiet.driver().checkNewest();
+
+        assertThat(quiet.round().cutBack()).containsExactly(SimCluster.CLICKS);
+        assertThat(quiet.restore().topics.get(SimCluster.CLICKS).end).isEqualTo(commonEnd);
+    }
+
+    @Test
+    void aLeaderThatHasFetchedACompactedLogRevivesNoKey() {
+        SimPartition table = quiet.topic(SimCluster.TABLE);
+        table.elect(1);
+        table.inSync.remove(2);
+        table.appendAndCommit(new SimBatch.Keyed(7, false));
+        table.log().roll();
+        quiet.round();
+        table.appendAndCommit(new SimBatch.Keyed(7, true));
+        table.appendAndCommit(new SimBatch.Keyed(8, false));
+        table.log().roll();
+        table.log().compact(table.highWatermark(), true);
+        table.catchUp(2);
+        table.elect(2);
+
+        quiet.round();
+
+        assertThat(quiet.restore().topics.get(SimCluster.TABLE).batches)
+                .extracting(batch -> batch.meaning)
+                .containsExactly(new SimBatch.Keyed(8, false));
+    }
+
+    @Test
+    void aLogWithoutABatchLeftKeepsItsEndAndIsNotTakenForLost() {
+        SimPartition table = quiet.topic(SimCluster.TABLE);
+        table.appendAndCommit(new SimBatch.Keyed(7, true));
+        table.log().roll();
+        table.log().compact(1, true);
+        quiet.round();
+        table.elect(table.leader);
+
+        Driver.Outcome outcome = quiet.round();
+
+        assertThat(outcome.cutBack()).isEmpty();
+        assertThat(outcome.catalog().head().isComplete()).isTrue();
+        assertThat(quiet.restore().topics.get(SimCluster.TABLE).end).isEqualTo(1);
+    }
+
+    @Test
+    void aRoundIsRepeatedIfATopicIsCreatedAgainBetweenItsSteps() {
+        Driver driver = driverWithEventBefore(Step.Kind.NOTE_RECORDS, cluster::createScratchAgain);
+
+        assertThatThrownBy(driver::round).hasMessage("scratch was deleted and created again");
+    }
+
+    @Test
+    void aRoundIsRepeatedIfALeaderChangesBeforeItsOffsetsAreNoted() {
+        Driver driver = driverWithEventBefore(
+                Step.Kind.NOTE_RECORDS, () -> quiet.topic(SimCluster.DECISIONS).elect(2));
+
+        assertThatThrownBy(driver::round).hasMessage("decisions has a new leader");
+    }
+
+    @Test
+    void aRoundIsRepeatedIfAHoldHasExpired() {
+        Driver driver = driverWithEventBefore(Step.Kind.NOTE_RECORDS, () -> quiet.world.nowMs += 1_000);
+
+        assertThatThrownBy(driver::round).hasMessageEndingWith("could not wait any longer");
+    }
+
+    private Driver driverWithEventBefore(Step.Kind kind, Runnable event) {
+        SimBroker first = cluster.brokers.get(1);
+        Brokers brokers = new Brokers() {
+            @Override
+            public View view(long leastVersion) {
+                return first.view(leastVersion);
+            }
+
+            @Override
+            public CompletableFuture<StepResult> ask(int broker, Step step) {
+                if (broker == 1 && step.kind() == kind) {
+                    event.run();
+                }
+                return first.ask(broker, step);
+            }
+        };
+        SimWorld world = quiet.world;
+        return new Driver(quiet.bucket, brokers, first.follower, world.limits, world.clock, world.random);
+    }
+}

@@ -1,0 +1,50 @@
+package io.minikafka.broker.feature.bucket.core;
+
+import java.util.NavigableMap;
+
+/** The cluster of the simulation without faults, for tests that arrange one situation themselves. */
+final class QuietCluster {
+    final SimWorld world = new SimWorld(1);
+    final SimStore store = new SimStore(world);
+    final SimCluster cluster = new SimCluster(world, store);
+    final NavigableMap<String, byte[]> objects = store.content.objects;
+    final Bucket bucket = new Bucket("sim://bucket", store.content);
+
+    QuietCluster() {
+        store.isWatched = false;
+        cluster.startEmpty();
+    }
+
+    SimPartition topic(String name) {
+        return cluster.partitions.get(name);
+    }
+
+    /** Writes one batch into a closed segment, and one into the active segment. */
+    void write(String name) {
+        SimPartition topic = topic(name);
+        world.nowMs++;
+        topic.appendAndCommit(new SimBatch.Data(-1, 0));
+        topic.log().roll();
+        topic.append(new SimBatch.Data(-1, 0));
+        topic.era().committed.add(topic.log().lineage.get(topic.log().lineage.size() - 1));
+        topic.era().endsByTime.put(world.nowMs, topic.log().end());
+    }
+
+    Driver driver() {
+        return cluster.driver().orElseThrow().driver;
+    }
+
+    Driver.Outcome round() {
+        return driver().round();
+    }
+
+    String firstKey(String directory) {
+        return store.content.keysBelow(directory).get(0);
+    }
+
+    /** Restores the newest restore point, and compares it with the model. */
+    Restored restore() {
+        PointHead head = new PointChoice(Long.MAX_VALUE, false).in(bucket, bucket.newestNumber());
+        return Restored.from(world, bucket, Catalog.load(bucket, head, SimWorld.DIRECT), cluster);
+    }
+}
