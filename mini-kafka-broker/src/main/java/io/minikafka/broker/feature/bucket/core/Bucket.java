@@ -59,7 +59,8 @@ public final class Bucket {
     /** Marks the bucket with its format, and proves that the store refuses to overwrite an object. That is the only lock. */
     public void prepareForWrites() {
         requireKnownFormat();
-        if (put(ObjectKeys.FORMAT, FORMAT) && put(ObjectKeys.FORMAT, FORMAT)) {
+        boolean isNew = put(ObjectKeys.FORMAT, FORMAT);
+        if (isNew && put(ObjectKeys.FORMAT, FORMAT)) {
             throw Failures.lasting(
                     "the store of " + url + " ignores If-None-Match, so two brokers could overwrite each other's"
                             + " backup; use a store that supports conditional writes");

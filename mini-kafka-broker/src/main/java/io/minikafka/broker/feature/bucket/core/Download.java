@@ -53,7 +53,7 @@ public final class Download {
 
     private record TailObject(StoredObject object, List<Tail> tails) {}
 
-    /** @param catalog as of a restore point that is not a take-over */
+    /** The restore point of {@code catalog} must not be that of a take-over. */
     public Download(Bucket bucket, Catalog catalog, Executor requests, Target target) {
         this.bucket = bucket;
         this.catalog = catalog;

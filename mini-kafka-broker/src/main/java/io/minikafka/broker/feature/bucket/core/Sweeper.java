@@ -34,6 +34,7 @@ public final class Sweeper {
     public record Result(OptionalLong restorableFromMs, OptionalLong nextDueMs, Map<PartitionId, String> missing) {}
 
     /** A full restore point, with a hash of each key that it names. */
+    @SuppressWarnings("ArrayRecordComponent") // it is never compared, and a list would take four times the memory
     private record Full(PointHead head, long[] keys) {}
 
     public Sweeper(Bucket bucket, OwnerFile owner, long historyMs) {
@@ -42,7 +43,7 @@ public final class Sweeper {
         this.historyMs = historyMs;
     }
 
-    /** @param catalog as of a restore point that this broker has written or continued */
+    /** Sweeps the bucket. {@code catalog} is that of a restore point which this broker has written or continued. */
     public Result sweep(Catalog catalog, long nowMs) {
         List<Full> kept = new ArrayList<>();
         Optional<PointHead> boundary = findBoundary(catalog.head(), nowMs, kept);

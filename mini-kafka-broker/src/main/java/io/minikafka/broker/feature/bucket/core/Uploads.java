@@ -91,7 +91,7 @@ final class Uploads {
     private static byte[] join(List<ByteBuffer> parts) {
         int size = parts.stream().mapToInt(ByteBuffer::remaining).sum();
         ByteBuffer first = parts.get(0);
-        if (first.remaining() == size && first.hasArray() && first.array().length == size) {
+        if (first.remaining() == size && first.hasArray() && first.arrayOffset() == 0 && first.array().length == size) {
             return first.array();
         }
         ByteBuffer joined = ByteBuffer.allocate(size);
