@@ -22,30 +22,30 @@ final class BucketMutantsTest {
 
     private static List<Mutant> snapshots() {
         return List.of(
-                mutant("no hold", "Participant", "broker.holdTransactions()", "() -> true", 0),
+                mutant("no hold", "Participant", "broker.holdTransactions()", "() -> true", 19),
                 mutant(
                         "committed offsets are noted after the records",
                         "Round",
                         "take(Kind.NOTE_RECORDS);",
                         "take(Kind.NOTE_RECORDS); take(Kind.NOTE_OFFSETS);",
-                        0),
+                        11),
                 mutant(
                         "the log start offset is noted after the committed offsets",
                         "Participant",
                         "now.startOffsets.getOrDefault(partition.id(), 0L)",
                         "partition.startOffset()",
-                        0),
+                        18),
                 mutant(
                         "schemas are noted before the records",
                         "Participant",
                         "partition.kind() == kind",
                         "kind != Kind.SCHEMAS && (partition.kind() == Kind.RECORDS) == (kind == Kind.RECORDS)",
-                        0));
+                        15));
     }
 
     private static List<Mutant> uploads() {
         return List.of(
-                mutant("a damaged batch is uploaded", "Batches", " || !batch.isCrcValid()", "", 0),
+                mutant("a damaged batch is uploaded", "Batches", " || !batch.isCrcValid()", "", 1),
                 mutant("a remote segment has an open transaction", "Participant", "partition.stableOffset(end)", "end", 0),
                 mutant(
                         "compaction passes the remote segments",
@@ -58,26 +58,26 @@ final class BucketMutantsTest {
                         "Continuation",
                         "!mayMixCompactions(byRecords, range, log)",
                         "true",
-                        0),
-                mutant("outdated remote segments stay", "PartitionUpload", "mayReplace && isTwiceTheLog()", "false", 0),
+                        13),
+                mutant("outdated remote segments stay", "PartitionUpload", "mayReplace && isTwiceTheLog()", "false", 1),
                 mutant(
                         "a log is not compared after an election",
                         "Continuation",
                         "compare(unstaged, log);",
                         "new Continuation(Verdict.CONTINUES, unstaged);",
-                        0),
+                        1),
                 mutant(
                         "an empty log replaces the saved records",
                         "Uploader",
                         "!owner.acceptsLoss(partition.name())",
                         "false",
-                        0));
+                        1));
     }
 
     private static List<Mutant> ownership() {
         return List.of(
-                mutant("the tag of an existing restore point is not compared", "Bucket", "|| has(id)", "|| true", 0),
-                mutant("the predecessor is not checked", "Driver", "!hasPredecessor(head)", "false", 0),
+                mutant("the tag of an existing restore point is not compared", "Bucket", "|| has(id)", "|| true", 6),
+                mutant("the predecessor is not checked", "Driver", "!hasPredecessor(head)", "false", 1),
                 mutant("a foreign restore point is continued", "Driver", "if (!isOwn)", "if (false)", 0),
                 mutant("the sweep ignores the history", "Sweeper", " && nowMs - head.timeMs() >= historyMs", "", 0),
                 mutant(
@@ -86,7 +86,7 @@ final class BucketMutantsTest {
                         "Arrays.binarySearch(full.keys, hash) >= 0",
                         "false",
                         0),
-                mutant("a stranger sweeps", "Sweeper", "!owner.tags().contains(newest.id().tag())", "false", 0),
+                mutant("a stranger sweeps", "Sweeper", "!owner.tags().contains(newest.id().tag())", "false", 11),
                 mutant("a sweep leaves no notice", "TakeOver", "chosen.full() < firstKept", "false", 0));
     }
 

@@ -3,6 +3,7 @@ package io.minikafka.broker.feature.bucket.core;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -91,6 +92,71 @@ final class BucketRacesTest {
         Driver driver = driverWithEventBefore(Step.Kind.NOTE_RECORDS, () -> quiet.world.nowMs += 1_000);
 
         assertThatThrownBy(driver::round).hasMessageEndingWith("could not wait any longer");
+    }
+
+    @Test
+    void aSweepStopsIfATakeOverComesBeforeItsNotice() {
+        PointChoice oldest = expireFirstRestorePoint();
+        Sweeper sweeper = sweeperOn(new MemoryStore(quiet.objects) {
+            @Override
+            public boolean putIfAbsent(String key, byte[] content) throws IOException {
+                takeOver(quiet.bucket, oldest);
+                return super.putIfAbsent(key, content);
+            }
+        });
+
+        assertThatThrownBy(() -> sweep(sweeper)).hasMessageStartingWith("another driver has written");
+        assertThat(quiet.restore().catalog.head().number()).isEqualTo(1);
+    }
+
+    @Test
+    void aTakeOverFailsIfTheNoticeOfASweepComesBeforeItsRestorePoint() {
+        PointChoice oldest = expireFirstRestorePoint();
+        long newest = quiet.bucket.newestNumber();
+        Bucket bucket = new Bucket("sim://bucket", new MemoryStore(quiet.objects) {
+            @Override
+            public boolean putIfAbsent(String key, byte[] content) throws IOException {
+                if (key.startsWith(ObjectKeys.POINTS)) {
+                    quiet.bucket.announceSweep(newest);
+                }
+                return super.putIfAbsent(key, content);
+            }
+        });
+
+        assertThatThrownBy(() -> takeOver(bucket, oldest)).hasMessageContaining("has left the history");
+    }
+
+    @Test
+    void aTakeOverOfAnAnnouncedRestorePointFencesNobody() {
+        PointChoice oldest = expireFirstRestorePoint();
+        long newest = quiet.bucket.newestNumber();
+        quiet.bucket.announceSweep(newest);
+
+        assertThatThrownBy(() -> takeOver(quiet.bucket, oldest)).hasMessageContaining("has left the history");
+        assertThat(quiet.bucket.newestNumber()).isEqualTo(newest);
+    }
+
+    /** Returns the choice of the first restore point, after a later full one has become older than the history. */
+    private PointChoice expireFirstRestorePoint() {
+        PointChoice first = new PointChoice(quiet.round().timeMs(), false);
+        for (int i = 0; i < 2; i++) {
+            quiet.write(SimCluster.ORDERS);
+            quiet.round();
+            quiet.world.nowMs += SimWorld.HISTORY_MS;
+        }
+        return first;
+    }
+
+    private Sweeper sweeperOn(MemoryStore store) {
+        return new Sweeper(new Bucket("sim://bucket", store), cluster.owners.get(1), SimWorld.HISTORY_MS);
+    }
+
+    private void sweep(Sweeper sweeper) {
+        sweeper.sweep(quiet.round().catalog(), quiet.world.nowMs);
+    }
+
+    private void takeOver(Bucket bucket, PointChoice choice) {
+        TakeOver.run(bucket, choice, new MemoryOwnerFile(), quiet.world.clock, quiet.world.random);
     }
 
     private Driver driverWithEventBefore(Step.Kind kind, Runnable event) {

@@ -23,6 +23,7 @@ final class SimChain {
     private final List<Link> links = new ArrayList<>();
     private final Map<PartitionId, Long> segmentEnds = new HashMap<>();
     private Set<String> read = new HashSet<>();
+    private long announcedAtTakeOver;
 
     /** The cluster that may write the next restore point. */
     SimCluster owner;
@@ -112,6 +113,7 @@ final class SimChain {
         links.add(link);
         if (head.isTakeOver()) {
             owner = writer;
+            announcedAtTakeOver = bucket.announcedSweeps().stream().reduce(0L, Math::max);
             return;
         }
         world.check(writer.equals(owner), () -> "a stranger has written restore point " + number);
@@ -183,7 +185,10 @@ final class SimChain {
         return promised;
     }
 
-    String delete(String key) {
+    String delete(String key, SimCluster deleter) {
+        world.check(
+                deleter.equals(owner) || ObjectKeys.numberOfPoint(key).orElse(-1) < announcedAtTakeOver,
+                () -> "a stranger deletes " + key + " in a sweep that it had not announced as the owner");
         for (Link link : promised()) {
             world.check(
                     !link.needs.contains(key),

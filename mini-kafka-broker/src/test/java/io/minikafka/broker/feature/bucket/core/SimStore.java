@@ -90,7 +90,7 @@ final class SimStore {
 
         @Override
         public void delete(String key) throws IOException {
-            request(() -> chain.delete(key), 200);
+            request(() -> chain.delete(key, cluster), 200);
         }
 
         @Override
