@@ -219,6 +219,11 @@ public final class Driver {
         if (head.number() == 1) {
             return bucket.newestNumber() == 1;
         }
+        // A late PUT can bring a swept predecessor back. Only one that is older than the history can have been swept.
+        boolean mayBeSwept = clock.millis() - catalog.head().timeMs() >= limits.historyMs();
+        if (mayBeSwept && bucket.newestNumber() != head.number()) {
+            return false;
+        }
         try {
             return bucket.has(new PointId(head.number() - 1, head.previousTag()));
         } catch (BrokerException e) {
