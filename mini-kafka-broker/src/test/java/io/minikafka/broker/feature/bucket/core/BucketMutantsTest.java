@@ -46,7 +46,12 @@ final class BucketMutantsTest {
     private static List<Mutant> uploads() {
         return List.of(
                 mutant("a damaged batch is uploaded", "Batches", " || !batch.isCrcValid()", "", 1),
-                mutant("a remote segment has an open transaction", "Participant", "partition.stableOffset(end)", "end", 0),
+                mutant(
+                        "a remote segment has an open transaction",
+                        "Participant",
+                        "partition.stableOffset(end)",
+                        "end",
+                        0),
                 mutant(
                         "compaction passes the remote segments",
                         "SavedPartition",

@@ -67,6 +67,7 @@ final class BucketSimulation implements LongConsumer {
                 }
             }
             settle();
+            takeOverDuringSweep();
         }
 
         private void chooseFaults() {
@@ -234,11 +235,15 @@ final class BucketSimulation implements LongConsumer {
             long atMs = world.hasFaults
                     ? world.pick(List.of(Long.MAX_VALUE, latestMs, times.get(0), world.pick(times)))
                     : latestMs;
+            return takeOver(atMs, latestMs);
+        }
+
+        private boolean takeOver(long atMs, long latestMs) {
             SimCluster next = new SimCluster(world, store);
             Bucket bucket = store.connect(next, () -> world.move(null));
             world.attempt(() -> {
-                PointHead chosen =
-                        TakeOver.run(bucket, new PointChoice(atMs, false), next.owners.get(1), world.clock, world.random);
+                PointHead chosen = TakeOver.run(
+                        bucket, new PointChoice(atMs, false), next.owners.get(1), world.clock, world.random);
                 Restored restored = chain.restore(bucket, chosen);
                 chain.tookOver(next, chosen);
                 if (next.equals(chain.owner)) {
@@ -280,6 +285,25 @@ final class BucketSimulation implements LongConsumer {
             chain.checkNoGarbage();
         }
 
+        /** Chance alone rarely lets a take-over choose the very restore point that a sweep is about to delete. */
+        private void takeOverDuringSweep() {
+            long expiringMs = chain.newest().timeMs();
+            cluster.partitions.get(SimCluster.ORDERS).appendAndCommit(new SimBatch.Data(-1, 0));
+            for (int i = 0; i < 3; i++) {
+                catchUp();
+                world.nowMs += SimWorld.HISTORY_MS;
+            }
+            long raceMs = world.nowMs + 10 + world.random.nextInt(12); // each call takes a millisecond
+            world.duringCall = caller -> {
+                if (world.nowMs >= raceMs && world.hasFaults) {
+                    world.hasFaults = false;
+                    takeOver(expiringMs, chain.newest().timeMs());
+                }
+            };
+            world.hasFaults = true;
+            cluster.driver().orElseThrow().sweepIfDue();
+        }
+
         /** A broker with a new disk becomes the driver of an idle cluster, and has to sweep it. */
         private void replaceDiskOfDriver() {
             cluster.kill(1);
@@ -294,12 +318,16 @@ final class BucketSimulation implements LongConsumer {
                 world.nowMs++;
                 cluster.acceptLosses();
                 long requests = store.requests;
-                Optional<RuntimeException> failure = cluster.driver().orElseThrow().round();
-                if (failure.isEmpty() && store.requests == requests && chain.newest().isComplete()) {
+                Optional<RuntimeException> failure =
+                        cluster.driver().orElseThrow().round();
+                if (failure.isEmpty()
+                        && store.requests == requests
+                        && chain.newest().isComplete()) {
                     checkEverythingSaved();
                     return;
                 }
-                last = failure.map(Throwable::getMessage).orElseGet(() -> chain.newest().toString());
+                last = failure.map(Throwable::getMessage)
+                        .orElseGet(() -> chain.newest().toString());
             }
             throw world.fail("the rounds do not come to rest: " + last, null);
         }
@@ -314,7 +342,8 @@ final class BucketSimulation implements LongConsumer {
             SavedPartition saved = chain.newestCatalog().partition(table.id);
             long local = table.log().bytesBetween(0, table.log().end());
             world.check(
-                    saved.bytes() == 0 || saved.bytes() < 2 * local, () -> "the bucket has " + saved.bytes() + " bytes for a log of " + local);
+                    saved.bytes() == 0 || saved.bytes() < 2 * local,
+                    () -> "the bucket has " + saved.bytes() + " bytes for a log of " + local);
         }
     }
 }

@@ -202,7 +202,8 @@ final class SimChain {
                 link.isSwept = true;
             }
         }
-        world.reachIf(store.objects.remove(key) != null && key.startsWith(ObjectKeys.SEGMENTS), Situation.SEGMENT_SWEPT);
+        world.reachIf(
+                store.objects.remove(key) != null && key.startsWith(ObjectKeys.SEGMENTS), Situation.SEGMENT_SWEPT);
         return key;
     }
 

@@ -97,7 +97,8 @@ final class SimClients {
 
     private void continueTransaction() {
         SimPartition decisions = topic(SimCluster.DECISIONS);
-        boolean mayCoordinate = decisions.isWritable() && !cluster.brokers.get(decisions.leader).isHeld();
+        boolean mayCoordinate =
+                decisions.isWritable() && !cluster.brokers.get(decisions.leader).isHeld();
         if (phase == Phase.MARKERS_SENT) {
             deliverMarker();
         } else if (phase == Phase.DECIDED) {
