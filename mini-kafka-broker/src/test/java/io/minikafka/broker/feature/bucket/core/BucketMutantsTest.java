@@ -22,7 +22,7 @@ final class BucketMutantsTest {
 
     private static List<Mutant> snapshots() {
         return List.of(
-                mutant("no hold", "Participant", "broker.holdTransactions()", "() -> true", 19),
+                mutant("no hold", "Participant", "broker.holdTransactions()", "() -> true", 25),
                 mutant(
                         "committed offsets are noted after the records",
                         "Round",
@@ -63,7 +63,7 @@ final class BucketMutantsTest {
                         "Continuation",
                         "!mayMixCompactions(byRecords, range, log)",
                         "true",
-                        13),
+                        39),
                 mutant("outdated remote segments stay", "PartitionUpload", "mayReplace && isTwiceTheLog()", "false", 1),
                 mutant(
                         "a log is not compared after an election",
@@ -81,7 +81,7 @@ final class BucketMutantsTest {
 
     private static List<Mutant> ownership() {
         return List.of(
-                mutant("the tag of an existing restore point is not compared", "Bucket", "|| has(id)", "|| true", 6),
+                mutant("the tag of an existing restore point is not compared", "Bucket", "|| has(id)", "|| true", 7),
                 mutant("the predecessor is not checked", "Driver", "!hasPredecessor(head)", "false", 1),
                 mutant("a foreign restore point is continued", "Driver", "if (!isOwn)", "if (false)", 0),
                 mutant("the sweep ignores the history", "Sweeper", " && nowMs - head.timeMs() >= historyMs", "", 0),
@@ -92,7 +92,7 @@ final class BucketMutantsTest {
                         "false",
                         0),
                 mutant("a stranger sweeps", "Sweeper", "!owner.tags().contains(newest.id().tag())", "false", 11),
-                mutant("a sweep leaves no notice", "TakeOver", "chosen.full() < firstKept", "false", 0));
+                mutant("a sweep leaves no notice", "TakeOver", "chosen.full() < firstKept", "false", 1));
     }
 
     @ParameterizedTest

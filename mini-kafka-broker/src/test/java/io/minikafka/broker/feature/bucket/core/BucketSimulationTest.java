@@ -2,21 +2,22 @@ package io.minikafka.broker.feature.bucket.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code -Dbucket.simulation.seeds=100000} runs as many, {@code -Dbucket.simulation.seed=N} runs one. */
 final class BucketSimulationTest {
-    /** These seeds together reach every situation. A change of the model or the core may need another first one. */
-    private static final int FIRST_QUICK_SEED = 13;
+    /** These seeds together reach every situation. A change of the model or the core may need other ones. */
+    private static final List<Long> QUICK_SEEDS = List.of(0L, 1L, 2L, 10L, 14L);
 
-    private static final int QUICK_SEEDS = 6;
     private static final int SEEDS = 100;
 
     @Test
     void aFewSeedsReachEverySituationAndBreakNoPromise() {
-        assertThat(run(FIRST_QUICK_SEED, QUICK_SEEDS)).containsExactlyInAnyOrder(Situation.values());
+        assertThat(run(QUICK_SEEDS)).containsExactlyInAnyOrder(Situation.values());
     }
 
     @Test
@@ -27,12 +28,12 @@ final class BucketSimulationTest {
         long seeds = given == null ? Long.getLong("bucket.simulation.seeds", SEEDS) : 1;
         System.out.println("bucket simulation: seeds " + first + " to " + (first + seeds - 1));
 
-        run(first, seeds);
+        run(LongStream.range(first, first + seeds).boxed().toList());
     }
 
-    private static Set<Situation> run(long first, long seeds) {
+    private static Set<Situation> run(List<Long> seeds) {
         BucketSimulation simulation = new BucketSimulation();
-        for (long seed = first; seed < first + seeds; seed++) {
+        for (long seed : seeds) {
             try {
                 simulation.accept(seed);
             } catch (AssertionError found) {

@@ -144,7 +144,8 @@ final class Restored implements Download.Target {
         });
         topics.forEach((name, topic) -> {
             all(name, SimBatch.Marker.class)
-                    .forEach(marker -> check(decided.contains(marker.transaction()), () -> "a marker lacks its decision"));
+                    .forEach(marker ->
+                            check(decided.contains(marker.transaction()), () -> "a marker lacks its decision"));
             check(
                     catalog.partition(topic.source.id).range().segmentEnd()
                             <= SimBatch.stableOffset(topic.lineage, topic.end),
@@ -160,7 +161,8 @@ final class Restored implements Download.Target {
 
     private void checkGroup() {
         Map<String, Long> positions = new TreeMap<>(Map.of(SimCluster.JOBS, 0L));
-        all(SimCluster.OFFSETS, SimBatch.Commit.class).forEach(commit -> positions.put(commit.topic(), commit.position()));
+        all(SimCluster.OFFSETS, SimBatch.Commit.class)
+                .forEach(commit -> positions.put(commit.topic(), commit.position()));
         positions.forEach((name, position) -> {
             check(position <= topics.get(name).end, () -> "the group is past the records of " + name);
             check(position >= topics.get(name).start, () -> "unread records of " + name + " are deleted");

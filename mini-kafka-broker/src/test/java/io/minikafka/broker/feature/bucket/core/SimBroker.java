@@ -37,8 +37,8 @@ final class SimBroker implements LocalBroker, Brokers {
         OwnerFile owner = cluster.owners.get(id);
         Uploader.Identity self = new Uploader.Identity(id, world.random.nextLong(), world.clock::millis);
         follower = new Follower(bucket, SimWorld.DIRECT);
-        participant =
-                new Participant(this, owner, follower, new Uploader(bucket, SimWorld.DIRECT, owner, world.limits, self));
+        participant = new Participant(
+                this, owner, follower, new Uploader(bucket, SimWorld.DIRECT, owner, world.limits, self));
         driver = new Driver(bucket, this, follower, world.limits, world.clock, world.random);
         sweeper = new Sweeper(bucket, owner, SimWorld.HISTORY_MS);
     }
@@ -80,7 +80,10 @@ final class SimBroker implements LocalBroker, Brokers {
     /** Has the schedule of a real broker. */
     Optional<RuntimeException> sweepIfDue() {
         Driver.Outcome after = outcome;
-        if (isSweeping || after == null || after.timeMs() < sweepDueMs || after.catalog().head().isTakeOver()) {
+        if (isSweeping
+                || after == null
+                || after.timeMs() < sweepDueMs
+                || after.catalog().head().isTakeOver()) {
             return Optional.empty();
         }
         isSweeping = true;

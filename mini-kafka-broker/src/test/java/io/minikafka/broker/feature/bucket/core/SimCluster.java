@@ -35,7 +35,8 @@ final class SimCluster {
     /** With one replica, which may come back empty. */
     static final String SINGLE = "single";
 
-    static final List<String> TOPICS = List.of(OFFSETS, DECISIONS, SCHEMAS, ORDERS, JOBS, TABLE, CLICKS, SCRATCH, SINGLE);
+    static final List<String> TOPICS =
+            List.of(OFFSETS, DECISIONS, SCHEMAS, ORDERS, JOBS, TABLE, CLICKS, SCRATCH, SINGLE);
     static final List<Integer> IDS = List.of(1, 2, 3);
 
     final SimStore store;
@@ -215,7 +216,8 @@ final class SimCluster {
             world.check(
                     limit <= store.chain.highestSegmentEnd(table.id),
                     () -> "broker " + id + " may compact up to " + limit + ", which no remote segment has reached");
-            boolean hasRemoved = table.replicas.get(id).compact(Math.min(limit, table.highWatermark()), !world.oneIn(3));
+            boolean hasRemoved =
+                    table.replicas.get(id).compact(Math.min(limit, table.highWatermark()), !world.oneIn(3));
             world.reachIf(hasRemoved, Situation.TOMBSTONE_REMOVED);
         }
     }

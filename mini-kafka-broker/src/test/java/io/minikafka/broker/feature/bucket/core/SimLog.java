@@ -193,7 +193,8 @@ final class SimLog {
         public ByteBuffer read(long from, long upTo, int maxBytes) {
             requireReadable();
             ByteBuffer bytes = ByteBuffer.allocate(maxBytes + 160);
-            for (SimBatch batch : view.between(from, Math.min(upTo, endOfSegment(from))).toList()) {
+            for (SimBatch batch :
+                    view.between(from, Math.min(upTo, endOfSegment(from))).toList()) {
                 if (bytes.position() > 0 && bytes.position() + batch.size() > maxBytes) {
                     break;
                 }
