@@ -91,8 +91,8 @@ final class BucketMutantsTest {
                         "Arrays.binarySearch(full.keys, hash) >= 0",
                         "false",
                         0),
-                mutant("a stranger sweeps", "Sweeper", "!owner.tags().contains(newest.id().tag())", "false", 11),
-                mutant("a sweep leaves no notice", "TakeOver", "chosen.full() < firstKept", "false", 1));
+                mutant("a stranger sweeps", "Sweeper", "!owner.tags().contains(newest.id().tag())", "false", 36),
+                mutant("a sweep leaves no notice", "TakeOver", "chosen.full() < firstKept", "false", 2));
     }
 
     @ParameterizedTest
