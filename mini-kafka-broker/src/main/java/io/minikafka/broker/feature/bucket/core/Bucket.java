@@ -59,7 +59,8 @@ public final class Bucket {
     /** Marks the bucket with its format, and proves that the store refuses to overwrite an object. That is the only lock. */
     public void prepareForWrites() {
         requireKnownFormat();
-        if (put(ObjectKeys.FORMAT, FORMAT) && put(ObjectKeys.FORMAT, FORMAT)) {
+        boolean isNew = put(ObjectKeys.FORMAT, FORMAT);
+        if (isNew && put(ObjectKeys.FORMAT, FORMAT)) {
             throw Failures.lasting(
                     "the store of " + url + " ignores If-None-Match, so two brokers could overwrite each other's"
                             + " backup; use a store that supports conditional writes");
@@ -122,6 +123,23 @@ public final class Bucket {
         return findPoint(id.number())
                 .filter(found -> found.head().id().equals(id))
                 .isPresent();
+    }
+
+    /** Tells a take-over that the restore points before this number may be deleted at any time. It replaces the earlier notices. */
+    void announceSweep(long firstKept) {
+        put(ObjectKeys.sweep(firstKept), FORMAT);
+        list(ObjectKeys.SWEEPS, key -> {
+            if (ObjectKeys.numberOfSweep(key).orElse(firstKept) < firstKept) {
+                delete(key);
+            }
+        });
+    }
+
+    /** Returns the numbers that sweeps have announced. */
+    List<Long> announcedSweeps() {
+        List<Long> numbers = new ArrayList<>();
+        list(ObjectKeys.SWEEPS, key -> ObjectKeys.numberOfSweep(key).ifPresent(numbers::add));
+        return numbers;
     }
 
     /** No other round uses the key, so an object that exists already is from an earlier attempt of this upload. */

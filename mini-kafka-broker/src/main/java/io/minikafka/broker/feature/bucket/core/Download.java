@@ -1,8 +1,11 @@
 package io.minikafka.broker.feature.bucket.core;
 
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.record.Compression;
 import io.minikafka.common.record.RecordBatch;
+import io.minikafka.common.record.RecordBatchBuilder;
 import io.minikafka.common.record.RecordBatches;
+import io.minikafka.common.record.TimestampType;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -50,7 +53,7 @@ public final class Download {
 
     private record TailObject(StoredObject object, List<Tail> tails) {}
 
-    /** @param catalog as of a restore point that is not a take-over */
+    /** The restore point of {@code catalog} must not be that of a take-over. */
     public Download(Bucket bucket, Catalog catalog, Executor requests, Target target) {
         this.bucket = bucket;
         this.catalog = catalog;
@@ -146,10 +149,19 @@ public final class Download {
             target.begin(id, range.startOffset());
         }
         long end = ends.getOrDefault(id, range.startOffset());
-        if (end != range.endOffset()) {
+        if (end < range.endOffset() && range.endOffset() == range.segmentEnd()) {
+            target.append(id, emptyBatch(range));
+        } else if (end != range.endOffset()) {
             throw incomplete(id, end);
         }
         target.finish(id, range.startOffset());
+    }
+
+    /** Compaction has removed the last records. The log still has to end after them, because groups may have read them. */
+    private static ByteBuffer emptyBatch(SavedRange range) {
+        RecordBatchBuilder builder = new RecordBatchBuilder(new byte[RecordBatch.HEADER_BYTES], Compression.NONE);
+        builder.skipOffsets(1);
+        return builder.build(range.endOffset() - 1, Math.max(0, range.lastEpoch()), TimestampType.CREATE_TIME);
     }
 
     private BrokerException incomplete(PartitionId id, long offset) {
