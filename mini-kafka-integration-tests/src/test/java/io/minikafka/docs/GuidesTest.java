@@ -1,7 +1,5 @@
 package io.minikafka.docs;
 
-import java.net.ServerSocket;
-import io.minikafka.doubles.StablePort;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -9,11 +7,13 @@ import io.minikafka.broker.Broker;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.consumer.ConsumerRecord;
 import io.minikafka.consumer.MiniKafkaConsumer;
+import io.minikafka.doubles.StablePort;
 import io.minikafka.examples.ProducerExample;
 import io.minikafka.examples.TransactionExample;
 import io.minikafka.it.TestBroker;
 import io.minikafka.it.clients.Clients;
 import java.io.IOException;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

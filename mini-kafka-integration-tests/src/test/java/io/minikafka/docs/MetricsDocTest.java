@@ -53,7 +53,8 @@ final class MetricsDocTest {
 
     @BeforeAll
     void aBrokerWithSomethingToTell() throws Exception {
-        cluster = new TestCluster(folder, 1, Map.of("bucket.url", folder.resolve("bucket").toUri().toString()));
+        cluster = new TestCluster(
+                folder, 1, Map.of("bucket.url", folder.resolve("bucket").toUri().toString()));
         cluster.start(1);
         broker = cluster.broker(1);
         Clients clients = new Clients("127.0.0.1:" + broker.address().getPort());

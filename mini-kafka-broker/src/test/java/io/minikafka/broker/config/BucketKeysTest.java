@@ -3,8 +3,6 @@ package io.minikafka.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.minikafka.broker.config.BrokerConfig;
-import io.minikafka.broker.config.BucketConfig;
 import io.minikafka.common.config.ConfigException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,7 +58,9 @@ final class BucketKeysTest {
             bucket.history.ms=5000 | no effect without bucket.url
             """)
     void aWrongValueIsRefusedWithWhatIsAllowed(String settings, String hint) {
-        assertThatThrownBy(() -> bucket(settings)).isInstanceOf(ConfigException.class).hasMessageContaining(hint);
+        assertThatThrownBy(() -> bucket(settings))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContaining(hint);
     }
 
     @ParameterizedTest

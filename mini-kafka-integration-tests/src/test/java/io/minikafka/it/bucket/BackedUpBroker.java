@@ -111,9 +111,13 @@ final class BackedUpBroker implements AutoCloseable {
                     .at("/partitions/0");
             found.get("records").forEach(records::add);
             long next = found.path("nextOffset")
-                    .asLong(found.get("records").isEmpty()
-                            ? offset
-                            : records.get(records.size() - 1).get("offset").asLong() + 1);
+                    .asLong(
+                            found.get("records").isEmpty()
+                                    ? offset
+                                    : records.get(records.size() - 1)
+                                                    .get("offset")
+                                                    .asLong()
+                                            + 1);
             if (next == offset) {
                 return records;
             }

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -25,13 +26,16 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a single broker does with its bucket while it runs. */
 @Tag("slow")
 @Timeout(120)
 final class BackupTest {
-    private static final String COMPACTED = "'cleanup.policy':'compact','segment.bytes':'1024','delete.retention.ms':'0',"
-            + "'min.cleanable.dirty.ratio':'0'";
+    private static final String COMPACTED =
+            "'cleanup.policy':'compact','segment.bytes':'1024','delete.retention.ms':'0',"
+                    + "'min.cleanable.dirty.ratio':'0'";
     private static final String[] QUICK_CLEANER = {
         "log.cleaner.backoff.ms=20", "log.flush.offset.checkpoint.interval.ms=20"
     };
@@ -87,7 +91,8 @@ final class BackupTest {
         try (BackedUpBroker broker = new BackedUpBroker(folder)) {
             Files.delete(broker.bucket.getParent());
 
-            assertThatThrownBy(() -> broker.start("data")).hasMessageContaining(broker.bucket.getParent() + " does not exist");
+            assertThatThrownBy(() -> broker.start("data"))
+                    .hasMessageContaining(broker.bucket.getParent() + " does not exist");
         }
     }
 
@@ -110,7 +115,8 @@ final class BackupTest {
             assertThat(broker.ask("saveBucket", "{timeoutMs:500}").toString()).contains("within 500 ms");
             assertThat(broker.describe().get("unsavedMs").asLong()).isGreaterThanOrEqualTo(400);
             Files.delete(format);
-            FileChannel.open(pipe, StandardOpenOption.READ, StandardOpenOption.WRITE).close();
+            FileChannel.open(pipe, StandardOpenOption.READ, StandardOpenOption.WRITE)
+                    .close();
             eventually(broker::save);
         }
     }
@@ -169,7 +175,8 @@ final class BackupTest {
 
     private static List<String> keys(BackedUpBroker broker) throws IOException {
         return broker.records("prices").stream()
-                .map(record -> record.get("key").asText() + "=" + record.get("value").asText())
+                .map(record ->
+                        record.get("key").asText() + "=" + record.get("value").asText())
                 .toList();
     }
 
@@ -204,7 +211,10 @@ final class BackupTest {
                 List<String> now = metrics(broker, "minikafka_bucket_requests_total");
                 assertThat(last.getAndSet(now)).isNotEmpty().isEqualTo(now);
             });
-            assertThat(metrics(broker, "minikafka_bucket_unsaved_seconds")).singleElement().asString().endsWith(" 0.0");
+            assertThat(metrics(broker, "minikafka_bucket_unsaved_seconds"))
+                    .singleElement()
+                    .asString()
+                    .endsWith(" 0.0");
             broker.restored("new", "--copy");
             assertThat(broker.startWithoutBucket("new").read("kept")).containsExactly("0:a");
         }
@@ -238,6 +248,43 @@ final class BackupTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aBucketThatHasLostRestorePointsGetsANewBackupAndAWarning(boolean losesAll) throws IOException {
+        try (BackedUpBroker broker = new BackedUpBroker(folder).start("data")) {
+            broker.save();
+            broker.produce("orders", "a");
+            broker.stop();
+            List<Path> points = broker.objects("restore-points");
+            for (Path point : losesAll ? points : points.subList(0, 1)) {
+                Files.delete(point);
+            }
+
+            broker.start("data").save();
+
+            assertThat(broker.describe().get("warnings").toString()).contains("has begun anew");
+            broker.restored("new", "--copy");
+            assertThat(broker.startWithoutBucket("new").read("orders")).containsExactly("0:a");
+        }
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void othersCannotReadTheObjectsInAnExistingDirectory() throws IOException {
+        try (BackedUpBroker broker = new BackedUpBroker(folder)) {
+            Files.createDirectory(broker.bucket);
+
+            broker.start("data").produce("orders", "a");
+            broker.save();
+
+            for (String directory : List.of("restore-points", "tails", ".incoming")) {
+                assertThat(PosixFilePermissions.toString(
+                                Files.getPosixFilePermissions(broker.bucket.resolve(directory))))
+                        .isEqualTo("rwx------");
+            }
+        }
+    }
+
     @Test
     void aDamagedLocalBatchIsNamedAndNeverSaved() throws IOException {
         try (BackedUpBroker broker = new BackedUpBroker(folder).start("data")) {
@@ -251,11 +298,13 @@ final class BackupTest {
                 file.write(ByteBuffer.wrap(new byte[] {'X'}), at);
             }
 
-            assertThat(broker.start("data").ask("saveBucket", "{}").toString()).contains("orders-0", "offset 2 is damaged");
+            assertThat(broker.start("data").ask("saveBucket", "{}").toString())
+                    .contains("orders-0", "offset 2 is damaged");
 
             assertThat(broker.describe().get("faults").toString()).contains("orders-0");
             assertThat(broker.restore("new", "--copy").err()).contains("--at " + complete, "--accept-incomplete");
-            assertThat(broker.restored("new", "--copy", "--accept-incomplete")).contains("orders-0 has an earlier state");
+            assertThat(broker.restored("new", "--copy", "--accept-incomplete"))
+                    .contains("orders-0 has an earlier state");
             assertThat(broker.startWithoutBucket("new").read("orders")).containsExactly("0:a", "1:b");
         }
     }
@@ -271,7 +320,9 @@ final class BackupTest {
 
             broker.start("data").produce("orders", "c");
             assertThat(broker.read("orders")).containsExactly("0:a", "1:b", "2:c");
-            assertThat(broker.call("offsetFetch", "{groupId:'billing'}").findValue("offset").asInt())
+            assertThat(broker.call("offsetFetch", "{groupId:'billing'}")
+                            .findValue("offset")
+                            .asInt())
                     .isEqualTo(2);
             broker.save();
             assertThat(broker.describe().get("warnings")).isEmpty();
@@ -283,6 +334,9 @@ final class BackupTest {
         try (BackedUpBroker broker = withEmptyPartition()) {
             broker.stop();
 
+            assertThat(broker.restore("data", "--partition", "ordres-0", "--accept-loss")
+                            .err())
+                    .contains("has no replica of ordres-0");
             assertThat(broker.restored("data", "--partition", "orders-0", "--accept-loss", "--dry-run"))
                     .startsWith("Would give up");
             assertOffline(broker.start("data"));

@@ -36,7 +36,8 @@ final class RestoreTest {
     void aTakeOverBringsBackTopicsRecordsAndGroupsUpToTheStop() throws IOException {
         try (BackedUpBroker broker = new BackedUpBroker(folder).start("lost")) {
             broker.createTopic("orders", "'segment.bytes':'1024','retention.ms':'-1'");
-            broker.produce("orders", IntStream.range(0, 40).mapToObj(i -> "v" + i).toArray(String[]::new));
+            broker.produce(
+                    "orders", IntStream.range(0, 40).mapToObj(i -> "v" + i).toArray(String[]::new));
             broker.save();
             broker.call("deleteRecords", "{partitions:[{topic:'orders',partition:0,offset:20}]}");
             broker.call("offsetCommit", "{groupId:'billing',partitions:[{topic:'orders',partition:0,offset:33}]}");
@@ -50,14 +51,18 @@ final class RestoreTest {
 
             broker.start("new");
             assertThat(broker.records("orders")).hasSize(21).isEqualTo(before);
-            assertThat(broker.call("offsetFetch", "{groupId:'billing'}").findValue("offset").asInt())
+            assertThat(broker.call("offsetFetch", "{groupId:'billing'}")
+                            .findValue("offset")
+                            .asInt())
                     .isEqualTo(33);
             assertThat(broker.call("describeConfigs", "{topics:['orders']}").toString())
                     .contains("\"segment.bytes\",\"value\":\"1024\"");
             broker.produce("orders", "next");
             broker.save();
             broker.restored("again", "--copy");
-            assertThat(broker.startWithoutBucket("again").read("orders")).hasSize(22).endsWith("41:next");
+            assertThat(broker.startWithoutBucket("again").read("orders"))
+                    .hasSize(22)
+                    .endsWith("41:next");
         }
     }
 
@@ -73,8 +78,11 @@ final class RestoreTest {
                 highestId = Math.max(highestId, producer.get("producerId").asLong());
                 String sender = "transactionalId:'" + outcome + "',producerId:" + producer.get("producerId")
                         + ",producerEpoch:" + producer.get("producerEpoch");
-                String records = "partition:0,baseSequence:0,records:[{key:'" + "k".repeat(600) + "',value:'" + outcome + "'}]}";
-                broker.call("produce", "{" + sender + ",partitions:[{topic:'a'," + records + ",{topic:'b'," + records + "]}");
+                String records =
+                        "partition:0,baseSequence:0,records:[{key:'" + "k".repeat(600) + "',value:'" + outcome + "'}]}";
+                broker.call(
+                        "produce",
+                        "{" + sender + ",partitions:[{topic:'a'," + records + ",{topic:'b'," + records + "]}");
                 if (!outcome.equals("open")) {
                     broker.call("endTxn", "{" + sender + ",committed:" + outcome.equals("committed") + "}");
                 }
@@ -158,13 +166,16 @@ final class RestoreTest {
                 BackedUpBroker broker = new BackedUpBroker(folder).start("lost")) {
             broker.call(
                     "createMirror",
-                    "{name:'standby',source:'" + TestBroker.addressOf(source) + "',sourceConfig:{user:'admin',password:'"
-                            + password + "'}}");
+                    "{name:'standby',source:'" + TestBroker.addressOf(source)
+                            + "',sourceConfig:{user:'admin',password:'" + password + "'}}");
             broker.stop();
 
             assertThat(broker.restored("new", "--take-over")).contains("Mirror standby is paused");
 
-            assertThat(broker.start("new").call("describeMirrors", "{}").findValue("state").asText())
+            assertThat(broker.start("new")
+                            .call("describeMirrors", "{}")
+                            .findValue("state")
+                            .asText())
                     .isEqualTo("PAUSED");
             List<String> points = new ArrayList<>();
             for (Path point : broker.objects("restore-points")) {
@@ -198,8 +209,10 @@ final class RestoreTest {
             assertThat(broker.call("metadata", "{}").findValuesAsText("name"))
                     .contains("orders-eu")
                     .doesNotContain("payments");
-            assertThat(broker.restore("x", "--copy", "--topics", "ordres").err()).contains("matches --topics ordres");
-            assertThat(broker.restore("x", "--copy", "--at", "2020-01-01 12:00:00+0100").err())
+            assertThat(broker.restore("x", "--copy", "--topics", "ordres").err())
+                    .contains("matches --topics ordres");
+            assertThat(broker.restore("x", "--copy", "--at", "2020-01-01 12:00:00+0100")
+                            .err())
                     .contains("no restore point up to 2020-01-01T11:00:00Z");
         }
     }

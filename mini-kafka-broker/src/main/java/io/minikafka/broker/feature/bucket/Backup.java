@@ -17,6 +17,7 @@ import io.minikafka.broker.feature.bucket.core.Sweeper;
 import io.minikafka.broker.feature.bucket.core.Uploader;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.TopicImage;
+import io.minikafka.broker.overload.HeapBudgets;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.TopicPartition;
@@ -77,8 +78,7 @@ public final class Backup implements AutoCloseable {
         this.owner = owner;
         this.store = new MeteredStore(config);
         Bucket bucket = new Bucket(config.url(), store);
-        BackupLimits limits = BackupLimits.of(
-                config.history().toMillis(), Runtime.getRuntime().maxMemory());
+        BackupLimits limits = BackupLimits.of(config.history().toMillis(), HeapBudgets.BUCKET_OBJECT.bytes());
         SecureRandom random = new SecureRandom();
         Uploader.Identity self = new Uploader.Identity(
                 broker.config().brokerId(), random.nextLong(), () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
@@ -92,7 +92,7 @@ public final class Backup implements AutoCloseable {
         this.peers = new BucketPeers(broker);
         this.directory = new SharedDirectory(config, broker.config().brokerId(), requests);
         this.brokers = new ClusterBrokers(broker, peers, directory, this::take);
-        this.status = new BackupStatus(config, InstantSource.system());
+        this.status = new BackupStatus(config, owner, InstantSource.system());
         Driver driver = new Driver(bucket, brokers, follower, limits, InstantSource.system(), random);
         Sweeps sweeps = new Sweeps(new Sweeper(bucket, owner, limits.historyMs()), sweepThread, status, config);
         this.rounds = new Rounds(driver, peers, sweeps, status, driverThread, config.interval());

@@ -3,6 +3,7 @@ package io.minikafka.broker.feature.bucket;
 import io.minikafka.broker.config.BucketConfig;
 import io.minikafka.broker.feature.bucket.core.Driver;
 import io.minikafka.broker.feature.bucket.core.Failures;
+import io.minikafka.broker.feature.bucket.core.OwnerFile;
 import io.minikafka.broker.feature.bucket.core.PointChoice;
 import io.minikafka.broker.feature.bucket.core.PointHead;
 import io.minikafka.broker.feature.bucket.core.Sweeper;
@@ -31,6 +32,7 @@ public final class BackupStatus {
     private static final int MAX_EVENTS = 10;
 
     private final BucketConfig config;
+    private final OwnerFile owner;
     private final InstantSource clock;
     private final Object lock = new Object();
     private final Deque<Event> events = new ArrayDeque<>();
@@ -56,7 +58,8 @@ public final class BackupStatus {
             List<String> faults,
             List<String> warnings) {}
 
-    BackupStatus(BucketConfig config, InstantSource clock) {
+    BackupStatus(BucketConfig config, OwnerFile owner, InstantSource clock) {
+        this.owner = owner;
         this.config = config;
         this.clock = clock;
     }
@@ -80,7 +83,13 @@ public final class BackupStatus {
 
     void ended(Driver.Outcome outcome) {
         PointHead now = outcome.catalog().head();
+        // The first restore point of a new broker leaves two tags: its own, and that of its absent predecessor.
+        boolean wasEmptied =
+                outcome.hasWritten() && now.number() == 1 && owner.tags().size() > 2;
         synchronized (lock) {
+            if (wasEmptied || outcome.isAfterDamage()) {
+                noteNewChain(now, wasEmptied);
+            }
             if (failure.isPresent() || head.isEmpty()) {
                 LOG.info("Saving to {}, where the newest restore point is number {}", config.url(), now.number());
             }
@@ -103,6 +112,15 @@ public final class BackupStatus {
                 restorableFromMs = restorableFromMs < 0 && now.isFull() ? now.timeMs() : restorableFromMs;
             }
         }
+    }
+
+    private void noteNewChain(PointHead first, boolean wasEmptied) {
+        restorableFromMs = -1;
+        note("the backup has begun anew at " + Instant.ofEpochMilli(first.timeMs()) + ", because " + config.url()
+                + (wasEmptied
+                        ? " had no restore point, although this broker has uploaded before. Unless bucket.url is new,"
+                                + " check whether the bucket was emptied, or a volume is not mounted"
+                        : " has lost restore points, or has damaged ones. Earlier times may not be restorable"));
     }
 
     private void noteCutBack(String partition) {

@@ -36,14 +36,20 @@ public final class BucketHandlers implements HandlerSet {
                         ? CompletableFuture.completedFuture(
                                 describe(exchange.client().access()))
                         : describeWithoutBucket());
-        Handler<SaveBucket.Request, SaveBucket.Result> save = (request, exchange) -> exchange.replyWith(
-                required().save(Duration.ofMillis(request.timeoutMs)).thenApply(SaveBucket.Result::new));
+        Handler<SaveBucket.Request, SaveBucket.Result> save = (request, exchange) -> exchange.replyWith(save(request));
         Handler<BucketStep.Request, BucketStep.Result> step =
                 (request, exchange) -> exchange.replyWith(take(request.fields).thenApply(BucketStep.Result::new));
         dispatcher
                 .with(ApiMethod.DESCRIBE_BUCKET, describe)
                 .with(ApiMethod.SAVE_BUCKET, save)
                 .with(ApiMethod.BUCKET_STEP, step);
+    }
+
+    /** Throws nothing, because the audit log sees only what the future reports. */
+    private CompletableFuture<SaveBucket.Result> save(SaveBucket.Request request) {
+        return CompletableFuture.completedFuture(Duration.ofMillis(request.timeoutMs))
+                .thenCompose(timeout -> required().save(timeout))
+                .thenApply(SaveBucket.Result::new);
     }
 
     private CompletableFuture<JsonObject> take(JsonObject step) {

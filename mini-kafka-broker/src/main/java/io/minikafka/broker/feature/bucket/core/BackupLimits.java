@@ -15,11 +15,9 @@ public record BackupLimits(int objectBytes, int minSegmentBytes, long uploadMs, 
 
     private static final int MAX_OBJECT_BYTES = 16 << 20;
 
-    /** A round holds up to eight objects in memory, which may take a quarter of the heap. */
-    private static final int OBJECTS_PER_HEAP = 32;
-
+    /** {@code heapBytes} is the share of the heap that one object may take. */
     public static BackupLimits of(long historyMs, long heapBytes) {
-        int objectBytes = (int) Math.min(MAX_OBJECT_BYTES, heapBytes / OBJECTS_PER_HEAP);
+        int objectBytes = (int) Math.min(MAX_OBJECT_BYTES, heapBytes);
         return new BackupLimits(objectBytes, 256 << 10, 60_000, 1_000, historyMs);
     }
 }

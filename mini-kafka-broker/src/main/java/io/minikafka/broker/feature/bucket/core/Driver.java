@@ -38,8 +38,10 @@ public final class Driver {
      * @param timeMs when the round began
      * @param catalog as of the newest restore point, which is older than the round if nothing has changed
      * @param cutBack the partitions of which this round has dropped records that their logs no longer have
+     * @param isAfterDamage whether the round has begun a new chain, because earlier restore points are missing or damaged
      */
-    public record Outcome(long timeMs, Catalog catalog, boolean hasWritten, Set<String> cutBack) {}
+    public record Outcome(
+            long timeMs, Catalog catalog, boolean hasWritten, Set<String> cutBack, boolean isAfterDamage) {}
 
     public Driver(
             Bucket bucket,
@@ -98,12 +100,13 @@ public final class Driver {
             throw Failures.repeat("a broker has joined during the round");
         }
         Round round = new Round(brokers, view, catalog, random.nextLong(), timeMs);
+        boolean isAfterDamage = beginsNewChain;
         Optional<RestorePoint> point = prepare(round, timeMs);
         if (point.isPresent()) {
             write(point.get());
             tellFollowers(view.running());
         }
-        return new Outcome(timeMs, catalog, point.isPresent(), round.cutBack());
+        return new Outcome(timeMs, catalog, point.isPresent(), round.cutBack(), isAfterDamage);
     }
 
     private Optional<RestorePoint> prepare(Round round, long timeMs) {

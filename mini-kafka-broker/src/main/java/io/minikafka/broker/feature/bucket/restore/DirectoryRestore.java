@@ -1,6 +1,5 @@
 package io.minikafka.broker.feature.bucket.restore;
 
-import io.minikafka.common.config.ConfigException;
 import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.feature.bucket.BucketFeature;
 import io.minikafka.broker.feature.bucket.BucketFile;
@@ -18,6 +17,7 @@ import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FileSystem;
 import io.minikafka.broker.storage.FolderFeature;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.config.ConfigException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -52,9 +52,12 @@ final class DirectoryRestore {
 
     void run() throws IOException {
         Bucket bucket = source.bucket();
-        if (options.has(Flag.TAKE_OVER) && options.has(Flag.IF_EMPTY) && config.cluster().isPresent()) {
-            throw new ConfigException("--take-over with --if-empty is only for a single broker. In a cluster, each broker"
-                    + " that gets a new disk would take the bucket away from the others");
+        if (options.has(Flag.TAKE_OVER)
+                && options.has(Flag.IF_EMPTY)
+                && config.cluster().isPresent()) {
+            throw new ConfigException(
+                    "--take-over with --if-empty is only for a single broker. In a cluster, each broker"
+                            + " that gets a new disk would take the bucket away from the others");
         }
         if (hasData()) {
             skip(config.dataDir() + " has data", "; choose a new or empty directory with --data-dir");

@@ -14,6 +14,7 @@ import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FileSystem;
+import io.minikafka.broker.storage.RecoveryPoints;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.text.StandardStreams;
 import java.io.IOException;
@@ -120,6 +121,10 @@ final class PartitionRestore {
     }
 
     private void acceptLoss(DataFolder folder, boolean isInterrupted) throws IOException {
+        if (!folder.files().exists(folder.path().resolve(partition.toString()))
+                && !RecoveryPoints.load(folder).containsKey(partition)) {
+            throw new IOException(folder.path() + " has no replica of " + partition);
+        }
         String loss = "the saved records of " + partition + ". The bucket deletes them when they leave its history";
         if (options.has(Flag.DRY_RUN)) {
             terminal.out().println("Would give up " + loss + ". Nothing was changed.");
@@ -135,11 +140,10 @@ final class PartitionRestore {
                 throw new IOException("nothing was changed");
             }
         }
-        marker.set(partition.toString());
-        if (isInterrupted) {
+        new BucketFile(folder.files(), folder.path()).acceptLoss(partition.toString());
+        if (isInterrupted) { // the directory has only what the interrupted restore has downloaded
             folder.delete(folder.path().resolve(partition.toString()));
         }
-        new BucketFile(folder.files(), folder.path()).acceptLoss(partition.toString());
         marker.remove();
         terminal.out().println("Gave up " + loss + ". Start the broker again.");
     }

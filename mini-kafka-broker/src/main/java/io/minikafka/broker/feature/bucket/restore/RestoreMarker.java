@@ -1,6 +1,7 @@
 package io.minikafka.broker.feature.bucket.restore;
 
 import io.minikafka.broker.feature.bucket.BucketFeature;
+import io.minikafka.broker.feature.bucket.BucketFile;
 import io.minikafka.broker.storage.FileSystem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +38,7 @@ final class RestoreMarker {
     /** If the administrator is root, all files first get the owner of the directory, as whom the broker runs. */
     void remove() throws IOException {
         UserPrincipal owner = Files.getOwner(directory);
-        UserPrincipal self = Files.getOwner(file);
+        UserPrincipal self = Files.getOwner(Files.exists(file) ? file : directory.resolve(BucketFile.NAME));
         if (self.getName().equals("root") && !self.equals(owner)) {
             giveAway(directory, owner);
         }

@@ -64,10 +64,7 @@ public final class FolderStore implements ObjectStore {
             return;
         }
         requireRoot();
-        if (!Files.isDirectory(root)) {
-            createDirectory(root);
-            files.restrictToOwner(root);
-        }
+        createDirectory(root);
         createDirectory(root.resolve(INCOMING));
         long abandonedMs = System.currentTimeMillis() - ABANDONED_AFTER.toMillis();
         for (Path file : files.list(root.resolve(INCOMING))) {
@@ -96,6 +93,7 @@ public final class FolderStore implements ObjectStore {
         }
         try {
             Files.createDirectory(directory);
+            files.restrictToOwner(directory); // the objects have all records and password verifiers
         } catch (FileAlreadyExistsException e) {
             if (!Files.isDirectory(directory)) {
                 throw new StoreRefusedException(directory + " is not a directory");

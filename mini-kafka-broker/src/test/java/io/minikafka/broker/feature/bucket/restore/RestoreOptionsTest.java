@@ -3,7 +3,6 @@ package io.minikafka.broker.feature.bucket.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.minikafka.broker.feature.bucket.restore.RestoreOptions;
 import io.minikafka.common.config.ConfigException;
 import java.time.Instant;
 import java.util.List;
@@ -37,7 +36,9 @@ final class RestoreOptionsTest {
                 " 2026-03-01 11:58:00 UTC"
             })
     void aTimeMayBeWrittenAsToolsPrintIt(String time) {
-        assertThat(RestoreOptions.parse(List.of("--copy", "--at", time)).choice().atMs())
+        assertThat(RestoreOptions.parse(List.of("--copy", "--at", time))
+                        .choice()
+                        .atMs())
                 .isEqualTo(Instant.parse("2026-03-01T11:58:00Z").toEpochMilli());
     }
 
