@@ -55,7 +55,7 @@ final class ClusterHistoryTest {
         nodes.createTopic(
                 "prices",
                 "1,3,2",
-                "'cleanup.policy':'compact','segment.ms':'200','delete.retention.ms':'0','min.cleanable.dirty.ratio':'0'");
+                "'cleanup.policy':'compact','segment.ms':'200','min.cleanable.dirty.ratio':'0'");
     }
 
     @AfterEach
@@ -83,6 +83,9 @@ final class ClusterHistoryTest {
             nodes.save(3);
             launch(List.of(1));
             processes.get(1).awaitReady();
+            // As in Kafka, a replica that is behind for longer than this time misses tombstones, with or without a bucket.
+            eventually().until(() -> nodes.partition(2, "prices").get("isr").size() == IDS.size());
+            nodes.insist(2, "alterConfigs", "{topics:[{name:'prices',set:{'delete.retention.ms':'0'}}]}");
             load.awaitProgress();
             savedMs = nodes.save(2);
             load.awaitProgress();
@@ -124,6 +127,7 @@ final class ClusterHistoryTest {
         for (int id : IDS) {
             ClusterNodes.delete(nodes.data(id));
         }
+        nodes.setAll("log.cleaner.backoff.ms", "3600000"); // or new replicas and the reader could miss tombstones
         launch(IDS);
         assertThat(processes.get(1).awaitEnd()).isEqualTo(1);
         assertThat(processes.get(1).err()).contains("mini-kafka broker restore --take-over");

@@ -61,12 +61,6 @@ public final class BucketFeature implements Feature, Tier {
 
     @Override
     public void start(FeatureContext broker) {
-        broker.dispatcher()
-                .withOnDemand(
-                        () -> new BucketHandlers(Optional.ofNullable(backup), new BucketPeers(broker)),
-                        ApiMethod.DESCRIBE_BUCKET,
-                        ApiMethod.SAVE_BUCKET,
-                        ApiMethod.BUCKET_STEP);
         if (hasBucket) {
             broker.folder().require(FolderFeature.BUCKET);
             backup = new Backup(broker, owner);
@@ -75,6 +69,13 @@ public final class BucketFeature implements Feature, Tier {
             broker.beforeHandOver("last restore point", backup::saveBeforeHandOver);
             broker.beforeServing(backup::start);
         }
+        // This comes last, because another broker may send a step at once, and the handlers are built only once.
+        broker.dispatcher()
+                .withOnDemand(
+                        () -> new BucketHandlers(Optional.ofNullable(backup), new BucketPeers(broker)),
+                        ApiMethod.DESCRIBE_BUCKET,
+                        ApiMethod.SAVE_BUCKET,
+                        ApiMethod.BUCKET_STEP);
     }
 
     @Override
