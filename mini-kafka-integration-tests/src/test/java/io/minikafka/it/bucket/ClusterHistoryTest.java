@@ -53,9 +53,7 @@ final class ClusterHistoryTest {
         nodes.createTopic("right", "2,3,1", "");
         nodes.createTopic("jobs", "3,1,2", "");
         nodes.createTopic(
-                "prices",
-                "1,3,2",
-                "'cleanup.policy':'compact','segment.ms':'200','min.cleanable.dirty.ratio':'0'");
+                "prices", "1,3,2", "'cleanup.policy':'compact','segment.ms':'200','min.cleanable.dirty.ratio':'0'");
     }
 
     @AfterEach
@@ -83,7 +81,8 @@ final class ClusterHistoryTest {
             nodes.save(3);
             launch(List.of(1));
             processes.get(1).awaitReady();
-            // As in Kafka, a replica that is behind for longer than this time misses tombstones, with or without a bucket.
+            // As in Kafka, a replica that is behind for longer than this time misses tombstones, with or without a
+            // bucket.
             eventually().until(() -> nodes.partition(2, "prices").get("isr").size() == IDS.size());
             nodes.insist(2, "alterConfigs", "{topics:[{name:'prices',set:{'delete.retention.ms':'0'}}]}");
             load.awaitProgress();

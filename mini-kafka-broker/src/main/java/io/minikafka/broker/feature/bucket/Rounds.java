@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides when the driver runs a round: at the interval, at once for a backlog, and for whoever waits in {@link #save}.
  *
- * <p>Threads: {@code thread} runs the rounds and owns the fields, except the two sets. Any thread may call the methods.
+ * <p>Threads: {@code thread} runs the rounds and owns the fields, except {@code waiting}. Any thread may call the methods.
  */
 final class Rounds {
     private static final Logger LOG = LoggerFactory.getLogger(Rounds.class);
@@ -47,13 +47,15 @@ final class Rounds {
     private final BackupStatus status;
     private final ScheduledExecutorService thread;
     private final Duration interval;
-    private final Set<CompletableFuture<Long>> waiting = ConcurrentHashMap.newKeySet();
-    private final Set<CompletableFuture<Long>> stopping = ConcurrentHashMap.newKeySet(); // those of saveIfComplete
+    private final Set<Waiter> waiting = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean isRequested = new AtomicBoolean();
     private Future<?> next = CompletableFuture.completedFuture(null);
     private int repetitions;
     private long repeatingSinceNanos; // valid while repetitions is above 0
     private boolean isIncomplete; // the result of the last round
+
+    /** Somebody who waits for a restore point. {@code isStopping} is true for a caller of {@link #saveIfComplete}. */
+    private record Waiter(CompletableFuture<Long> saved, boolean isStopping) {}
 
     Rounds(
             Driver driver,
@@ -87,27 +89,23 @@ final class Rounds {
 
     /** Fails with a {@link BrokerException} that says why nothing, or not everything, was saved. */
     CompletableFuture<Long> save(Duration timeout) {
-        return await(new CompletableFuture<>(), timeout);
+        return await(new Waiter(new CompletableFuture<>(), false), timeout);
     }
 
     /** The same for a broker of a cluster that stops. It causes no incomplete restore point, and does not wait for a failure to pass. */
     CompletableFuture<Long> saveIfComplete(Duration timeout) {
-        CompletableFuture<Long> saved = new CompletableFuture<>();
-        stopping.add(saved);
-        return await(saved, timeout);
+        return await(new Waiter(new CompletableFuture<>(), true), timeout);
     }
 
-    private CompletableFuture<Long> await(CompletableFuture<Long> saved, Duration timeout) {
+    private CompletableFuture<Long> await(Waiter waiter, Duration timeout) {
         if (waiting.size() >= MAX_WAITING) {
-            stopping.remove(saved);
             throw new BrokerException(
                     ErrorCode.THROTTLING_QUOTA_EXCEEDED, MAX_WAITING + " requests are waiting for the bucket already");
         }
-        waiting.add(saved);
+        waiting.add(waiter);
         runSoon();
-        return saved.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS).handle((timeMs, failure) -> {
-            waiting.remove(saved);
-            stopping.remove(saved);
+        return waiter.saved.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS).handle((timeMs, failure) -> {
+            waiting.remove(waiter);
             if (failure instanceof TimeoutException) {
                 throw new BrokerException(
                         ErrorCode.REQUEST_TIMED_OUT,
@@ -123,7 +121,7 @@ final class Rounds {
     private void run() {
         next.cancel(false);
         isRequested.set(false);
-        List<CompletableFuture<Long>> earlier = List.copyOf(waiting);
+        List<Waiter> earlier = List.copyOf(waiting);
         long startNanos = System.nanoTime();
         Duration pause;
         try {
@@ -144,7 +142,7 @@ final class Rounds {
     }
 
     /** Returns the time until the next round. */
-    private Duration round(List<CompletableFuture<Long>> earlier) {
+    private Duration round(List<Waiter> earlier) {
         if (!peers.isDriver()) {
             driver.resign();
             sweeps.resign();
@@ -172,7 +170,7 @@ final class Rounds {
         PointHead head = outcome.catalog().head();
         isIncomplete = !head.unsaved().isEmpty();
         if (head.isComplete()) {
-            earlier.forEach(saved -> saved.complete(outcome.timeMs()));
+            earlier.forEach(waiter -> waiter.saved.complete(outcome.timeMs()));
         } else if (!head.isBacklog()) {
             fail(earlier, Failures.lasting("everything was saved except " + PointChoice.unsavedOf(head)));
         }
@@ -180,11 +178,11 @@ final class Rounds {
     }
 
     /** A restore refuses an incomplete restore point by default, so a restart or a stop of the cluster should not leave one. */
-    private boolean waitsForLeaders(List<CompletableFuture<Long>> earlier) {
+    private boolean waitsForLeaders(List<Waiter> earlier) {
         if (!peers.isCluster() || isIncomplete) {
             return false;
         }
-        boolean isAwaited = !stopping.containsAll(earlier);
+        boolean isAwaited = !earlier.stream().allMatch(Waiter::isStopping);
         if (repetitions == 0 || (!isAwaited && !earlier.isEmpty())) {
             return true;
         }
@@ -192,14 +190,14 @@ final class Rounds {
         return System.nanoTime() - repeatingSinceNanos < patience.toNanos();
     }
 
-    private Duration failed(BrokerException failure, List<CompletableFuture<Long>> earlier) {
+    private Duration failed(BrokerException failure, List<Waiter> earlier) {
         if (Failures.isRepeatable(failure)) {
             repeatingSinceNanos = repetitions == 0 ? System.nanoTime() : repeatingSinceNanos;
             if (++repetitions <= QUICK_REPETITIONS) {
                 return REPEAT_AFTER.multipliedBy(repetitions);
             }
         }
-        fail(earlier.stream().filter(stopping::contains).toList(), failure);
+        fail(earlier.stream().filter(Waiter::isStopping).toList(), failure);
         if (!thread.isShutdown()) {
             status.failed(failure);
         }
@@ -212,7 +210,7 @@ final class Rounds {
         return isAwaited || mayPassSoon || interval.compareTo(RECHECK_FAULT_AFTER) < 0 ? RECHECK_FAULT_AFTER : interval;
     }
 
-    private static void fail(List<CompletableFuture<Long>> waiters, BrokerException failure) {
-        waiters.forEach(saved -> saved.completeExceptionally(failure));
+    private static void fail(List<Waiter> waiters, BrokerException failure) {
+        waiters.forEach(waiter -> waiter.saved.completeExceptionally(failure));
     }
 }
