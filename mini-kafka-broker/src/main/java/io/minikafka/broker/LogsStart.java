@@ -1,6 +1,7 @@
 package io.minikafka.broker;
 
 import io.minikafka.broker.handler.LogHandlers;
+import io.minikafka.broker.log.EmptyLogGuard;
 import io.minikafka.broker.log.LogCleaner;
 import io.minikafka.broker.log.LogContext;
 import io.minikafka.broker.log.LogManager;
@@ -24,6 +25,7 @@ import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -55,10 +57,12 @@ final class LogsStart {
                         context.config.producerIdExpiration(),
                         context.threads.flushThreads(context.config.flushThreads()))
                 .withAgeClock(context.ageClock);
-        this.logs = LogManager.open(folder, log);
-        if (context.config.bucket().isPresent()) {
-            logs.guardEmptyLogs(context.features.bucket::refusalOfEmptyLog);
-        }
+        this.logs = LogManager.open(
+                folder,
+                log,
+                context.config.bucket().isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new EmptyLogGuard(folder, context.features.bucket::refusalOfEmptyLog)));
         context.teardown.onClose("logs", logs::closeAll);
         context.metrics.with(new DiskMetrics(folder, log.stats()));
     }

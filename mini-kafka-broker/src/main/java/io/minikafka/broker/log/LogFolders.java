@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -198,23 +197,6 @@ final class LogFolders {
                             + " need its records",
                     of(partition),
                     stray.getFileName());
-        }
-    }
-
-    /** Whether the folder has no segment with a record, and none that begins after offset 0. */
-    static boolean endsAtZero(DataFolder data, TopicPartition partition) {
-        Path folder = PartitionFolders.of(data, partition);
-        try {
-            for (Path file : data.files().list(folder)) {
-                OptionalLong baseOffset = SegmentFiles.baseOffset(file, SegmentFiles.LOG);
-                if (baseOffset.isPresent()
-                        && (baseOffset.getAsLong() > 0 || data.files().size(file) > 0)) {
-                    return false;
-                }
-            }
-            return true;
-        } catch (IOException e) {
-            throw PartitionLog.storageError("opening " + partition + " in " + folder, e);
         }
     }
 

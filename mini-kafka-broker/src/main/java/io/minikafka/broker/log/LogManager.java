@@ -20,7 +20,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,21 +48,26 @@ public final class LogManager {
     private final CleanerOffsets cleanerOffsets;
     private final Map<TopicPartition, String> losses = new ConcurrentHashMap<>(); // since the start
     private final boolean wasInCluster; // before this start
-    private volatile Function<TopicPartition, Optional<String>> emptyLogGuard; // null without one
+    private final Optional<EmptyLogGuard> guard;
 
-    private LogManager(DataFolder folder, LogContext context, Map<TopicPartition, Long> recoveryPoints) {
+    private LogManager(DataFolder folder, LogContext context, Optional<EmptyLogGuard> guard) {
+        this.guard = guard;
         this.folder = folder;
         this.wasInCluster = folder.isInCluster();
         this.cleanerOffsets = CleanerOffsets.load(folder);
         this.context = context.with(this::storeSoon, cleanerOffsets);
         this.folders = new LogFolders(folder, context.storage());
-        this.recoveryPoints = new HashMap<>(recoveryPoints);
+        this.recoveryPoints = new HashMap<>(RecoveryPoints.load(folder));
         this.stored = new HashMap<>(recoveryPoints);
     }
 
     /** Opens no log yet. Folders that an earlier broker had to delete are deleted on the storage thread. */
     public static LogManager open(DataFolder folder, LogContext context) {
-        LogManager manager = new LogManager(folder, context, RecoveryPoints.load(folder));
+        return open(folder, context, Optional.empty());
+    }
+
+    public static LogManager open(DataFolder folder, LogContext context, Optional<EmptyLogGuard> guard) {
+        LogManager manager = new LogManager(folder, context, guard);
         manager.folders.deleteLeftovers();
         return manager;
     }
@@ -322,49 +326,20 @@ public final class LogManager {
                 folders.create(partition);
                 reportLoss(partition, "its folder was missing, so it begins at offset 0; records that it had are lost");
             }
-            Optional<String> refusal = refusalIfEmptied(partition, spec);
-            return refusal.isPresent() ? withoutFiles(partition, spec, refusal.get()) : openLog(partition, spec);
+            Optional<String> refusal =
+                    guard.flatMap(it -> it.check(partition, spec, recoveryPoint(partition), folders));
+            return refusal.isPresent() ? outOfService(partition, spec, refusal.get()) : openLog(partition, spec);
         } catch (BrokerException e) {
-            return outOfService(partition, spec, e.getMessage());
+            return outOfService(partition, spec, e.getMessage() + "; repair that");
         } catch (RuntimeException e) {
             LOG.error("{}: recovery has failed", partition, e);
-            return outOfService(partition, spec, "opening " + folders.of(partition) + ": " + e);
+            return outOfService(partition, spec, "opening " + folders.of(partition) + ": " + e + "; repair that");
         }
     }
 
-    private Optional<String> refusalIfEmptied(TopicPartition partition, LogSpec spec) {
-        return emptyLogGuard != null
-                        && !spec.replicated()
-                        && recoveryPoint(partition) > 0
-                        && folders.topicId(partition)
-                                .or(() -> folders.notedTopicId(partition))
-                                .orElse(spec.topicId())
-                                .equals(spec.topicId())
-                        && isEmptyOnDisk(folder, partition)
-                ? emptyLogGuard.apply(partition)
-                : Optional.empty();
-    }
-
-    /**
-     * Lets {@code guard} keep a partition out of service whose only replica has had records and is now empty, so that the records can
-     * still be restored. It returns the reason and the remedy. To be called before {@link #openLogs}.
-     */
-    public void guardEmptyLogs(Function<TopicPartition, Optional<String>> guard) {
-        emptyLogGuard = guard;
-    }
-
-    /** Whether the files of a partition are missing, or are those of a log that has never had a record. */
-    public static boolean isEmptyOnDisk(DataFolder folder, TopicPartition partition) {
-        return LogFolders.endsAtZero(folder, partition);
-    }
-
     private PartitionLog outOfService(TopicPartition partition, LogSpec spec, String failure) {
-        return withoutFiles(partition, spec, failure + "; repair that");
-    }
-
-    private PartitionLog withoutFiles(TopicPartition partition, LogSpec spec, String reason) {
         long recoveryPoint = recoveryPoint(partition);
-        LogCheckpoints known = LogCheckpoints.failed(recoveryPoint, reason);
+        LogCheckpoints known = LogCheckpoints.failed(recoveryPoint, failure);
         return opened(
                 PartitionLog.open(partition, folders.of(partition), spec.config(), context, LastStop.UNCLEAN, known),
                 recoveryPoint);

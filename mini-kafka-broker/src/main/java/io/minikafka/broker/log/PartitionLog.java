@@ -32,9 +32,9 @@ import java.util.function.UnaryOperator;
 public final class PartitionLog implements AutoCloseable {
     private final TopicPartition partition;
     private final LogFiles files;
-    private final LogContext context;
+    final LogContext context;
     private final LogProducers producers;
-    private final SegmentSync sync;
+    final SegmentSync sync;
     private final LogWriter writer;
     private final LogReader reader;
     private final FlushScheduler scheduler;
@@ -259,22 +259,6 @@ public final class PartitionLog implements AutoCloseable {
 
     public MirroredLog mirror(int leaderEpoch) {
         return new MirroredLog(this, writer, scheduler, trim, leaderEpoch);
-    }
-
-    /**
-     * Keeps the present segments readable until the caller closes the result.
-     *
-     * @throws BrokerException NOT_LEADER_OR_FOLLOWER if the log is closed
-     */
-    public PinnedSegments pin() {
-        return PinnedSegments.of(this, context.gaps().cleanedUpTo(partition));
-    }
-
-    /** Refuses all reads and writes until the log is opened again. {@code reason} says what happened, and what to do before a restart. */
-    public void takeOutOfService(String reason) {
-        if (outOfService().isEmpty()) {
-            sync.takeOutOfService(reason);
-        }
     }
 
     /** What a replica in a cluster does with its log. */

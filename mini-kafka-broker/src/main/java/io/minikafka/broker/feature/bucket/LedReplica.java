@@ -4,6 +4,7 @@ import io.minikafka.broker.feature.bucket.core.Failures;
 import io.minikafka.broker.feature.bucket.core.LocalBroker;
 import io.minikafka.broker.feature.bucket.core.PartitionId;
 import io.minikafka.broker.feature.bucket.core.PinnedLog;
+import io.minikafka.broker.log.BackedUpLog;
 import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.log.PartitionLog;
 import io.minikafka.broker.log.PinnedSegments;
@@ -93,12 +94,12 @@ final class LedReplica implements LocalBroker.LedPartition {
 
     @Override
     public PinnedLog pin() {
-        return new Pinned(log.pin());
+        return new Pinned(new BackedUpLog(log).pin());
     }
 
     @Override
     public void withhold() {
-        log.takeOutOfService(remedyForEmptyLog(partition.id()));
+        new BackedUpLog(log).takeOutOfService(remedyForEmptyLog(partition.id()));
     }
 
     private final class Pinned implements PinnedLog {
@@ -154,12 +155,16 @@ final class LedReplica implements LocalBroker.LedPartition {
             return segments.abortedBetween(from, upTo);
         }
 
-        /** A cluster needs no sync, because it begins a new leader epoch after a loss. */
+        /** A cluster needs a sync only for the first records, because it begins a new leader epoch after a loss. */
         @Override
         public CompletableFuture<Void> whenDurable(long offset) {
+            if (offset == 0) {
+                return CompletableFuture.completedFuture(null);
+            }
+            CompletableFuture<Void> known = new BackedUpLog(log).whenInCheckpoint();
             return partition.isReplicated() || log.durableOffset() >= offset
-                    ? CompletableFuture.completedFuture(null)
-                    : log.syncNow();
+                    ? known
+                    : CompletableFuture.allOf(known, log.syncNow());
         }
 
         @Override

@@ -8,7 +8,7 @@ import io.minikafka.broker.feature.bucket.core.Catalog;
 import io.minikafka.broker.feature.bucket.core.PartitionId;
 import io.minikafka.broker.feature.bucket.core.SavedRange;
 import io.minikafka.broker.feature.bucket.restore.RestoreOptions.Flag;
-import io.minikafka.broker.log.LogManager;
+import io.minikafka.broker.log.EmptyLogGuard;
 import io.minikafka.broker.metadata.LocalMetadata;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.TopicImage;
@@ -70,7 +70,7 @@ final class PartitionRestore {
 
     /** Records that clients wrote after the loss are not in the bucket, so the command never deletes them. */
     private void requireEmpty(DataFolder folder, boolean isRepeated) throws IOException {
-        if (!isRepeated && !options.has(Flag.ACCEPT_LOSS) && !LogManager.isEmptyOnDisk(folder, partition)) {
+        if (!isRepeated && !options.has(Flag.ACCEPT_LOSS) && !EmptyLogGuard.isEmptyOnDisk(folder, partition)) {
             throw new IOException(folder.path().resolve(partition.toString()) + " has records, which the restore would"
                     + " replace. Move that directory away first");
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.broker.storage.FileSystem;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -32,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What a single broker does with its bucket while it runs. */
 @Tag("slow")
 @Timeout(120)
-final class BackupTest {
+final class RunningBackupTest {
     private static final String COMPACTED =
             "'cleanup.policy':'compact','segment.bytes':'1024','delete.retention.ms':'0',"
                     + "'min.cleanable.dirty.ratio':'0'";
@@ -350,6 +351,25 @@ final class BackupTest {
             assertThat(broker.startWithoutBucket("copy").read("orders")).containsExactly("0:new");
             FileSystem.local().deleteFolder(folder.resolve("data/orders-0"));
             assertOffline(broker.start("data"));
+        }
+    }
+
+    /** The copy is what a kill would leave, before any periodic checkpoint. */
+    @Test
+    void aPartitionThatIsLostRightAfterItsFirstSaveTakesNoWrite() throws IOException {
+        try (BackedUpBroker broker =
+                new BackedUpBroker(folder, "log.flush.offset.checkpoint.interval.ms=3600000").start("data")) {
+            broker.produce("orders", "a");
+            broker.save();
+            copy(folder.resolve("data"), folder.resolve("killed"));
+            FileSystem.local().deleteFolder(folder.resolve("killed/orders-0"));
+            broker.stop();
+            Files.move(broker.bucket.getParent(), folder.resolve("unmounted")); // so no round can notice the loss
+
+            JsonNode response = broker.start("killed")
+                    .ask("produce", "{partitions:[{topic:'orders',partition:0,records:[{value:'x'}]}]}");
+
+            assertThat(response.toString()).contains("restore --partition orders-0");
         }
     }
 

@@ -1,0 +1,53 @@
+package io.minikafka.broker.log;
+
+import io.minikafka.broker.storage.DataFolder;
+import io.minikafka.broker.storage.PartitionFolders;
+import io.minikafka.common.TopicPartition;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+
+/**
+ * Keeps a partition out of service at the start if its only replica has had records and is now empty, so that the records can still be
+ * restored from a backup.
+ *
+ * <p>Threads: any.
+ */
+public final class EmptyLogGuard {
+    private final DataFolder folder;
+    private final Function<TopicPartition, Optional<String>> refusal;
+
+    /** {@code refusal} returns the reason and the remedy, or empty if the loss is accepted. */
+    public EmptyLogGuard(DataFolder folder, Function<TopicPartition, Optional<String>> refusal) {
+        this.folder = folder;
+        this.refusal = refusal;
+    }
+
+    /** Whether the files of a partition are missing, or are those of a log that has never had a record. */
+    public static boolean isEmptyOnDisk(DataFolder folder, TopicPartition partition) {
+        Path directory = PartitionFolders.of(folder, partition);
+        try {
+            for (Path file : folder.files().list(directory)) {
+                OptionalLong baseOffset = SegmentFiles.baseOffset(file, SegmentFiles.LOG);
+                if (baseOffset.isPresent()
+                        && (baseOffset.getAsLong() > 0 || folder.files().size(file) > 0)) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (IOException e) {
+            throw PartitionLog.storageError("opening " + partition + " in " + directory, e);
+        }
+    }
+
+    /** Returns why the log must not be opened. The recovery point of a deleted topic with the same name does not count. */
+    Optional<String> check(TopicPartition partition, LogSpec spec, long recoveryPoint, LogFolders folders) {
+        if (spec.replicated() || recoveryPoint == 0 || !isEmptyOnDisk(folder, partition)) {
+            return Optional.empty();
+        }
+        Optional<String> owner = folders.topicId(partition).or(() -> folders.notedTopicId(partition));
+        return owner.orElse(spec.topicId()).equals(spec.topicId()) ? refusal.apply(partition) : Optional.empty();
+    }
+}
