@@ -281,6 +281,8 @@ final class BrokerConfigTest {
                 Map.of("ssl.enabled.protocols", "TLSv1.3,TLSv1", "ssl.cipher.suites", "TLS_AES_256_GCM_SHA384"));
         properties.putAll(Map.of(
                 "ssl.keystore.key", "", "ssl.keystore.certificate.chain", "", "ssl.truststore.certificates", ""));
+        properties.putAll(Map.of("bucket.url", "s3://acme/kafka", "bucket.endpoint", "http://127.0.0.1:55"));
+        properties.putAll(Map.of("bucket.region", "moon-1", "bucket.interval.ms", "560", "bucket.history.ms", "5700"));
         properties.put("delete.topic.enable", "false");
         properties.put("group.coordinator.rebalance.protocols", "classic, share");
         GroupDefaults.KEYS.forEach(key -> properties.put(key.name(), "540")); // see GroupSettingsTest
@@ -292,6 +294,8 @@ final class BrokerConfigTest {
 
         BrokerConfig config = BrokerConfig.of(properties);
 
+        assertThat(config.bucket().orElseThrow().toString())
+                .contains("s3://acme/kafka", "http://127.0.0.1:55", "moon-1", "interval=PT0.56S", "history=PT5.7S");
         assertThat(config.cluster().orElseThrow().toString())
                 .isEqualTo(
                         "ClusterConfig[name=orders, tag=green, rack=here, role=BROKER, brokers=[a/<unresolved>:1, b/<unresolved>:2], "
