@@ -296,7 +296,7 @@ public interface Admin extends AutoCloseable {
         throw new UnsupportedOperationException(getClass().getName() + " has no mirrors");
     }
 
-    /** The state of the backup; see docs/operate/backup.md. Empty if the broker has no {@code bucket.url}. */
+    /** The state of the backup; see docs/operate/backup.md. Empty if no broker has a {@code bucket.url}. */
     default CompletableFuture<Optional<BucketDescription>> describeBucket() {
         throw new UnsupportedOperationException(getClass().getName() + " has no bucket");
     }

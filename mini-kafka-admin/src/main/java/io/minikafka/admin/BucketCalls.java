@@ -27,8 +27,9 @@ final class BucketCalls {
     CompletableFuture<Optional<BucketDescription>> describe() {
         DescribeBucket.Request request = new DescribeBucket.Request();
         return calls.call("describing the bucket", new Forwarded<>(request, request::writeFields, 0))
-                .thenApply(
-                        result -> result.url.isEmpty() ? Optional.empty() : Optional.of(new BucketDescription(result)));
+                .thenApply(result -> result.url.isEmpty() && result.faults.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new BucketDescription(result)));
     }
 
     CompletableFuture<Instant> save(Duration timeout) {

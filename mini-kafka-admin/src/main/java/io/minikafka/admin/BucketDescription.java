@@ -21,7 +21,7 @@ public final class BucketDescription {
         this.bytesByTopic = Collections.unmodifiableMap(byTopic);
     }
 
-    /** The value of the broker setting {@code bucket.url}. */
+    /** The value of the broker setting {@code bucket.url}. It is empty if only other brokers have one, which is a fault. */
     public String url() {
         return result.url;
     }

@@ -28,6 +28,16 @@ final class BucketCallsTest {
     }
 
     @Test
+    void aDriverWithoutABucketReportsThatOtherBrokersHaveOne() {
+        String differs = "{\"url\":\"\",\"savedUpToMs\":-1,\"restorableFromMs\":-1,\"unsavedMs\":0,\"bytes\":0,"
+                + "\"topics\":[],\"faults\":[\"broker 2 has one\"],\"warnings\":[]}";
+        try (ScriptedBroker broker = new ScriptedBroker(differs);
+                MiniKafkaAdmin admin = new MiniKafkaAdmin(Map.of("bootstrap.servers", broker.address()))) {
+            assertThat(admin.describeBucket().join().orElseThrow().faults()).containsExactly("broker 2 has one");
+        }
+    }
+
+    @Test
     void aSaveIsRetriedAndAsksForNoLongerWaitThanTheBrokerAllows() {
         try (ScriptedBroker broker = new ScriptedBroker(HANG_UP, "{\"savedUpToMs\":7}");
                 MiniKafkaAdmin admin = new MiniKafkaAdmin(Map.of("bootstrap.servers", broker.address()))) {

@@ -42,6 +42,7 @@ public final class BucketDescribe implements Callable<Integer> {
                 streams.out()
                         .line("no bucket, so there is no continuous backup; the broker setting bucket.url turns it on"
                                 + " (docs/operate/backup.md)");
+                printFaults(bucket, streams.out());
             } else {
                 print(bucket, streams.out());
             }
@@ -49,10 +50,14 @@ public final class BucketDescribe implements Callable<Integer> {
         return ExitCode.OK;
     }
 
+    private static void printFaults(DescribeBucket.Result bucket, Output out) {
+        bucket.faults.forEach(fault -> out.line("fault: " + SafeText.of(fault)));
+    }
+
     private static void print(DescribeBucket.Result bucket, Output out) {
         out.line("bucket " + SafeText.of(bucket.url) + ", " + Amount.bytes(bucket.bytes) + " of records");
         out.line(BucketText.times(bucket, Instant.now()));
-        bucket.faults.forEach(fault -> out.line("fault: " + SafeText.of(fault)));
+        printFaults(bucket, out);
         bucket.warnings.forEach(warning -> out.line("warning: " + SafeText.of(warning)));
         if (!bucket.topics.isEmpty()) {
             TextTable table = new TextTable("TOPIC", ">SIZE");

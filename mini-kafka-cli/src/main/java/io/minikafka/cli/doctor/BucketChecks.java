@@ -25,7 +25,8 @@ final class BucketChecks {
         DescribeBucket.Request request = new DescribeBucket.Request();
         // The first request is not forwarded, so a cluster without a bucket does not wait for a broker that has failed.
         boolean hasBucket = session.getIfAllowed(session.admin().rpc(request.methodName(), "{}"))
-                .map(result -> !request.readResult(Session.object(result)).url.isEmpty())
+                .map(result -> request.readResult(Session.object(result)))
+                .map(bucket -> !bucket.url.isEmpty() || !bucket.faults.isEmpty())
                 .orElse(false);
         if (!hasBucket) {
             return List.of();

@@ -67,6 +67,23 @@ final class ClusterFaultsTest {
         }
     }
 
+    @Test
+    void aSaveDoesNotClaimAcknowledgedRecordsAboveTheHighWatermark() throws IOException {
+        try (ClusterNodes nodes = new ClusterNodes(folder, 3)) {
+            nodes.start(1, 2, 3);
+            nodes.createTopic("orders", "2,3", "'min.insync.replicas':'2'");
+            nodes.produce(1, "orders", "committed");
+            nodes.stop(3);
+            nodes.insist(1, "produce", "{acks:1,partitions:[{topic:'orders',partition:0,records:[{value:'x'}]}]}");
+
+            assertThat(nodes.call(1, "saveBucket", "{}").toString())
+                    .contains("the last records of orders-0 were not saved");
+
+            nodes.start(3);
+            nodes.save(1);
+        }
+    }
+
     /** The URL leads through the working directory, so it names another directory in each process. */
     @Test
     @EnabledOnOs(OS.LINUX)

@@ -270,6 +270,22 @@ final class RunningBackupTest {
     }
 
     @Test
+    void aSaveNoticesThatAnEarlierRestorePointWasDeleted() throws IOException {
+        try (BackedUpBroker broker = new BackedUpBroker(folder).start("data")) {
+            broker.save();
+            broker.produce("orders", "a");
+            broker.save();
+            Files.delete(broker.objects("restore-points").get(0));
+
+            broker.save();
+
+            assertThat(broker.describe().get("warnings").toString()).contains("has begun anew");
+            broker.restored("new", "--copy");
+            assertThat(broker.startWithoutBucket("new").read("orders")).containsExactly("0:a");
+        }
+    }
+
+    @Test
     @DisabledOnOs(OS.WINDOWS)
     void othersCannotReadTheObjectsInAnExistingDirectory() throws IOException {
         try (BackedUpBroker broker = new BackedUpBroker(folder)) {
@@ -351,6 +367,19 @@ final class RunningBackupTest {
             assertThat(broker.startWithoutBucket("copy").read("orders")).containsExactly("0:new");
             FileSystem.local().deleteFolder(folder.resolve("data/orders-0"));
             assertOffline(broker.start("data"));
+        }
+    }
+
+    @Test
+    void anAcceptedLossEndsWithItsTopic() throws IOException {
+        try (BackedUpBroker broker = withEmptyPartition()) {
+            broker.stop();
+            broker.restored("data", "--partition", "orders-0", "--accept-loss", "--yes");
+            broker.startWithoutBucket("data").call("deleteTopics", "{topics:['orders']}");
+
+            broker.start("data").save();
+
+            assertThat(folder.resolve("data/bucket.json")).content().doesNotContain("orders-0");
         }
     }
 

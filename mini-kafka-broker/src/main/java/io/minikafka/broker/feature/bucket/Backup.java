@@ -65,6 +65,7 @@ public final class Backup implements AutoCloseable {
     private final Follower follower;
     private final Participant participant;
     private final BucketPeers peers;
+    private final PendingCommits pendingCommits;
     private final SharedDirectory directory;
     private final EmptyReplicas emptyReplicas;
     private final ClusterBrokers brokers;
@@ -90,7 +91,8 @@ public final class Backup implements AutoCloseable {
                 follower,
                 new Uploader(bucket, requests, owner, limits, self));
         this.peers = new BucketPeers(broker);
-        this.directory = new SharedDirectory(config, broker.config().brokerId(), requests);
+        this.pendingCommits = new PendingCommits(broker, peers);
+        this.directory = new SharedDirectory(config, bucket, broker.config().brokerId(), requests);
         this.brokers = new ClusterBrokers(broker, peers, directory, this::take);
         this.status = new BackupStatus(config, owner, InstantSource.system());
         Driver driver = new Driver(bucket, brokers, follower, limits, InstantSource.system(), random);
@@ -133,6 +135,9 @@ public final class Backup implements AutoCloseable {
         if (request.string("kind").equals(BucketPeers.LAST_SAVE)) {
             return rounds.saveIfComplete(LAST_ROUND).thenApply(timeMs -> JsonObject.EMPTY);
         }
+        if (request.string("kind").equals(PendingCommits.KIND)) {
+            return pendingCommits.serve();
+        }
         return take(Step.read(request), () -> directory.requireProof(request)).thenApply(ClusterBrokers::asObject);
     }
 
@@ -165,7 +170,15 @@ public final class Backup implements AutoCloseable {
 
     /** Completes with the time of a restore point that has everything that was acknowledged before this call. */
     public CompletableFuture<Long> save(Duration timeout) {
-        return rounds.save(timeout);
+        rounds.requireRoom();
+        CompletableFuture<List<String>> uncommitted = pendingCommits.await();
+        return rounds.save(timeout, uncommitted).thenCombine(uncommitted, (timeMs, names) -> {
+            if (!names.isEmpty()) {
+                throw Failures.lasting("the last records of " + String.join(", ", names) + " were not saved, because"
+                        + " too few replicas have them. Start the brokers that are down, and save again");
+            }
+            return timeMs;
+        });
     }
 
     public BackupStatus status() {
@@ -217,7 +230,7 @@ public final class Backup implements AutoCloseable {
     public void close() {
         try {
             if (isStarted && !broker.metadata().isCluster()) {
-                Failures.await(rounds.save(LAST_ROUND));
+                Failures.await(rounds.save(LAST_ROUND, CompletableFuture.completedFuture(null)));
             }
         } catch (BrokerException e) {
             LOG.warn("The bucket lacks the last changes, which are saved after the next start: {}", e.getMessage());

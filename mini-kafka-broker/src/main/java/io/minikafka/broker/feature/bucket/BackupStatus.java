@@ -123,11 +123,11 @@ public final class BackupStatus {
                         : " has lost restore points, or has damaged ones. Earlier times may not be restorable"));
     }
 
-    private void noteCutBack(String partition) {
-        // Each restore point before the one of this round still has the records.
+    private void noteCutBack(String partition, long roundMs) {
+        // Each restore point before the one of that round still has the records.
         note(partition + " has lost records that were saved, and the backup now follows its log. They are still in the"
                 + " result of: mini-kafka broker restore --copy --accept-incomplete --at "
-                + Instant.ofEpochMilli(Math.max(lastPointMs, roundSinceMs - 1)));
+                + Instant.ofEpochMilli(Math.max(lastPointMs, roundMs - 1)));
     }
 
     private void note(String message) {

@@ -69,6 +69,10 @@ public final class BucketFile implements OwnerFile {
         return content().acceptedLosses.contains(partition);
     }
 
+    List<String> acceptedLosses() {
+        return content().acceptedLosses;
+    }
+
     public void acceptLoss(String partition) {
         change(now -> new Content(
                 now.last,

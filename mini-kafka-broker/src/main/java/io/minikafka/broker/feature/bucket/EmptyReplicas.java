@@ -3,7 +3,6 @@ package io.minikafka.broker.feature.bucket;
 import io.minikafka.broker.feature.FeatureContext;
 import io.minikafka.broker.feature.bucket.core.Catalog;
 import io.minikafka.broker.feature.bucket.core.Follower;
-import io.minikafka.broker.feature.bucket.core.OwnerFile;
 import io.minikafka.broker.log.OutOfService;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataImage;
@@ -23,10 +22,10 @@ import java.util.stream.Collectors;
 final class EmptyReplicas {
     private final FeatureContext broker;
     private final Follower follower;
-    private final OwnerFile owner;
+    private final BucketFile owner;
     private volatile Set<TopicPartition> candidates = Set.of(); // the metadata thread only empties it
 
-    EmptyReplicas(FeatureContext broker, Follower follower, OwnerFile owner) {
+    EmptyReplicas(FeatureContext broker, Follower follower, BucketFile owner) {
         this.broker = broker;
         this.follower = follower;
         this.owner = owner;
@@ -47,6 +46,7 @@ final class EmptyReplicas {
 
     /** To be called when the catalog is that of the newest restore point. */
     void compareWithCatalog() {
+        owner.acceptedLosses().stream().filter(name -> !mayStillNeed(name)).forEach(owner::forgetLoss);
         if (broker.metadata().isCluster()) {
             candidates = broker.registry().partitions().stream()
                     .filter(replica -> replica.log().logEndOffset() == 0 && !wouldReplaceBackup(replica))
@@ -74,6 +74,13 @@ final class EmptyReplicas {
                 : Optional.empty();
     }
 
+    /** An accepted loss must not cover a later one. On the leader, the uploader forgets it when the partition is saved. */
+    private boolean mayStillNeed(String acceptedLoss) {
+        return broker.registry().partitions().stream()
+                .filter(replica -> replica.id().toString().equals(acceptedLoss))
+                .anyMatch(replica -> replica.log().logEndOffset() == 0 || !isLedByAnother(replica.id()));
+    }
+
     private boolean wouldReplaceBackup(Partition replica) {
         Catalog catalog = follower.catalog().orElse(Catalog.EMPTY);
         return catalog.partition(LedReplica.idOf(replica)).range().hasRecords()
@@ -81,11 +88,22 @@ final class EmptyReplicas {
     }
 
     private boolean isLeaderless(TopicPartition id) {
+        return leaderOf(id).filter(leader -> leader == PartitionImage.NO_LEADER).isPresent();
+    }
+
+    private boolean isLedByAnother(TopicPartition id) {
+        return broker.metadata().isCluster()
+                && leaderOf(id)
+                        .filter(leader -> leader != PartitionImage.NO_LEADER
+                                && leader != broker.config().brokerId())
+                        .isPresent();
+    }
+
+    private Optional<Integer> leaderOf(TopicPartition id) {
         return broker.metadata()
                 .image()
                 .topic(id.topic())
                 .filter(topic -> id.partition() < topic.partitionCount())
-                .filter(topic -> topic.replicas().get(id.partition()).leader() == PartitionImage.NO_LEADER)
-                .isPresent();
+                .map(topic -> topic.replicas().get(id.partition()).leader());
     }
 }

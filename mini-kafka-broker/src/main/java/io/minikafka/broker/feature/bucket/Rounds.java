@@ -55,7 +55,7 @@ final class Rounds {
     private boolean isIncomplete; // the result of the last round
 
     /** Somebody who waits for a restore point. {@code isStopping} is true for a caller of {@link #saveIfComplete}. */
-    private record Waiter(CompletableFuture<Long> saved, boolean isStopping) {}
+    private record Waiter(CompletableFuture<Long> saved, boolean isStopping, CompletableFuture<?> ready) {}
 
     Rounds(
             Driver driver,
@@ -87,23 +87,32 @@ final class Rounds {
         }
     }
 
-    /** Fails with a {@link BrokerException} that says why nothing, or not everything, was saved. */
-    CompletableFuture<Long> save(Duration timeout) {
-        return await(new Waiter(new CompletableFuture<>(), false), timeout);
-    }
-
-    /** The same for a broker of a cluster that stops. It causes no incomplete restore point, and does not wait for a failure to pass. */
-    CompletableFuture<Long> saveIfComplete(Duration timeout) {
-        return await(new Waiter(new CompletableFuture<>(), true), timeout);
-    }
-
-    private CompletableFuture<Long> await(Waiter waiter, Duration timeout) {
+    /** Throws a {@link BrokerException} if too many clients wait in {@link #save}. */
+    void requireRoom() {
         if (waiting.size() >= MAX_WAITING) {
             throw new BrokerException(
                     ErrorCode.THROTTLING_QUOTA_EXCEEDED, MAX_WAITING + " requests are waiting for the bucket already");
         }
+    }
+
+    /**
+     * Fails with a {@link BrokerException} that says why nothing, or not everything, was saved.
+     *
+     * @param ready only a round that begins after this future has completed counts
+     */
+    CompletableFuture<Long> save(Duration timeout, CompletableFuture<?> ready) {
+        return await(new Waiter(new CompletableFuture<>(), false, ready), timeout);
+    }
+
+    /** The same for a broker of a cluster that stops. It causes no incomplete restore point, and does not wait for a failure to pass. */
+    CompletableFuture<Long> saveIfComplete(Duration timeout) {
+        return await(new Waiter(new CompletableFuture<>(), true, CompletableFuture.completedFuture(null)), timeout);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // runSoon throws nothing
+    private CompletableFuture<Long> await(Waiter waiter, Duration timeout) {
         waiting.add(waiter);
-        runSoon();
+        waiter.ready.thenRun(this::runSoon);
         return waiter.saved.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS).handle((timeMs, failure) -> {
             waiting.remove(waiter);
             if (failure instanceof TimeoutException) {
@@ -121,7 +130,8 @@ final class Rounds {
     private void run() {
         next.cancel(false);
         isRequested.set(false);
-        List<Waiter> earlier = List.copyOf(waiting);
+        List<Waiter> earlier =
+                waiting.stream().filter(waiter -> waiter.ready.isDone()).toList();
         long startNanos = System.nanoTime();
         Duration pause;
         try {
@@ -160,6 +170,7 @@ final class Rounds {
         }
         if (!earlier.isEmpty()) {
             driver.checkNewest();
+            driver.checkChain();
         }
         Set<PartitionId> lost = sweeps.takeLost();
         driver.resave(lost);

@@ -1,6 +1,7 @@
 package io.minikafka.broker.feature.bucket;
 
 import io.minikafka.broker.config.BucketConfig;
+import io.minikafka.broker.feature.bucket.core.Bucket;
 import io.minikafka.broker.feature.bucket.core.Failures;
 import io.minikafka.broker.feature.bucket.core.ObjectKeys;
 import io.minikafka.broker.feature.bucket.core.Step;
@@ -15,7 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * Checks that a {@code file:} URL names the same directory on all brokers. With a local directory on each machine, every upload would
- * succeed, and no directory would have a backup that can be restored. For other stores it does nothing.
+ * succeed, and no directory would have a backup that can be restored. For other stores, which may differ in their
+ * endpoint, it checks only before the first restore point. Each broker reads the later ones anyway.
  *
  * <p>Threads: any that may wait for the directory, unless a method says otherwise.
  */
@@ -23,18 +25,21 @@ final class SharedDirectory {
     private static final String PROOF = "mustExist";
 
     private final BucketConfig config;
+    private final Bucket bucket;
     private final int self;
     private final Executor requests;
 
-    SharedDirectory(BucketConfig config, int self, Executor requests) {
+    SharedDirectory(BucketConfig config, Bucket bucket, int self, Executor requests) {
         this.config = config;
+        this.bucket = bucket;
         this.self = self;
         this.requests = requests;
     }
 
     /** On the driver: tells the other broker that it has to see the newest restore point. */
     JsonObject withProof(Step step, JsonObject request) {
-        if (config.directory().isEmpty() || step.kind() != Step.Kind.FOLLOW) {
+        if (step.kind() != Step.Kind.FOLLOW
+                || (config.directory().isEmpty() && step.point().number() > 0)) {
             return request;
         }
         long number = step.point().number();
@@ -76,11 +81,16 @@ final class SharedDirectory {
     private void require(String key, int writer) {
         if (!exists(key)) {
             throw Failures.lasting("broker " + self + " does not see " + config.url() + "/" + key + ", which broker "
-                    + writer + " has. Nothing is saved until all brokers share that directory, for example over NFS");
+                    + writer + " has. Nothing is saved until all brokers "
+                    + (config.directory().isPresent()
+                            ? "share that directory, for example over NFS"
+                            : "use the same store"));
         }
     }
 
     private boolean exists(String key) {
-        return Files.exists(config.directory().orElseThrow().resolve(key));
+        return config.directory()
+                .map(directory -> Files.exists(directory.resolve(key)))
+                .orElseGet(() -> bucket.contains(key));
     }
 }

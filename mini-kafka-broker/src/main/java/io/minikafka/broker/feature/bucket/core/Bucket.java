@@ -79,6 +79,11 @@ public final class Bucket {
         return !pointNumbers().isEmpty();
     }
 
+    /** It downloads the object. */
+    public boolean contains(String key) {
+        return find(key).isPresent();
+    }
+
     /** Returns 0 if there is no restore point. */
     public long newestNumber() {
         List<Long> numbers = pointNumbers();

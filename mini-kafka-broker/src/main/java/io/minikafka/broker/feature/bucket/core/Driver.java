@@ -5,10 +5,13 @@ import io.minikafka.common.error.BrokerException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
+import java.util.stream.LongStream;
 
 /**
  * Runs the rounds, on the running broker with the lowest id, and writes their restore points.
@@ -32,16 +35,21 @@ public final class Driver {
     private PointId withoutPredecessor = PointId.NONE;
     private Set<String> unnoted = Set.of();
 
+    // What the next outcome reports. A restore point may reach the bucket although its round fails.
+    private final Map<String, Long> cutBack = new TreeMap<>();
+    private boolean isAfterDamage;
+
     /**
      * The result of a round.
      *
      * @param timeMs when the round began
      * @param catalog as of the newest restore point, which is older than the round if nothing has changed
-     * @param cutBack the partitions of which this round has dropped records that their logs no longer have
-     * @param isAfterDamage whether the round has begun a new chain, because earlier restore points are missing or damaged
+     * @param cutBack the partitions of which the rounds since the last outcome have dropped records that their logs no longer have,
+     *     each with the time of the round
+     * @param isAfterDamage whether one of those rounds has begun a new chain, because earlier restore points are missing or damaged
      */
     public record Outcome(
-            long timeMs, Catalog catalog, boolean hasWritten, Set<String> cutBack, boolean isAfterDamage) {}
+            long timeMs, Catalog catalog, boolean hasWritten, Map<String, Long> cutBack, boolean isAfterDamage) {}
 
     public Driver(
             Bucket bucket,
@@ -84,6 +92,20 @@ public final class Driver {
         }
     }
 
+    /** Makes the next round begin a new chain if the bucket has lost a restore point on which the newest one builds. */
+    public void checkChain() {
+        if (catalog != null
+                && unconfirmed == null
+                && !beginsNewChain
+                && catalog.head().number() > 0) {
+            Set<Long> present = Set.copyOf(bucket.pointNumbers());
+            if (!LongStream.rangeClosed(catalog.head().full(), catalog.head().number())
+                    .allMatch(present::contains)) {
+                resign();
+            }
+        }
+    }
+
     /** Throws one of the {@link Failures} if the round has not succeeded. */
     public Outcome round() {
         if (unconfirmed != null) {
@@ -100,13 +122,17 @@ public final class Driver {
             throw Failures.repeat("a broker has joined during the round");
         }
         Round round = new Round(brokers, view, catalog, random.nextLong(), timeMs);
-        boolean isAfterDamage = beginsNewChain;
         Optional<RestorePoint> point = prepare(round, timeMs);
         if (point.isPresent()) {
+            round.cutBack().forEach(partition -> cutBack.putIfAbsent(partition, timeMs));
+            isAfterDamage |= beginsNewChain;
             write(point.get());
             tellFollowers(view.running());
         }
-        return new Outcome(timeMs, catalog, point.isPresent(), round.cutBack(), isAfterDamage);
+        Outcome outcome = new Outcome(timeMs, catalog, point.isPresent(), new TreeMap<>(cutBack), isAfterDamage);
+        cutBack.clear();
+        isAfterDamage = false;
+        return outcome;
     }
 
     private Optional<RestorePoint> prepare(Round round, long timeMs) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** Orders of events that few seeds of the simulation reach. */
@@ -30,8 +31,36 @@ final class BucketRacesTest {
         quiet.objects.put(ObjectKeys.point(2), late);
         quiet.driver().checkNewest();
 
-        assertThat(quiet.round().cutBack()).containsExactly(SimCluster.CLICKS);
+        assertThat(quiet.round().cutBack()).containsOnlyKeys(SimCluster.CLICKS);
         assertThat(quiet.restore().topics.get(SimCluster.CLICKS).end).isEqualTo(commonEnd);
+    }
+
+    @Test
+    void lostRecordsAreReportedAlthoughTheRoundThatDroppedThemHasFailed() {
+        SimPartition clicks = quiet.topic(SimCluster.CLICKS);
+        clicks.elect(1);
+        clicks.appendAndCommit(new SimBatch.Data(-1, 0));
+        clicks.inSync.remove(2);
+        clicks.appendAndCommit(new SimBatch.Data(-1, 0));
+        quiet.round();
+        clicks.elect(2);
+        AtomicBoolean isDown = new AtomicBoolean(true);
+        Driver driver = driverOn(new Bucket("sim://bucket", new MemoryStore(quiet.objects) {
+            @Override
+            public boolean putIfAbsent(String key, byte[] content) throws IOException {
+                if (isDown.get() && key.startsWith(ObjectKeys.POINTS)) {
+                    throw new IOException("timed out");
+                }
+                return super.putIfAbsent(key, content);
+            }
+        }));
+        assertThatThrownBy(driver::round).hasMessageContaining("timed out");
+        long failedMs = quiet.world.nowMs;
+        isDown.set(false);
+        quiet.world.nowMs += 10;
+
+        assertThat(driver.round().cutBack().get(SimCluster.CLICKS)).isLessThanOrEqualTo(failedMs);
+        assertThat(driver.round().cutBack()).isEmpty();
     }
 
     @Test
@@ -157,6 +186,12 @@ final class BucketRacesTest {
 
     private void takeOver(Bucket bucket, PointChoice choice) {
         TakeOver.run(bucket, choice, new MemoryOwnerFile(), quiet.world.clock, quiet.world.random);
+    }
+
+    private Driver driverOn(Bucket bucket) {
+        SimBroker first = cluster.brokers.get(1);
+        SimWorld world = quiet.world;
+        return new Driver(bucket, first, first.follower, world.limits, world.clock, world.random);
     }
 
     private Driver driverWithEventBefore(Step.Kind kind, Runnable event) {

@@ -1,0 +1,78 @@
+package io.minikafka.broker.feature.bucket;
+
+import io.minikafka.broker.feature.FeatureContext;
+import io.minikafka.broker.topic.Partition;
+import io.minikafka.common.rpc.JsonObject;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Lets {@code saveBucket} wait for records above the high watermark. In a cluster, a producer with {@code acks=1} has their
+ * acknowledgement already, but a restore point has only committed records.
+ *
+ * <p>Threads: any.
+ */
+final class PendingCommits {
+    /** The kind of a {@code bucketStep} that calls {@link #serve}. */
+    static final String KIND = "AWAIT_COMMITS";
+
+    private static final String RESULT = "uncommitted";
+    private static final Duration WAIT = Duration.ofSeconds(5);
+    private static final int MAX_NAMED = 10;
+
+    private final FeatureContext broker;
+    private final BucketPeers peers;
+
+    PendingCommits(FeatureContext broker, BucketPeers peers) {
+        this.broker = broker;
+        this.peers = peers;
+    }
+
+    /** Completes with some of the partitions whose present records are still not committed after a few seconds. It never fails. */
+    CompletableFuture<List<String>> await() {
+        if (!peers.isCluster()) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+        return merge(peers.participants().stream().map(this::ask).toList());
+    }
+
+    CompletableFuture<JsonObject> serve() {
+        return awaitLocal().thenApply(names -> JsonObject.EMPTY.with(RESULT, names));
+    }
+
+    private CompletableFuture<List<String>> ask(int id) {
+        return id == peers.self()
+                ? awaitLocal()
+                : peers.ask(id, JsonObject.EMPTY.with("kind", KIND), WAIT.multipliedBy(2))
+                        .thenApply(result -> result.strings(RESULT))
+                        .exceptionally(failure -> List.of()); // the round asks that broker too, and reports the cause
+    }
+
+    private CompletableFuture<List<String>> awaitLocal() {
+        return merge(broker.registry().partitions().stream()
+                .map(PendingCommits::awaitReplica)
+                .toList());
+    }
+
+    /** The wait of a replica that does not lead fails at once. */
+    private static CompletableFuture<List<String>> awaitReplica(Partition replica) {
+        return replica.role()
+                .whenCommitted(replica.log().logEndOffset())
+                .orTimeout(WAIT.toMillis(), TimeUnit.MILLISECONDS)
+                .handle((committed, failure) -> failure instanceof TimeoutException
+                        ? List.of(replica.id().toString())
+                        : List.of());
+    }
+
+    private static CompletableFuture<List<String>> merge(List<CompletableFuture<List<String>>> all) {
+        return CompletableFuture.allOf(all.toArray(new CompletableFuture<?>[0]))
+                .thenApply(done -> all.stream()
+                        .flatMap(one -> one.join().stream())
+                        .sorted()
+                        .limit(MAX_NAMED)
+                        .toList());
+    }
+}
