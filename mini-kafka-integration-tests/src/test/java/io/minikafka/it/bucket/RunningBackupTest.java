@@ -269,13 +269,14 @@ final class RunningBackupTest {
         }
     }
 
-    @Test
-    void aSaveNoticesThatAnEarlierRestorePointWasDeleted() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"restore-points", "tails"})
+    void aSaveNoticesThatAnEarlierObjectWasDeleted(String directory) throws IOException {
         try (BackedUpBroker broker = new BackedUpBroker(folder).start("data")) {
             broker.save();
             broker.produce("orders", "a");
             broker.save();
-            Files.delete(broker.objects("restore-points").get(0));
+            Files.delete(broker.objects(directory).get(0));
 
             broker.save();
 

@@ -230,7 +230,7 @@ public final class Backup implements AutoCloseable {
     public void close() {
         try {
             if (isStarted && !broker.metadata().isCluster()) {
-                Failures.await(rounds.save(LAST_ROUND, CompletableFuture.completedFuture(null)));
+                Failures.await(rounds.saveAtStop(LAST_ROUND));
             }
         } catch (BrokerException e) {
             LOG.warn("The bucket lacks the last changes, which are saved after the next start: {}", e.getMessage());

@@ -120,7 +120,7 @@ public final class BackupStatus {
                 + (wasEmptied
                         ? " had no restore point, although this broker has uploaded before. Unless bucket.url is new,"
                                 + " check whether the bucket was emptied, or a volume is not mounted"
-                        : " has lost restore points, or has damaged ones. Earlier times may not be restorable"));
+                        : " has lost objects, or has damaged restore points. Earlier times may not be restorable"));
     }
 
     private void noteCutBack(String partition, long roundMs) {

@@ -54,8 +54,18 @@ final class Rounds {
     private long repeatingSinceNanos; // valid while repetitions is above 0
     private boolean isIncomplete; // the result of the last round
 
-    /** Somebody who waits for a restore point. {@code isStopping} is true for a caller of {@link #saveIfComplete}. */
-    private record Waiter(CompletableFuture<Long> saved, boolean isStopping, CompletableFuture<?> ready) {}
+    private enum Caller {
+        CLIENT,
+        STOPPING_SINGLE_BROKER,
+        STOPPING_CLUSTER_BROKER
+    }
+
+    /** Somebody who waits for a restore point of a round that begins after {@code ready} has completed. */
+    private record Waiter(Caller caller, CompletableFuture<?> ready, CompletableFuture<Long> saved) {
+        boolean needsComplete() {
+            return caller == Caller.STOPPING_CLUSTER_BROKER;
+        }
+    }
 
     Rounds(
             Driver driver,
@@ -101,16 +111,22 @@ final class Rounds {
      * @param ready only a round that begins after this future has completed counts
      */
     CompletableFuture<Long> save(Duration timeout, CompletableFuture<?> ready) {
-        return await(new Waiter(new CompletableFuture<>(), false, ready), timeout);
+        return await(Caller.CLIENT, ready, timeout);
+    }
+
+    /** The same for a single broker that stops. It has no time to list the bucket. */
+    CompletableFuture<Long> saveAtStop(Duration timeout) {
+        return await(Caller.STOPPING_SINGLE_BROKER, CompletableFuture.completedFuture(null), timeout);
     }
 
     /** The same for a broker of a cluster that stops. It causes no incomplete restore point, and does not wait for a failure to pass. */
     CompletableFuture<Long> saveIfComplete(Duration timeout) {
-        return await(new Waiter(new CompletableFuture<>(), true, CompletableFuture.completedFuture(null)), timeout);
+        return await(Caller.STOPPING_CLUSTER_BROKER, CompletableFuture.completedFuture(null), timeout);
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // runSoon throws nothing
-    private CompletableFuture<Long> await(Waiter waiter, Duration timeout) {
+    private CompletableFuture<Long> await(Caller caller, CompletableFuture<?> ready, Duration timeout) {
+        Waiter waiter = new Waiter(caller, ready, new CompletableFuture<>());
         waiting.add(waiter);
         waiter.ready.thenRun(this::runSoon);
         return waiter.saved.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS).handle((timeMs, failure) -> {
@@ -170,6 +186,8 @@ final class Rounds {
         }
         if (!earlier.isEmpty()) {
             driver.checkNewest();
+        }
+        if (earlier.stream().anyMatch(waiter -> waiter.caller == Caller.CLIENT)) {
             driver.checkChain();
         }
         Set<PartitionId> lost = sweeps.takeLost();
@@ -193,7 +211,7 @@ final class Rounds {
         if (!peers.isCluster() || isIncomplete) {
             return false;
         }
-        boolean isAwaited = !earlier.stream().allMatch(Waiter::isStopping);
+        boolean isAwaited = !earlier.stream().allMatch(Waiter::needsComplete);
         if (repetitions == 0 || (!isAwaited && !earlier.isEmpty())) {
             return true;
         }
@@ -208,7 +226,7 @@ final class Rounds {
                 return REPEAT_AFTER.multipliedBy(repetitions);
             }
         }
-        fail(earlier.stream().filter(Waiter::isStopping).toList(), failure);
+        fail(earlier.stream().filter(Waiter::needsComplete).toList(), failure);
         if (!thread.isShutdown()) {
             status.failed(failure);
         }

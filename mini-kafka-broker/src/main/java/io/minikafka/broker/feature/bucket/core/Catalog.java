@@ -2,11 +2,15 @@ package io.minikafka.broker.feature.bucket.core;
 
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * What a chain of restore points adds up to, without the tail ranges, which only a restore reads. Immutable.
@@ -14,6 +18,7 @@ import java.util.stream.LongStream;
  * @param head of the last restore point
  * @param metadata as JSON; empty before the first restore point
  * @param partitions those that have ever had records
+ * @param tailKeys the keys of the tail objects of the chain
  * @param firstSinceFullMs the time of the first restore point after the last full one; empty if there is none
  * @param mustBeFull whether the next restore point cannot build on this state
  */
@@ -21,6 +26,7 @@ public record Catalog(
         PointHead head,
         String metadata,
         Map<PartitionId, SavedPartition> partitions,
+        List<String> tailKeys,
         OptionalLong firstSinceFullMs,
         boolean mustBeFull) {
 
@@ -28,14 +34,16 @@ public record Catalog(
 
     /** Returns the state from which a new chain begins, if the bucket has lost objects of the chain that ends with {@code last}. */
     static Catalog emptyAfter(PointId last) {
-        return new Catalog(new PointHead(last, 0, 0, 0, 0, false, Map.of()), "", Map.of(), OptionalLong.empty(), true);
+        return new Catalog(
+                new PointHead(last, 0, 0, 0, 0, false, Map.of()), "", Map.of(), List.of(), OptionalLong.empty(), true);
     }
 
     /** Reads the chain that ends with {@code last}. The executor downloads a few restore points ahead. */
     public static Catalog load(Bucket bucket, PointHead last, Executor downloads) {
         if (last.isTakeOver()) {
             Catalog restored = load(bucket, bucket.point(last.restores()).head(), downloads);
-            return new Catalog(last, restored.metadata, restored.partitions, OptionalLong.empty(), true);
+            return new Catalog(
+                    last, restored.metadata, restored.partitions, restored.tailKeys, OptionalLong.empty(), true);
         }
         Catalog catalog = EMPTY;
         for (Iterator<RestorePoint> chain = chain(bucket, last, downloads); chain.hasNext(); ) {
@@ -77,8 +85,21 @@ public record Catalog(
                 next,
                 point.metadata().orElse(metadata),
                 Collections.unmodifiableMap(changed),
+                Stream.concat(
+                                next.isFull() ? Stream.empty() : tailKeys.stream(),
+                                point.tailObjects().stream().map(StoredObject::key))
+                        .toList(),
                 next.isFull() ? OptionalLong.empty() : OptionalLong.of(firstSinceFullMs.orElse(next.timeMs())),
                 false);
+    }
+
+    /** Lists the bucket, and returns whether it has the restore points and the tail objects of the chain. */
+    boolean isWholeIn(Bucket bucket) {
+        Set<String> missing = new HashSet<>(tailKeys);
+        LongStream.rangeClosed(head.full(), head.number()).forEach(number -> missing.add(ObjectKeys.point(number)));
+        bucket.list(ObjectKeys.POINTS, missing::remove);
+        bucket.list(ObjectKeys.TAILS, missing::remove);
+        return missing.isEmpty();
     }
 
     public SavedPartition partition(PartitionId id) {

@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
-import java.util.stream.LongStream;
 
 /**
  * Runs the rounds, on the running broker with the lowest id, and writes their restore points.
@@ -32,7 +31,7 @@ public final class Driver {
     private Catalog catalog; // null until the newest restore point is known to be this cluster's
     private boolean beginsNewChain;
     private RestorePoint unconfirmed; // null unless the outcome of its PUT is not known
-    private PointId withoutPredecessor = PointId.NONE;
+    private PointId endOfBrokenChain = PointId.NONE;
     private Set<String> unnoted = Set.of();
 
     // What the next outcome reports. A restore point may reach the bucket although its round fails.
@@ -92,17 +91,17 @@ public final class Driver {
         }
     }
 
-    /** Makes the next round begin a new chain if the bucket has lost a restore point on which the newest one builds. */
+    /** Makes the next round begin a new chain if the bucket has lost a restore point or a tail object of the present one. */
     public void checkChain() {
-        if (catalog != null
-                && unconfirmed == null
-                && !beginsNewChain
-                && catalog.head().number() > 0) {
-            Set<Long> present = Set.copyOf(bucket.pointNumbers());
-            if (!LongStream.rangeClosed(catalog.head().full(), catalog.head().number())
-                    .allMatch(present::contains)) {
-                resign();
-            }
+        if (unconfirmed != null) {
+            write(unconfirmed);
+        }
+        if (catalog == null) {
+            open(brokers.view(0).running());
+        }
+        if (!catalog.mustBeFull() && !catalog.isWholeIn(bucket)) {
+            endOfBrokenChain = catalog.head().id();
+            resign();
         }
     }
 
@@ -173,7 +172,7 @@ public final class Driver {
         }
         PointHead newest = newest(number);
         requireOwn(newest, running);
-        beginsNewChain = newest.id().equals(withoutPredecessor);
+        beginsNewChain = newest.id().equals(endOfBrokenChain);
         try {
             catalog = beginsNewChain ? Catalog.emptyAfter(newest.id()) : follower.load(newest);
         } catch (BrokerException e) {
@@ -235,7 +234,7 @@ public final class Driver {
             throw Failures.repeat("another driver has written restore point " + head.number());
         }
         if (!hasPredecessor(head)) {
-            withoutPredecessor = head.id();
+            endOfBrokenChain = head.id();
             resign();
             throw Failures.repeat("the predecessor of restore point " + head.number() + " was deleted");
         }
