@@ -76,8 +76,10 @@ final class ClusterFaultsTest {
             nodes.stop(3);
             nodes.insist(1, "produce", "{acks:1,partitions:[{topic:'orders',partition:0,records:[{value:'x'}]}]}");
 
+            assertThat(nodes.call(1, "saveBucket", "{timeoutMs:200}").toString())
+                    .contains("within 200 ms");
             assertThat(nodes.call(1, "saveBucket", "{}").toString())
-                    .contains("the last records of orders-0 were not saved");
+                    .contains("the last records of orders-0 may be unsaved");
 
             nodes.start(3);
             nodes.save(1);

@@ -270,10 +270,12 @@ final class RunningBackupTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"restore-points", "tails"})
+    @ValueSource(strings = {"restore-points", "tails", "segments"})
     void aSaveNoticesThatAnEarlierObjectWasDeleted(String directory) throws IOException {
         try (BackedUpBroker broker = new BackedUpBroker(folder).start("data")) {
             broker.save();
+            broker.createTopic("long", "'segment.bytes':'1024'");
+            broker.produce("long", Collections.nCopies(30, "value").toArray(new String[0]));
             broker.produce("orders", "a");
             broker.save();
             Files.delete(broker.objects(directory).get(0));
@@ -283,6 +285,7 @@ final class RunningBackupTest {
             assertThat(broker.describe().get("warnings").toString()).contains("has begun anew");
             broker.restored("new", "--copy");
             assertThat(broker.startWithoutBucket("new").read("orders")).containsExactly("0:a");
+            assertThat(broker.read("long")).hasSize(30);
         }
     }
 

@@ -171,11 +171,13 @@ public final class Backup implements AutoCloseable {
     /** Completes with the time of a restore point that has everything that was acknowledged before this call. */
     public CompletableFuture<Long> save(Duration timeout) {
         rounds.requireRoom();
-        CompletableFuture<List<String>> uncommitted = pendingCommits.await();
-        return rounds.save(timeout, uncommitted).thenCombine(uncommitted, (timeMs, names) -> {
+        CompletableFuture<List<String>> uncommitted = pendingCommits.await(timeout);
+        return rounds.save(timeout, uncommitted).thenApply(timeMs -> {
+            List<String> names = Failures.await(uncommitted); // it was done before the round began
             if (!names.isEmpty()) {
-                throw Failures.lasting("the last records of " + String.join(", ", names) + " were not saved, because"
-                        + " too few replicas have them. Start the brokers that are down, and save again");
+                throw Failures.lasting(
+                        "the last records of " + String.join(", ", names) + " may be unsaved, because too"
+                                + " few replicas have them. Start any broker that is down, and save again");
             }
             return timeMs;
         });

@@ -1,7 +1,9 @@
 package io.minikafka.broker.feature.bucket;
 
 import io.minikafka.broker.feature.FeatureContext;
+import io.minikafka.broker.feature.bucket.core.Failures;
 import io.minikafka.broker.topic.Partition;
+import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.rpc.JsonObject;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +22,8 @@ final class PendingCommits {
     static final String KIND = "AWAIT_COMMITS";
 
     private static final String RESULT = "uncommitted";
-    private static final Duration WAIT = Duration.ofSeconds(5);
+    private static final Duration WAIT = Duration.ofSeconds(10); // twice the default of replica.lag.time.max.ms
+    private static final long REPEAT_AFTER_MS = 200;
     private static final int MAX_NAMED = 10;
 
     private final FeatureContext broker;
@@ -31,24 +34,41 @@ final class PendingCommits {
         this.peers = peers;
     }
 
-    /** Completes with some of the partitions whose present records are still not committed after a few seconds. It never fails. */
-    CompletableFuture<List<String>> await() {
+    /**
+     * Completes with some of the partitions whose present records are still not committed after a few seconds.
+     *
+     * @param patience for how long a running broker that does not respond is asked again
+     */
+    CompletableFuture<List<String>> await(Duration patience) {
         if (!peers.isCluster()) {
             return CompletableFuture.completedFuture(List.of());
         }
-        return merge(peers.participants().stream().map(this::ask).toList());
+        long deadlineNanos = System.nanoTime() + patience.toNanos();
+        return merge(
+                peers.participants().stream().map(id -> ask(id, deadlineNanos)).toList());
     }
 
     CompletableFuture<JsonObject> serve() {
         return awaitLocal().thenApply(names -> JsonObject.EMPTY.with(RESULT, names));
     }
 
-    private CompletableFuture<List<String>> ask(int id) {
-        return id == peers.self()
-                ? awaitLocal()
-                : peers.ask(id, JsonObject.EMPTY.with("kind", KIND), WAIT.multipliedBy(2))
-                        .thenApply(result -> result.strings(RESULT))
-                        .exceptionally(failure -> List.of()); // the round asks that broker too, and reports the cause
+    private CompletableFuture<List<String>> ask(int id, long deadlineNanos) {
+        if (id == peers.self()) {
+            return awaitLocal();
+        }
+        if (!peers.participants().contains(id)) { // it leads nothing any more
+            return CompletableFuture.completedFuture(List.of());
+        }
+        return peers.ask(id, JsonObject.EMPTY.with("kind", KIND), WAIT.multipliedBy(2))
+                .thenApply(result -> result.strings(RESULT))
+                .exceptionallyCompose(failure ->
+                        Failures.isRepeatable(BrokerException.of(failure)) && System.nanoTime() - deadlineNanos < 0
+                                ? pause().thenCompose(over -> ask(id, deadlineNanos))
+                                : CompletableFuture.failedFuture(failure));
+    }
+
+    private static CompletableFuture<Boolean> pause() {
+        return new CompletableFuture<Boolean>().completeOnTimeout(true, REPEAT_AFTER_MS, TimeUnit.MILLISECONDS);
     }
 
     private CompletableFuture<List<String>> awaitLocal() {

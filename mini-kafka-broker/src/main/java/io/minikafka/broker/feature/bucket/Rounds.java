@@ -128,7 +128,7 @@ final class Rounds {
     private CompletableFuture<Long> await(Caller caller, CompletableFuture<?> ready, Duration timeout) {
         Waiter waiter = new Waiter(caller, ready, new CompletableFuture<>());
         waiting.add(waiter);
-        waiter.ready.thenRun(this::runSoon);
+        ready.whenComplete((result, failure) -> runSoon());
         return waiter.saved.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS).handle((timeMs, failure) -> {
             waiting.remove(waiter);
             if (failure instanceof TimeoutException) {
@@ -198,6 +198,9 @@ final class Rounds {
         sweeps.afterRound(outcome);
         PointHead head = outcome.catalog().head();
         isIncomplete = !head.unsaved().isEmpty();
+        if (head.isComplete() && driver.lacksObjects()) {
+            return Duration.ZERO;
+        }
         if (head.isComplete()) {
             earlier.forEach(waiter -> waiter.saved.complete(outcome.timeMs()));
         } else if (!head.isBacklog()) {

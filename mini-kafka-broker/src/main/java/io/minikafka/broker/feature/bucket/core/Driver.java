@@ -30,8 +30,9 @@ public final class Driver {
     private final Set<PartitionId> resave = new HashSet<>();
     private Catalog catalog; // null until the newest restore point is known to be this cluster's
     private boolean beginsNewChain;
+    private boolean lacksObjects;
     private RestorePoint unconfirmed; // null unless the outcome of its PUT is not known
-    private PointId endOfBrokenChain = PointId.NONE;
+    private PointId withoutPredecessor = PointId.NONE;
     private Set<String> unnoted = Set.of();
 
     // What the next outcome reports. A restore point may reach the bucket although its round fails.
@@ -45,7 +46,7 @@ public final class Driver {
      * @param catalog as of the newest restore point, which is older than the round if nothing has changed
      * @param cutBack the partitions of which the rounds since the last outcome have dropped records that their logs no longer have,
      *     each with the time of the round
-     * @param isAfterDamage whether one of those rounds has begun a new chain, because earlier restore points are missing or damaged
+     * @param isAfterDamage whether one of those rounds has begun a new chain, because objects are missing or damaged
      */
     public record Outcome(
             long timeMs, Catalog catalog, boolean hasWritten, Map<String, Long> cutBack, boolean isAfterDamage) {}
@@ -91,7 +92,7 @@ public final class Driver {
         }
     }
 
-    /** Makes the next round begin a new chain if the bucket has lost a restore point or a tail object of the present one. */
+    /** Lists the bucket to find out whether it {@link #lacksObjects}. */
     public void checkChain() {
         if (unconfirmed != null) {
             write(unconfirmed);
@@ -99,10 +100,17 @@ public final class Driver {
         if (catalog == null) {
             open(brokers.view(0).running());
         }
-        if (!catalog.mustBeFull() && !catalog.isWholeIn(bucket)) {
-            endOfBrokenChain = catalog.head().id();
-            resign();
+        if (!catalog.mustBeFull()) {
+            Set<PartitionId> lost =
+                    Sweeper.missingSegments(bucket, catalog, key -> {}).keySet();
+            resave(lost);
+            lacksObjects |= !lost.isEmpty() || !catalog.isWholeIn(bucket);
         }
+    }
+
+    /** Whether an object of the chain is missing. The round after a complete restore point then replaces it with a full one. */
+    public boolean lacksObjects() {
+        return lacksObjects;
     }
 
     /** Throws one of the {@link Failures} if the round has not succeeded. */
@@ -124,7 +132,8 @@ public final class Driver {
         Optional<RestorePoint> point = prepare(round, timeMs);
         if (point.isPresent()) {
             round.cutBack().forEach(partition -> cutBack.putIfAbsent(partition, timeMs));
-            isAfterDamage |= beginsNewChain;
+            isAfterDamage |=
+                    beginsNewChain || (lacksObjects && point.get().head().isFull());
             write(point.get());
             tellFollowers(view.running());
         }
@@ -158,7 +167,8 @@ public final class Driver {
     private boolean isFullDue(long nowMs) {
         PointHead head = catalog.head();
         return head.isComplete()
-                && (head.number() - head.full() >= limits.pointsPerFull()
+                && (lacksObjects
+                        || head.number() - head.full() >= limits.pointsPerFull()
                         || nowMs - catalog.firstSinceFullMs().orElse(nowMs) >= limits.historyMs());
     }
 
@@ -172,7 +182,7 @@ public final class Driver {
         }
         PointHead newest = newest(number);
         requireOwn(newest, running);
-        beginsNewChain = newest.id().equals(endOfBrokenChain);
+        beginsNewChain = newest.id().equals(withoutPredecessor);
         try {
             catalog = beginsNewChain ? Catalog.emptyAfter(newest.id()) : follower.load(newest);
         } catch (BrokerException e) {
@@ -230,17 +240,20 @@ public final class Driver {
         unconfirmed = point;
         PointHead head = point.head();
         if (!bucket.put(point)) {
+            cutBack.clear();
+            isAfterDamage = false;
             resign();
             throw Failures.repeat("another driver has written restore point " + head.number());
         }
         if (!hasPredecessor(head)) {
-            endOfBrokenChain = head.id();
+            withoutPredecessor = head.id();
             resign();
             throw Failures.repeat("the predecessor of restore point " + head.number() + " was deleted");
         }
         catalog = follower.set(catalog.with(point));
         unconfirmed = null;
         beginsNewChain = false;
+        lacksObjects &= !head.isFull();
         point.changes().stream()
                 .filter(change -> change.segments().kept() == 0)
                 .forEach(change -> resave.remove(change.id()));

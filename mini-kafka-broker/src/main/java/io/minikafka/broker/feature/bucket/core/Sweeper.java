@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -129,13 +130,20 @@ public final class Sweeper {
     }
 
     private Map<PartitionId, String> sweepSegments(Catalog catalog, List<Full> kept, PointId firstKept) {
-        LongStream.Builder listed = LongStream.builder();
-        bucket.list(ObjectKeys.SEGMENTS, key -> {
+        return missingSegments(bucket, catalog, key -> {
             long hash = hash(key);
-            listed.add(hash);
             if (kept.stream().noneMatch(full -> Arrays.binarySearch(full.keys, hash) >= 0)) {
                 deleteIfBefore(key, firstKept);
             }
+        });
+    }
+
+    /** Lists the remote segments, passes each key to {@code found}, and returns what {@link Result#missing} describes. */
+    static Map<PartitionId, String> missingSegments(Bucket bucket, Catalog catalog, Consumer<String> found) {
+        LongStream.Builder listed = LongStream.builder();
+        bucket.list(ObjectKeys.SEGMENTS, key -> {
+            listed.add(hash(key));
+            found.accept(key);
         });
         long[] existing = listed.build().sorted().toArray();
         Map<PartitionId, String> missing = new HashMap<>();
