@@ -1,5 +1,7 @@
 package io.minikafka.s3;
 
+import static org.awaitility.Awaitility.await;
+
 import io.minikafka.broker.feature.bucket.store.ObjectStore;
 import io.minikafka.doubles.SeaweedFs;
 import java.io.IOException;
@@ -23,6 +25,12 @@ final class S3StoreContractTest extends ObjectStoreContract {
     @BeforeAll
     static void startServer(@TempDir Path folder) throws IOException {
         server = SeaweedFs.start(folder);
+        // The first upload can take SeaweedFS 4.18 about 15 s, and concurrent uploads fail meanwhile.
+        try (ObjectStore store = open(SeaweedFs.BUCKET, "")) {
+            await().atMost(Duration.ofMinutes(2))
+                    .ignoreExceptionsInstanceOf(IOException.class)
+                    .untilAsserted(() -> store.putIfAbsent("first", new byte[1]));
+        }
     }
 
     @AfterAll
