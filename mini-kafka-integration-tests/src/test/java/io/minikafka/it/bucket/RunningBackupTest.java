@@ -99,7 +99,7 @@ final class RunningBackupTest {
 
     /** Opening a named pipe blocks until somebody opens its other end. */
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it needs mkfifo")
     void aHangingStoreStallsNeitherTheStartNorWritesNorReads() throws Exception {
         try (BackedUpBroker broker = new BackedUpBroker(folder).start("data")) {
             broker.stop();
@@ -290,7 +290,7 @@ final class RunningBackupTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it needs POSIX permissions")
     void othersCannotReadTheObjectsInAnExistingDirectory() throws IOException {
         try (BackedUpBroker broker = new BackedUpBroker(folder)) {
             Files.createDirectory(broker.bucket);
