@@ -121,6 +121,14 @@ final class StreamsTopologyQuestions {
                 .get();
         heartbeatUntil(() -> stateless.active().size() == 2 && stateful.active().isEmpty(), stateless, stateful);
         answers.put("a source topic grows", List.of(stateless.status(), stateful.status()));
+        setup.admin()
+                .createPartitions(Map.of("stateful-log", NewPartitions.increaseTo(2)))
+                .all()
+                .get();
+        setup.createTopic("later", 1);
+        setup.working("later", "a", reading("0", "later")); // so the coordinator knows of the change
+        stateful.heartbeat();
+        answers.put("its changelog grows too", stateful.status());
         setup.admin().deleteTopics(List.of("late")).all().get();
         heartbeatUntil(() -> stateless.active().isEmpty() && !stateless.status().isEmpty(), stateless);
         answers.put("a source topic is deleted", stateless.status());

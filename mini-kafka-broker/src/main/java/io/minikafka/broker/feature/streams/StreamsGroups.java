@@ -1,5 +1,6 @@
 package io.minikafka.broker.feature.streams;
 
+import io.minikafka.broker.feature.streams.core.StateLayout;
 import io.minikafka.broker.feature.streams.core.Topology;
 import io.minikafka.broker.group.GroupCoordinator;
 import io.minikafka.broker.group.GroupType;
@@ -42,7 +43,7 @@ public final class StreamsGroups {
         heartbeat
                 .topology()
                 .ifPresent(topology -> Topology.requireAtMost(
-                        TopologyRecord.value(topology).length, TopologyRecord.MAX_BYTES, "bytes as JSON"));
+                        TopologyRecord.sizeOf(topology), TopologyRecord.MAX_BYTES, "bytes as JSON"));
         return groups.change(from.access(), groupId, topics.size(), group -> {
             if (heartbeat.topology().isPresent() && !from.isOpen()) { // a late join must not take back a confirmation
                 throw new BrokerException(
@@ -60,9 +61,11 @@ public final class StreamsGroups {
                             ErrorCode.UNKNOWN_MEMBER_ID,
                             "group " + groupId + " has no member \""
                                     + heartbeat.member().memberId() + "\""));
+            StateLayout earlier =
+                    group.as(StreamsKind.KIND).map(StreamsMembers::layout).orElse(StateLayout.NONE);
             return group.beginAs(
                     StreamsKind.KIND,
-                    parts -> StreamsMembers.beginning(parts, topology),
+                    parts -> StreamsMembers.beginning(parts, topology, earlier),
                     members -> members.streamsHeartbeat(heartbeat, from, creator));
         });
     }

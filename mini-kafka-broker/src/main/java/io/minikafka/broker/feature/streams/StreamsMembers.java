@@ -1,6 +1,7 @@
 package io.minikafka.broker.feature.streams;
 
 import io.minikafka.broker.feature.streams.core.Endpoints;
+import io.minikafka.broker.feature.streams.core.StateLayout;
 import io.minikafka.broker.feature.streams.core.Status;
 import io.minikafka.broker.feature.streams.core.TaskRoles;
 import io.minikafka.broker.feature.streams.core.Topology;
@@ -61,7 +62,7 @@ public final class StreamsMembers implements MembersOfKind {
     private Endpoints endpoints; // null before the first heartbeat
     private Membership ofEndpoints; // the state for which they were computed
 
-    private StreamsMembers(GroupParts group, TopologyPlan plan, boolean isNew) {
+    private StreamsMembers(GroupParts group, TopologyPlan plan, StateLayout stored, boolean isNew) {
         this.groupId = group.id();
         this.context = group.context();
         this.topics = group.topics();
@@ -70,33 +71,38 @@ public final class StreamsMembers implements MembersOfKind {
         this.reconciler = group.reconciler()
                 .apply(new TaskPolicy(
                         plan,
+                        stored,
                         settings.standbyReplicas(),
                         isNew && settings.initialDelayMs() > 0,
                         settings.maxSize(),
-                        bytesOf(plan.topology())));
+                        bytesOf(plan.topology(), stored)));
     }
 
-    static StreamsMembers loaded(GroupParts group, Topology topology) {
+    static StreamsMembers loaded(GroupParts group, Topology topology, StateLayout stored) {
         return new StreamsMembers(
-                group, new TopologyPlan(topology, group.topics().get()), false);
+                group, new TopologyPlan(topology, group.topics().get(), stored), stored, false);
     }
 
     /** For a group whose first member is about to join. */
-    static StreamsMembers beginning(GroupParts group, Topology topology) {
-        TopologyPlan plan = new TopologyPlan(topology, group.topics().get());
+    static StreamsMembers beginning(GroupParts group, Topology topology, StateLayout earlier) {
+        TopologyPlan plan = new TopologyPlan(topology, group.topics().get(), earlier);
         Topology.requireAtMost(plan.taskCount(), TopologyPlan.MAX_TASKS, "tasks");
         group.context().config().live().requireStreamsGroups();
-        return new StreamsMembers(group, plan, true);
+        return new StreamsMembers(group, plan, plan.layout(), true);
     }
 
-    private static long bytesOf(Topology topology) {
-        return (long) HEAP_FACTOR * TopologyRecord.value(topology).length
-                + (long) TOPIC_BYTES * topology.topics().size();
+    private static long bytesOf(Topology topology, StateLayout earlier) {
+        return (long) HEAP_FACTOR * TopologyRecord.sizeOf(topology)
+                + (long) TOPIC_BYTES
+                        * (topology.topics().size() + earlier.topics().size());
     }
 
     StreamsHeartbeat.Result streamsHeartbeat(StreamsHeartbeat heartbeat, MemberConnection from, TopicCreator creator) {
         StreamsSettings settings = settings();
         heartbeat.topology().ifPresent(this::requireSameStructure);
+        if (!layout().equals(policy().plan().layout())) {
+            topicsChanged(); // stores it before any task is assigned
+        }
         if (size() > 0) {
             follow(settings);
         }
@@ -165,11 +171,11 @@ public final class StreamsMembers implements MembersOfKind {
         return joining.equals(now.topology())
                 ? now
                 : new TaskPolicy(
-                        new TopologyPlan(joining, topics.get()),
+                        new TopologyPlan(joining, topics.get(), layout()),
                         now.standbys(),
                         now.isDelayed(),
                         now.maxMembers(),
-                        bytesOf(joining));
+                        bytesOf(joining, layout()));
     }
 
     private void follow(StreamsSettings settings) {
@@ -257,7 +263,9 @@ public final class StreamsMembers implements MembersOfKind {
     StreamsView view() {
         Membership group = reconciler.membership();
         TaskPolicy policy = policy();
-        TopologyPlan plan = policy.plan().updated(topics.get());
+        TopologyPlan plan = size() == 0
+                ? new TopologyPlan(policy.topology(), topics.get(), layout())
+                : policy.plan().updated(topics.get());
         return new StreamsView(
                 state(),
                 group.epoch(),
@@ -272,6 +280,10 @@ public final class StreamsMembers implements MembersOfKind {
                                 policy.assigned(member),
                                 policy.planned(group.target(), member)))
                         .toList());
+    }
+
+    StateLayout layout() {
+        return policy().stored();
     }
 
     private TaskPolicy policy() {

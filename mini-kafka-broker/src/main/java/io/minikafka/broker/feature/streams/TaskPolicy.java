@@ -1,6 +1,7 @@
 package io.minikafka.broker.feature.streams;
 
 import io.minikafka.broker.coordinator.StateRecord;
+import io.minikafka.broker.feature.streams.core.StateLayout;
 import io.minikafka.broker.feature.streams.core.Task;
 import io.minikafka.broker.feature.streams.core.TaskAssignor;
 import io.minikafka.broker.feature.streams.core.TaskRoles;
@@ -35,11 +36,16 @@ import java.util.stream.Stream;
  * and only if that has changed. So if a task were assigned and revoked in quick succession, a report without it could mean "not yet" as well
  * as "no longer", or might never come.
  *
+ * @param stored the layout in the group's record. It differs from the plan's only if topics changed while the group was not loaded.
  * @param isDelayed whether the first assignment waits for further members
  * @param bytes the estimated heap of the topology and its plan
  */
-record TaskPolicy(TopologyPlan plan, int standbys, boolean isDelayed, int maxMembers, long bytes)
+record TaskPolicy(TopologyPlan plan, StateLayout stored, int standbys, boolean isDelayed, int maxMembers, long bytes)
         implements AssignmentPolicy {
+    TaskPolicy(TopologyPlan plan, int standbys, boolean isDelayed, int maxMembers, long bytes) {
+        this(plan, plan.layout(), standbys, isDelayed, maxMembers, bytes);
+    }
+
     Topology topology() {
         return plan.topology();
     }
@@ -158,8 +164,9 @@ record TaskPolicy(TopologyPlan plan, int standbys, boolean isDelayed, int maxMem
     public List<StateRecord> records(String groupId, Membership before, Membership after) {
         List<StateRecord> records = new ArrayList<>();
         if (before.members().isEmpty()
-                || !((TaskPolicy) before.policy()).topology().equals(topology())) {
-            records.add(TopologyRecord.of(groupId, topology()));
+                || !((TaskPolicy) before.policy()).topology().equals(topology())
+                || !((TaskPolicy) before.policy()).stored().equals(stored)) {
+            records.add(TopologyRecord.of(groupId, topology(), stored));
         }
         records.addAll(GroupRecords.difference(GroupRecords.STREAMS_MEMBER, groupId, before, after));
         return records;

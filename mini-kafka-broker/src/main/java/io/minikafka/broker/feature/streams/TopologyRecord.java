@@ -2,12 +2,15 @@ package io.minikafka.broker.feature.streams;
 
 import io.minikafka.broker.coordinator.StateRecord;
 import io.minikafka.broker.feature.streams.core.ManagedTopic;
+import io.minikafka.broker.feature.streams.core.StateLayout;
 import io.minikafka.broker.feature.streams.core.Subtopology;
 import io.minikafka.broker.feature.streams.core.Topology;
 import io.minikafka.broker.group.GroupKind;
 import io.minikafka.broker.group.GroupParts;
 import io.minikafka.broker.group.GroupRecords;
 import io.minikafka.common.rpc.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -21,10 +24,14 @@ final class TopologyRecord {
     /** Only the last record counts, whatever compaction has left of the earlier ones. */
     static final class Replay implements GroupKind.Replay<StreamsMembers> {
         private Optional<Topology> topology = Optional.empty();
+        private StateLayout layout = StateLayout.NONE;
 
         @Override
         public void replay(JsonObject key, Optional<JsonObject> value) {
             topology = Optional.empty(); // an earlier topology must not stand in for one that cannot be read
+            layout = value.filter(in -> in.has("layout"))
+                    .map(TopologyRecord::readLayout)
+                    .orElse(StateLayout.NONE);
             topology = value.map(
                     in -> new Topology(in.int32("epoch"), in.list("subtopologies", TopologyRecord::readSubtopology)));
         }
@@ -36,12 +43,19 @@ final class TopologyRecord {
 
         @Override
         public StreamsMembers load(GroupParts group) {
-            return StreamsMembers.loaded(group, topology.orElseThrow());
+            return StreamsMembers.loaded(group, topology.orElseThrow(), layout);
         }
     }
 
-    static StateRecord of(String groupId, Topology topology) {
-        return new StateRecord(key(groupId), Optional.of(value(topology)));
+    static StateRecord of(String groupId, Topology topology, StateLayout layout) {
+        List<JsonObject> topics = new ArrayList<>();
+        layout.topics()
+                .forEach((name, entry) -> topics.add(JsonObject.EMPTY
+                        .with("name", name)
+                        .with("topicId", entry.topicId())
+                        .with("partitions", (long) entry.partitions())));
+        return new StateRecord(
+                key(groupId), Optional.of(GroupRecords.bytes(json(topology).with("layout", topics))));
     }
 
     static StateRecord tombstone(String groupId) {
@@ -52,14 +66,18 @@ final class TopologyRecord {
         return GroupRecords.key(GroupRecords.STREAMS, groupId, out -> {});
     }
 
-    static byte[] value(Topology topology) {
-        return GroupRecords.bytes(JsonObject.EMPTY
+    static int sizeOf(Topology topology) {
+        return GroupRecords.bytes(json(topology)).length;
+    }
+
+    private static JsonObject json(Topology topology) {
+        return JsonObject.EMPTY
                 .with("epoch", (long) topology.epoch())
                 .with(
                         "subtopologies",
                         topology.subtopologies().stream()
                                 .map(TopologyRecord::json)
-                                .toList()));
+                                .toList());
     }
 
     private static JsonObject json(Subtopology part) {
@@ -88,6 +106,14 @@ final class TopologyRecord {
                 .with("partitions", (long) topic.partitions())
                 .with("replicationFactor", (long) topic.replicationFactor())
                 .with("configs", topic.configs());
+    }
+
+    private static StateLayout readLayout(JsonObject in) {
+        Map<String, StateLayout.Entry> topics = new TreeMap<>();
+        for (JsonObject topic : in.list("layout", one -> one)) {
+            topics.put(topic.string("name"), new StateLayout.Entry(topic.string("topicId"), topic.int32("partitions")));
+        }
+        return new StateLayout(topics);
     }
 
     private static Subtopology readSubtopology(JsonObject in) {

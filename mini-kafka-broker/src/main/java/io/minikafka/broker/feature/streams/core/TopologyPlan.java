@@ -37,12 +37,15 @@ public final class TopologyPlan {
     private final List<String> disagreements = new ArrayList<>();
     private final List<ManagedTopic> missing = new ArrayList<>();
     private final Optional<Status> status;
+    private final StateLayout layout;
 
     /**
      * Throws a {@link BrokerException} with STREAMS_INVALID_TOPOLOGY if the number of partitions of a repartition topic cannot be
      * derived. That depends only on the topology.
+     *
+     * @param earlier the {@link #layout} of the group's previous plan
      */
-    public TopologyPlan(Topology topology, GroupTopics topics) {
+    public TopologyPlan(Topology topology, GroupTopics topics, StateLayout earlier) {
         this.topology = topology;
         this.existing = existing(topics);
         List<String> sources = topology.subtopologies().stream()
@@ -59,10 +62,13 @@ public final class TopologyPlan {
             merged(part.copartitionGroups()).forEach(group -> copartition(group, fixed));
             planTasks(part);
         }
-        this.status = statusOf(sources.stream()
-                .filter(name -> !existing.containsKey(name))
-                .sorted()
-                .toList());
+        this.status = statusOf(
+                sources.stream()
+                        .filter(name -> !existing.containsKey(name))
+                        .sorted()
+                        .toList(),
+                earlier.conflicts(topology, topics));
+        this.layout = status.isEmpty() ? earlier.running(topology, topics) : earlier;
     }
 
     private Map<String, GroupTopic> existing(GroupTopics topics) {
@@ -172,7 +178,7 @@ public final class TopologyPlan {
         }
     }
 
-    private Optional<Status> statusOf(List<String> missingSources) {
+    private Optional<Status> statusOf(List<String> missingSources, List<String> conflicts) {
         if (!missingSources.isEmpty()) {
             return Optional.of(new Status(
                     Status.Code.MISSING_SOURCE_TOPICS, "source topics are missing: " + Status.listed(missingSources)));
@@ -181,6 +187,14 @@ public final class TopologyPlan {
             return Optional.of(new Status(
                     Status.Code.INCORRECTLY_PARTITIONED_TOPICS,
                     "the topics have partitions for " + taskCount() + " tasks; allowed: at most " + MAX_TASKS));
+        }
+        if (!conflicts.isEmpty()) { // first, because a disagreement would suggest growing the other topics too
+            return Optional.of(new Status(
+                    Status.Code.INCORRECTLY_PARTITIONED_TOPICS,
+                    "the number of partitions has changed since the application built its state: "
+                            + Status.listed(conflicts)
+                            + ". Keys would lose their state, so the application has to be reset:"
+                            + " delete its group, its internal topics and its state directories"));
         }
         if (!disagreements.isEmpty()) {
             return Optional.of(new Status(Status.Code.INCORRECTLY_PARTITIONED_TOPICS, Status.listed(disagreements)));
@@ -194,7 +208,7 @@ public final class TopologyPlan {
 
     /** Returns this very plan if none of its topics has changed. */
     public TopologyPlan updated(GroupTopics topics) {
-        return existing(topics).equals(existing) ? this : new TopologyPlan(topology, topics);
+        return existing(topics).equals(existing) ? this : new TopologyPlan(topology, topics, layout);
     }
 
     public Topology topology() {
@@ -211,6 +225,11 @@ public final class TopologyPlan {
         SortedMap<String, GroupTopic> found = existingTopics();
         found.keySet().retainAll(topology.inputs());
         return found;
+    }
+
+    /** The layout of the last plan whose tasks could run, which may be this one. */
+    public StateLayout layout() {
+        return layout;
     }
 
     /** Why the tasks cannot run; empty if they can. */

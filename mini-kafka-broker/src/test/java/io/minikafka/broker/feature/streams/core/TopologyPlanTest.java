@@ -22,7 +22,7 @@ final class TopologyPlanTest {
             new GroupTopic("c", 10_001, 0)));
 
     private static TopologyPlan plan(String parts) {
-        return new TopologyPlan(topology(parts.split("; ", -1)), TOPICS);
+        return new TopologyPlan(topology(parts.split("; ", -1)), TOPICS, StateLayout.NONE);
     }
 
     @ParameterizedTest

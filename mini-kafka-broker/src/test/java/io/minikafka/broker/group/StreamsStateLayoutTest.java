@@ -1,0 +1,109 @@
+package io.minikafka.broker.group;
+
+import static io.minikafka.broker.feature.streams.core.TestTopologies.topology;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minikafka.broker.feature.streams.core.Status;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A streams group assigns no tasks when keys would no longer reach their state. */
+final class StreamsStateLayoutTest extends StreamsTestBase {
+    @ParameterizedTest
+    @CsvSource({
+        "orders +counts, orders counts, 'orders from 4 to 6, counts from 4 to 6'",
+        "orders +orders, orders, orders from 4 to 6",
+        "orders wide +store, orders, orders from 4 to 6",
+        "orders >r; <r +counts, orders r counts, 'r from 4 to 6, counts from 4 to 6'"
+    })
+    void aRunningGroupStopsAlthoughItsGrownTopicsAgree(String parts, String grown, String conflict) {
+        harness.setTopic("wide", 8);
+        harness.setTopic("store", 8);
+        harness.setTopic("r", 4);
+        TestStreamThread a = joined("a", topology(parts.split("; ", -1)));
+        settle(a);
+
+        grow(grown.split(" ", -1));
+
+        assertStopped(a, conflict);
+        harness.restart();
+        assertStopped(a, conflict);
+    }
+
+    @Test
+    void aStoppedApplicationStartsAgainOnlyWithoutItsOldChangelogs() {
+        leave(joined("a"));
+        grow("orders", "counts");
+        harness.restart();
+        assertThat(view().status()).map(Status::code).containsExactly(Status.Code.INCORRECTLY_PARTITIONED_TOPICS);
+        leave(joined("b"));
+
+        TestStreamThread changed = joined("c", topology("orders +counts +sums"));
+        assertStopped(changed, "counts from 4 to 6");
+        assertThat(requested).isEmpty();
+
+        harness.deleteTopic("counts");
+        grow("counts", "sums");
+        assertThat(confirm(changed).active()).hasSize(6);
+    }
+
+    @Test
+    void aChangelogThatWasCreatedWhileTheCoordinatorWasDownIsRemembered() {
+        harness.deleteTopic("counts");
+        TestStreamThread a = joined("a");
+        harness.setTopicWhileDown("counts", 4);
+        harness.restart();
+        settle(a);
+        leave(a);
+
+        grow("orders", "counts");
+        harness.restart();
+
+        assertStopped(joined("b"), "counts from 4 to 6");
+    }
+
+    @Test
+    void aSourceMayGrowIfTheStateIsBehindARepartitionTopicOfAFixedSize() {
+        harness.setTopic("r", 4);
+        TestStreamThread a = joined("a", topology("orders >r", "<r:4 +counts"));
+        grow("orders");
+        settle(a);
+        assertThat(a.target.active()).hasSize(10);
+    }
+
+    @Test
+    void aRepartitionTopicWithoutStateMayGrow() {
+        harness.setTopic("r", 4);
+        TestStreamThread a = joined("a", topology("orders >r", "<r"));
+        grow("orders", "r");
+        settle(a);
+        assertThat(a.target.active()).hasSize(12);
+    }
+
+    @Test
+    void theStateOfAnEarlierTopologyIsRememberedUntilTheGroupIsDeleted() {
+        leave(joined("a"));
+        leave(joined("b", topology("orders")));
+        grow("orders", "counts");
+        TestStreamThread rolledBack = joined("c");
+        assertStopped(rolledBack, "counts from 4 to 6");
+        leave(rolledBack);
+
+        assertThat(harness.delete(GroupHarness.GROUP)).isEmpty();
+        harness.restart();
+        assertThat(joined("d").target.active()).hasSize(6);
+    }
+
+    private void grow(String... topics) {
+        for (String topic : topics) {
+            harness.setTopic(topic, 6);
+        }
+    }
+
+    private void assertStopped(TestStreamThread thread, String conflict) {
+        assertThat(confirm(thread).active()).isEmpty();
+        assertThat(thread.last.status()).map(Status::code).containsExactly(Status.Code.INCORRECTLY_PARTITIONED_TOPICS);
+        assertThat(thread.last.status().get(0).detail()).contains(conflict, "has to be reset");
+    }
+}
