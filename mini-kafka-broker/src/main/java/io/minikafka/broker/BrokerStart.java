@@ -409,6 +409,7 @@ final class BrokerStart {
                                         coordinators),
                                 configs(metadata),
                                 writer,
+                                config.batchingPauseMs(),
                                 security.logins())
                         .withFeatures(features::addKafkaApis));
         port.http().createWith(() -> httpServer(registry, readiness, security));

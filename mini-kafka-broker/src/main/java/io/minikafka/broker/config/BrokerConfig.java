@@ -66,6 +66,7 @@ public record BrokerConfig(
         int offsetsSegmentBytes,
         int offsetsReplicas,
         GroupConfig groups,
+        int batchingPauseMs,
         boolean offersConsumerProtocol,
         boolean offersStreamsProtocol,
         int maxStreamsMembers,
@@ -125,6 +126,12 @@ public record BrokerConfig(
             "Off-heap memory for incoming requests and unread responses, in bytes; 0 or less means two thirds of the"
                     + " JVM's limit (-XX:MaxDirectMemorySize, by default the heap size). When it is exhausted, new requests wait,"
                     + " and stalled clients that hold memory are disconnected");
+    static final Key<Integer> BATCHING_PAUSE_MS = new Key<>(
+            "produce.batching.pause.ms",
+            "30",
+            Parser.int32(0, 1000),
+            "Throttle time that asks a Kafka producer to fill its batches when it has more than 1,024 small ones in flight to this broker."
+                    + " The broker does not enforce it. With 0, only quotas cause a throttle time");
     static final Key<Integer> MAX_CONNECTIONS = new Key<>(
             "max.connections",
             "10000",
@@ -248,7 +255,7 @@ public record BrokerConfig(
                             ADVERTISED_PORT,
                             DATA_DIR,
                             LogFormat.KEY),
-                    List.of(NETWORK_THREADS, REQUEST_MAX_BYTES, QUEUED_MAX_BYTES),
+                    List.of(NETWORK_THREADS, REQUEST_MAX_BYTES, QUEUED_MAX_BYTES, BATCHING_PAUSE_MS),
                     List.of(MAX_CONNECTIONS, MAX_CONNECTIONS_PER_IP, MAX_IDLE_MS),
                     HttpKeys.KEYS,
                     List.of(AUTO_CREATE, DELETE_TOPICS, CREATE_TOPICS),
@@ -328,6 +335,7 @@ public record BrokerConfig(
                 Math.max(SMALLEST_SEGMENT_BYTES, s.get(OFFSETS_SEGMENT_BYTES)),
                 GroupKeys.offsetsReplicas(s.get(OFFSETS_REPLICAS), translation.others()),
                 GroupKeys.of(s),
+                s.get(BATCHING_PAUSE_MS),
                 GroupKeys.offersConsumerProtocol(s),
                 GroupKeys.offersStreamsProtocol(s),
                 GroupKeys.maxStreamsMembers(s),

@@ -35,6 +35,21 @@ final class AnswerQueue {
         private Runnable answer; // null until it is ready
         private boolean waitsForMembers;
         private int bytes;
+        private int smallBatches;
+
+        /** Of its request, as {@link BatchingPause} counts them. */
+        int smallBatches() {
+            return smallBatches;
+        }
+
+        void setSmallBatches(int count) {
+            smallBatches = count;
+        }
+
+        /** Of all requests of the connection. */
+        long unansweredSmallBatches() {
+            return turns.stream().mapToLong(Turn::smallBatches).sum();
+        }
 
         /** Until other members of a group have sent something. */
         void waitsForMembers() {

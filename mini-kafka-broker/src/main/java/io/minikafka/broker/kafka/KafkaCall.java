@@ -144,6 +144,10 @@ public final class KafkaCall<R> implements Responder<R> {
         return call;
     }
 
+    AnswerQueue.Turn turn() {
+        return turn;
+    }
+
     int version() {
         return head.version();
     }
@@ -277,7 +281,7 @@ public final class KafkaCall<R> implements Responder<R> {
     @Override
     public Optional<ErrorCode> result(R answer, List<LogRegion> regions) {
         if (answer instanceof ProduceResponse produced) {
-            produced.throttleTimeMs = client().throttleMs();
+            produced.throttleTimeMs = Math.max(produced.throttleTimeMs, client().throttleMs());
         } else if (answer instanceof FetchResponse fetched) {
             fetched.throttleTimeMs = client().throttleMs();
         } else if (head.apiKey() == KafkaApi.SHARE_FETCH.key) { // instanceof would load the class

@@ -53,6 +53,7 @@ public final class KafkaService implements ProtocolService {
             Coordinators coordinators,
             ConfigViews configs,
             BatchWriter writer,
+            int batchingPauseMs,
             Optional<Logins> logins) {
         int brokerId = addresses.brokerId();
         GroupCoordinator groups = coordinators.groups();
@@ -64,7 +65,7 @@ public final class KafkaService implements ProtocolService {
         new SaslApi(logins).addTo(handlers);
         new CoordinatorApi(coordinators.finder()).addTo(handlers);
         new MetadataApi(topics).addTo(handlers);
-        new ProduceApi(topics, writer, coordinators.entry()).addTo(handlers);
+        new ProduceApi(topics, writer, coordinators.entry(), batchingPauseMs).addTo(handlers);
         new FetchApi(topics, dispatcher.requests()::nanos).addTo(handlers);
         new OffsetApi(new OffsetLookup(topics)).addTo(handlers);
         new TransactionApi(coordinators.transactions(), topics).addTo(handlers);

@@ -52,11 +52,13 @@ final class ProduceApi {
     private final TopicRegistry topics;
     private final BatchWriter writer;
     private final TransactionEntry coordinator;
+    private final int batchingPauseMs;
 
-    ProduceApi(TopicRegistry topics, BatchWriter writer, TransactionEntry coordinator) {
+    ProduceApi(TopicRegistry topics, BatchWriter writer, TransactionEntry coordinator, int batchingPauseMs) {
         this.topics = topics;
         this.writer = writer;
         this.coordinator = coordinator;
+        this.batchingPauseMs = batchingPauseMs;
     }
 
     void addTo(KafkaHandlers handlers) {
@@ -68,6 +70,7 @@ final class ProduceApi {
             throw BrokerException.ofElement(
                     ErrorCode.INVALID_REQUIRED_ACKS, "acks is " + request.acks + "; allowed: 0, 1 or -1 for all");
         }
+        call.turn().setSmallBatches(BatchingPause.smallBatches(request));
         writer.order().add(call.exchange(), new Writing(request, call));
     }
 
@@ -215,6 +218,9 @@ final class ProduceApi {
         }
 
         private void reply(ProduceResponse response) {
+            if (BatchingPause.isDue(call.turn())) {
+                response.throttleTimeMs = batchingPauseMs;
+            }
             if (!writes.arePending() || request.acks == 0) {
                 call.reply(response);
             } else {

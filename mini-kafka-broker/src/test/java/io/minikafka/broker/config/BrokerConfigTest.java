@@ -47,6 +47,7 @@ final class BrokerConfigTest {
         Map<String, String> properties = new HashMap<>(
                 Map.of("broker.id", "3", "host", "::1", "port", "0", "data.dir", "/x", "num.network.threads", "5"));
         properties.put("max.connections.per.ip", "8");
+        properties.put("produce.batching.pause.ms", "12");
         properties.putAll(Map.of(
                 "socket.request.max.bytes",
                 "2048",
@@ -304,6 +305,7 @@ final class BrokerConfigTest {
                         "ClusterConfig[name=orders, tag=green, rack=here, role=BROKER, brokers=[a/<unresolved>:1, b/<unresolved>:2], "
                                 + "sessionTimeout=PT1.043S, partitions=4, replicationFactor=2, replicaLagMax=PT1.044S, replicaFetchers=3, moveBytesPerSecond=1045, "
                                 + "elections=ElectionConfig[unclean=true, preferred=false], controlledShutdown=false]");
+        assertThat(config.batchingPauseMs()).isEqualTo(12);
         assertThat(config.network().toString())
                 .isEqualTo("NetworkConfig[host=::1, port=0, threads=5, maxRequestBytes=2048, maxQueuedBytes=4096, "
                         + "maxConnections=9, maxConnectionsPerIp=8, maxIdle=PT0.077S]");

@@ -11,10 +11,8 @@ import io.minikafka.broker.connection.TestShares;
 import io.minikafka.broker.log.Batches;
 import io.minikafka.broker.records.BatchWriter;
 import io.minikafka.broker.records.RecordHandlers;
-import io.minikafka.broker.request.Client;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Offload;
-import io.minikafka.broker.request.RequestFlow;
 import io.minikafka.broker.request.WaitingRequests;
 import io.minikafka.broker.rpc.JsonRpc;
 import io.minikafka.broker.rpc.RpcService;
@@ -87,21 +85,9 @@ final class SentTogetherTest {
 
     @Test
     void withKafkasProtocol() {
-        KafkaHandlers handlers = new KafkaHandlers(dispatcher);
-        new ProduceApi(topics.registry, writer, null).addTo(handlers);
-        Peer peer = TestPeer.of(producer);
-        Client client = Client.ofConnection(producer, peer, Client.Notifier.NONE);
-        ConnectionMemory memory = new ConnectionMemory(producer, peer, new MemoryBudget(-1));
-        KafkaFrames frames = new KafkaFrames(MAX_BYTES, memory.buffers());
-        RequestFlow<ByteBuf> flow = new RequestFlow<>(
-                producer,
-                peer,
-                memory,
-                client,
-                requests -> new KafkaConnection(producer, client, handlers, new SessionBudget(0), frames, requests));
-        producer.pipeline().addLast(frames, flow);
+        TestProduce.serve(producer, dispatcher, new ProduceApi(topics.registry, writer, null, 0));
 
-        assertAllAreFetched(kafkaProduce());
+        assertAllAreFetched(TestProduce.request(batch(), 1));
     }
 
     private void assertAllAreFetched(ByteBuf produce) {
@@ -127,17 +113,6 @@ final class SentTogetherTest {
                 .writeInt(Integer.BYTES + envelope.length)
                 .writeInt(envelope.length)
                 .writeBytes(envelope);
-    }
-
-    /** Of one record, in version 3. */
-    private static ByteBuf kafkaProduce() {
-        ByteBuffer batch = batch();
-        ByteBuf frame = Unpooled.buffer().writeInt(0);
-        frame.writeShort(KafkaApi.PRODUCE.key).writeShort(3).writeInt(1).writeShort(-1); // without a client id
-        frame.writeShort(-1).writeShort(-1).writeInt(60_000); // no transaction, acks=all, timeout
-        frame.writeInt(1).writeShort(1).writeByte('t'); // a topic
-        frame.writeInt(1).writeInt(0).writeInt(batch.remaining()).writeBytes(batch); // and its partition
-        return frame.setInt(0, frame.readableBytes() - Integer.BYTES);
     }
 
     private static ByteBuffer batch() {

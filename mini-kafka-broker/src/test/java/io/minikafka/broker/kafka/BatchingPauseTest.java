@@ -1,0 +1,77 @@
+package io.minikafka.broker.kafka;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minikafka.broker.clock.BrokerClock;
+import io.minikafka.broker.connection.TestShares;
+import io.minikafka.broker.log.Batches;
+import io.minikafka.broker.records.BatchWriter;
+import io.minikafka.broker.request.Dispatcher;
+import io.minikafka.broker.request.Offload;
+import io.minikafka.broker.request.WaitingRequests;
+import io.minikafka.broker.stats.RequestStats;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The first request is too large for the event loop, and the thread for offloaded writes stands still until the others have arrived. */
+final class BatchingPauseTest {
+    private final EmbeddedChannel producer = TestShares.channel();
+    private final Queue<Runnable> offloaded = new ArrayDeque<>();
+    private ServedTopics topics;
+
+    @BeforeEach
+    void createTopic(@TempDir Path folder) {
+        topics = new ServedTopics(folder);
+        topics.create("t", 1);
+    }
+
+    @AfterEach
+    void close() {
+        producer.finishAndReleaseAll();
+        topics.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "30, 3500, 600 600 600, 30 30 0",
+        "0, 3500, 600 600, 0 0",
+        "30, 3500, 600 424, 0 0",
+        "30, 3500, 600 425, 30 0",
+        "30, 3500, 1100, 0",
+        "30, 3500, 1000 127, 0 0",
+        "30, 4096, 600 600, 0 0"
+    })
+    void onlyManySmallBatchesInSeveralRequestsCauseAThrottleTime(
+            int pauseMs, int valueBytes, String batches, String expected) {
+        BatchWriter writer = new BatchWriter(
+                TestProduce.MAX_BYTES, BrokerClock.system(), offloaded::add, offloaded::add, Long.MAX_VALUE);
+        Dispatcher dispatcher = new Dispatcher(
+                new RequestStats(() -> 0),
+                new Offload(Runnable::run, Runnable::run),
+                new WaitingRequests(Long.MAX_VALUE));
+        TestProduce.serve(producer, dispatcher, new ProduceApi(topics.registry, writer, null, pauseMs));
+
+        for (String count : batches.split(" ", -1)) {
+            producer.writeInbound(
+                    TestProduce.request(Batches.batch(1000, "v".repeat(valueBytes)), Integer.parseInt(count)));
+        }
+        assertThat(producer.outboundMessages()).isEmpty();
+        while (!offloaded.isEmpty()) {
+            offloaded.remove().run();
+            producer.runPendingTasks();
+        }
+
+        assertThat(producer.outboundMessages())
+                .map(ByteBuf.class::cast)
+                .map(response -> Integer.toString(response.getInt(response.writerIndex() - Integer.BYTES)))
+                .containsExactly(expected.split(" ", -1));
+    }
+}
