@@ -91,10 +91,11 @@ public final class StreamsMembers implements MembersOfKind {
         return new StreamsMembers(group, plan, plan.layout(), true);
     }
 
+    /** Includes the entries that the layout gets once the tasks can run. */
     private static long bytesOf(Topology topology, StateLayout earlier) {
         return (long) HEAP_FACTOR * TopologyRecord.sizeOf(topology)
                 + (long) TOPIC_BYTES
-                        * (topology.topics().size() + earlier.topics().size());
+                        * (2L * topology.topics().size() + earlier.topics().size());
     }
 
     StreamsHeartbeat.Result streamsHeartbeat(StreamsHeartbeat heartbeat, MemberConnection from, TopicCreator creator) {
