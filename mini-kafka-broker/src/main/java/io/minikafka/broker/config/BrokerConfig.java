@@ -128,9 +128,9 @@ public record BrokerConfig(
                     + " and stalled clients that hold memory are disconnected");
     static final Key<Integer> BATCHING_PAUSE_MS = new Key<>(
             "produce.batching.pause.ms",
-            "30",
+            "50",
             Parser.int32(0, 1000),
-            "Throttle time that asks a Kafka producer to fill its batches when it has more than 1,024 small ones in flight to this broker."
+            "Throttle time that asks a Kafka producer to fill its batches when more than 1,024 small ones wait in this broker."
                     + " The broker does not enforce it. With 0, only quotas cause a throttle time");
     static final Key<Integer> MAX_CONNECTIONS = new Key<>(
             "max.connections",

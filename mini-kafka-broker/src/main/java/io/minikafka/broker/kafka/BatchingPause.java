@@ -33,9 +33,12 @@ final class BatchingPause {
         return batches >= MANY_PARTITIONS && bytes < (long) batches * SMALL_BATCH_BYTES ? batches : 0;
     }
 
-    /** A producer that waits for each response is never asked, because a pause would not enlarge its batches. On the event loop. */
+    /**
+     * Whether the broker lags, which is only possible while writes are offloaded, or wait for replicas or the disk. The request's own
+     * batches are left out, or the wide request that follows a pause would cause the next one. On the event loop.
+     */
     static boolean isDue(AnswerQueue.Turn turn) {
         int own = turn.smallBatches();
-        return own > 0 && turn.unansweredSmallBatches() > Math.max(own, MAX_SMALL_BATCHES);
+        return own > 0 && turn.unansweredSmallBatches() - own > MAX_SMALL_BATCHES;
     }
 }

@@ -41,15 +41,14 @@ final class BatchingPauseTest {
 
     @ParameterizedTest
     @CsvSource({
-        "30, 3500, 600 600 600, 30 30 0",
-        "0, 3500, 600 600, 0 0",
-        "30, 3500, 600 424, 0 0",
-        "30, 3500, 600 425, 30 0",
-        "30, 3500, 1100, 0",
-        "30, 3500, 1000 127, 0 0",
-        "30, 4096, 600 600, 0 0"
+        "50, 3500, 600 600 425, 50 0 0",
+        "50, 3500, 600 600 424, 0 0 0",
+        "0, 3500, 600 1025, 0 0",
+        "50, 3500, 1100, 0",
+        "50, 3500, 600 1000 127, 0 0 0",
+        "50, 4096, 600 1025, 0 0"
     })
-    void onlyManySmallBatchesInSeveralRequestsCauseAThrottleTime(
+    void onlyManySmallBatchesInOtherRequestsCauseAThrottleTime(
             int pauseMs, int valueBytes, String batches, String expected) {
         BatchWriter writer = new BatchWriter(
                 TestProduce.MAX_BYTES, BrokerClock.system(), offloaded::add, offloaded::add, Long.MAX_VALUE);
