@@ -189,12 +189,14 @@ public final class TopologyPlan {
                     "the topics have partitions for " + taskCount() + " tasks; allowed: at most " + MAX_TASKS));
         }
         if (!conflicts.isEmpty()) { // first, because a disagreement would suggest growing the other topics too
-            return Optional.of(new Status(
-                    Status.Code.INCORRECTLY_PARTITIONED_TOPICS,
-                    "the number of partitions has changed since the application built its state: "
-                            + Status.listed(conflicts)
-                            + ". Keys would lose their state, so the application has to be reset:"
-                            + " delete its group, its internal topics and its state directories"));
+            return Optional.of(
+                    new Status(
+                            Status.Code.INCORRECTLY_PARTITIONED_TOPICS,
+                            "the number of partitions has changed since the application built its state: "
+                                    + Status.listed(conflicts)
+                                    + ". Keys would lose their state, so the application has to be reset:"
+                                    + " delete its group, its internal topics and its state directories. A grown source topic has the old and the new"
+                                    + " records of a key in different partitions, so the application must also call repartition() on it"));
         }
         if (!disagreements.isEmpty()) {
             return Optional.of(new Status(Status.Code.INCORRECTLY_PARTITIONED_TOPICS, Status.listed(disagreements)));
