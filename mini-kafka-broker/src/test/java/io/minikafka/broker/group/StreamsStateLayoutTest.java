@@ -104,6 +104,7 @@ final class StreamsStateLayoutTest extends StreamsTestBase {
     private void assertStopped(TestStreamThread thread, String conflict) {
         assertThat(confirm(thread).active()).isEmpty();
         assertThat(thread.last.status()).map(Status::code).containsExactly(Status.Code.INCORRECTLY_PARTITIONED_TOPICS);
-        assertThat(thread.last.status().get(0).detail()).contains(conflict, "has to be reset", "repartition()");
+        assertThat(thread.last.status().get(0).detail())
+                .contains(conflict, "has to be reset", "repartition()", "does not restore their order");
     }
 }

@@ -196,7 +196,8 @@ public final class TopologyPlan {
                                     + Status.listed(conflicts)
                                     + ". Keys would lose their state, so the application has to be reset:"
                                     + " delete its group, its internal topics and its state directories. A grown source topic has the old and the new"
-                                    + " records of a key in different partitions, so the application must also call repartition() on it"));
+                                    + " records of a key in different partitions, so the application must also call repartition() on it."
+                                    + " That does not restore their order: if order matters, as in a table, copy the records in order to a new topic instead"));
         }
         if (!disagreements.isEmpty()) {
             return Optional.of(new Status(Status.Code.INCORRECTLY_PARTITIONED_TOPICS, Status.listed(disagreements)));
