@@ -17,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,6 +51,26 @@ final class BatchingPauseTest {
     })
     void onlyManySmallBatchesInOtherRequestsCauseAThrottleTime(
             int pauseMs, int valueBytes, String batches, String expected) {
+        serve(pauseMs);
+
+        for (String count : batches.split(" ", -1)) {
+            send(Integer.parseInt(count), valueBytes);
+        }
+
+        assertThrottleTimes(expected);
+    }
+
+    @Test
+    void aRequestWithFewBatchesGetsNoThrottleTime() {
+        serve(50);
+
+        send(4, 600_000);
+        send(1025, 100);
+
+        assertThrottleTimes("0 0");
+    }
+
+    private void serve(int pauseMs) {
         BatchWriter writer = new BatchWriter(
                 TestProduce.MAX_BYTES, BrokerClock.system(), offloaded::add, offloaded::add, Long.MAX_VALUE);
         Dispatcher dispatcher = new Dispatcher(
@@ -57,11 +78,13 @@ final class BatchingPauseTest {
                 new Offload(Runnable::run, Runnable::run),
                 new WaitingRequests(Long.MAX_VALUE));
         TestProduce.serve(producer, dispatcher, new ProduceApi(topics.registry, writer, null, pauseMs));
+    }
 
-        for (String count : batches.split(" ", -1)) {
-            producer.writeInbound(
-                    TestProduce.request(Batches.batch(1000, "v".repeat(valueBytes)), Integer.parseInt(count)));
-        }
+    private void send(int batches, int valueBytes) {
+        producer.writeInbound(TestProduce.request(Batches.batch(1000, "v".repeat(valueBytes)), batches));
+    }
+
+    private void assertThrottleTimes(String expected) {
         assertThat(producer.outboundMessages()).isEmpty();
         while (!offloaded.isEmpty()) {
             offloaded.remove().run();
