@@ -28,6 +28,8 @@ final class ScaleBenchmark implements Benchmark {
     private static final int OPEN_FILES = 4096;
     private static final int PARTITIONS_OF_SMALL_TOPIC = 10;
     private static final int IDLE_MS = 5000;
+    private static final int MAX_SETTLING_MS = 60_000;
+    private static final int SETTLED_CPU_PERCENT = 2;
     private static final String TOPIC = "wide";
     private static final String IDLE = "idle CPU, 10000";
 
@@ -198,12 +200,21 @@ final class ScaleBenchmark implements Benchmark {
             }
         }
 
-        /** The first checkpoint after a start looks at every log. */
+        /** The first checkpoint after a start looks at every log, which can take many seconds. */
         private void measureIdle() {
-            Pause.millis(IDLE_MS + 2000);
+            Pause.millis(IDLE_MS); // until that checkpoint begins
+            for (int waitedMs = 0; waitedMs < MAX_SETTLING_MS; waitedMs += IDLE_MS) {
+                if (sampleCpuPercent() < SETTLED_CPU_PERCENT) {
+                    break;
+                }
+            }
+            figures.put(IDLE, sampleCpuPercent()); // a new sample, because the last one was chosen for being low
+        }
+
+        private double sampleCpuPercent() {
             double before = server.figures().cpuSeconds();
             Pause.millis(IDLE_MS);
-            figures.put(IDLE, 100 * (server.figures().cpuSeconds() - before) * 1000 / IDLE_MS);
+            return 100 * (server.figures().cpuSeconds() - before) * 1000 / IDLE_MS;
         }
 
         private void notePeak() {
