@@ -64,7 +64,7 @@ final class BatchingPauseTest {
     void aRequestWithFewBatchesGetsNoThrottleTime() {
         serve(50);
 
-        send(4, 600_000);
+        send(127, 32_000);
         send(1025, 100);
 
         assertThrottleTimes("0 0");
