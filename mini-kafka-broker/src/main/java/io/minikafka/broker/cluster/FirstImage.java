@@ -48,7 +48,8 @@ final class FirstImage {
                 replicas == DEFAULT_REPLICATION_FACTOR ? FOLLOWS_CLUSTER : replicas,
                 topic.configs(),
                 topic.createdMs(),
-                topic.mirror());
+                topic.mirror(),
+                topic.initialPartitions());
     }
 
     /** If the broker has left another cluster, the log has its epochs. */

@@ -160,7 +160,7 @@ public sealed interface MetadataCommand
                         "topic " + name + " has " + replicas.size() + " assignments for " + added
                                 + " new partitions; allowed: one for each");
             }
-            return image.with(topic.withPartitions(partitions, replicas));
+            return image.with(topic.grownTo(partitions, replicas));
         }
     }
 

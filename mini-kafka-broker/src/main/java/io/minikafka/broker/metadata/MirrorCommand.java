@@ -276,13 +276,21 @@ public sealed interface MirrorCommand extends MetadataCommand {
         }
     }
 
-    /** Lets the copying into a marked topic begin. */
-    record Confirm(String mirror, String name, String topicId) implements OfTopic {
+    /**
+     * Lets the copying into a marked topic begin.
+     *
+     * @param sourcePartitions 0 if it is not known. The topic is empty, so reaching this number does not count as growth
+     */
+    record Confirm(String mirror, String name, String topicId, int sourcePartitions) implements OfTopic {
         @Override
         public TopicImage applyTo(TopicImage topic) {
             TopicMirror now = mirrorOf(topic);
-            return topic.withMirror(
-                    Optional.of(new TopicMirror(mirror, now.sourceTopicId(), true, now.stopped(), now.progress())));
+            if (now.confirmed()) {
+                return topic;
+            }
+            return topic.withInitialPartitions(sourcePartitions)
+                    .withMirror(Optional.of(
+                            new TopicMirror(mirror, now.sourceTopicId(), true, now.stopped(), now.progress())));
         }
     }
 
@@ -312,7 +320,7 @@ public sealed interface MirrorCommand extends MetadataCommand {
             Map<String, String> all = new TreeMap<>(topic.configs());
             all.keySet().removeAll(TopicMirror.FOLLOWED_CONFIGS);
             all.putAll(TopicMirror.followed(configs));
-            return topic.withConfigs(all).withPartitions(Math.max(partitions, topic.partitionCount()), List.of());
+            return topic.withConfigs(all).grownTo(partitions, List.of());
         }
     }
 

@@ -210,7 +210,9 @@ final class MirrorJson {
             case "advance" -> new MirrorCommand.Advance(mirror, topic, topicId, readProgress(in));
             case "remove" -> new MirrorCommand.Remove(mirror);
             case "mark" -> new MirrorCommand.Mark(mirror, topic, topicId, in.string("sourceTopicId"));
-            case "confirm" -> new MirrorCommand.Confirm(mirror, topic, topicId);
+            case "confirm" ->
+                new MirrorCommand.Confirm(
+                        mirror, topic, topicId, in.int32("sourcePartitions", 0, Integer.MAX_VALUE, 0));
             case "release" -> new MirrorCommand.Release(mirror, topic, topicId);
             case "follow" ->
                 new MirrorCommand.Follow(
@@ -268,8 +270,9 @@ final class MirrorJson {
         if (command instanceof MirrorCommand.Mark mark) {
             out.writeStringField("action", "mark");
             out.writeStringField("sourceTopicId", mark.sourceTopicId());
-        } else if (command instanceof MirrorCommand.Confirm) {
+        } else if (command instanceof MirrorCommand.Confirm confirm) {
             out.writeStringField("action", "confirm");
+            out.writeNumberField("sourcePartitions", confirm.sourcePartitions());
         } else if (command instanceof MirrorCommand.Release) {
             out.writeStringField("action", "release");
         } else if (command instanceof MirrorCommand.Follow follow) {

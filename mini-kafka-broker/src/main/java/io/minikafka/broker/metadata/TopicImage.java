@@ -17,6 +17,7 @@ import java.util.TreeMap;
  * @param configs the configs that were set for this topic
  * @param createdMs time of creation; {@link #UNKNOWN} if an older version created the topic
  * @param mirror present while a mirror copies the topic from another cluster
+ * @param initialPartitions the number of partitions before the first were added; 0 if it is not recorded
  */
 public record TopicImage(
         String name,
@@ -25,7 +26,8 @@ public record TopicImage(
         int replicationFactor,
         Map<String, String> configs,
         long createdMs,
-        Optional<TopicMirror> mirror) {
+        Optional<TopicMirror> mirror,
+        int initialPartitions) {
     public static final long UNKNOWN = -1;
     public static final String TAKES_DEAD_LETTERS = "errors.deadletterqueue.group.enable";
     public static final String CONSUMED_BY = "retention.consumed.by";
@@ -37,7 +39,7 @@ public record TopicImage(
         configs = Collections.unmodifiableMap(new TreeMap<>(configs));
     }
 
-    /** A topic that is not mirrored. */
+    /** A topic that is not mirrored and has not grown. */
     public TopicImage(
             String name,
             String topicId,
@@ -45,7 +47,7 @@ public record TopicImage(
             int replicationFactor,
             Map<String, String> configs,
             long createdMs) {
-        this(name, topicId, replicas, replicationFactor, configs, createdMs, Optional.empty());
+        this(name, topicId, replicas, replicationFactor, configs, createdMs, Optional.empty(), 0);
     }
 
     /** A topic of a broker without a cluster. */
@@ -77,24 +79,44 @@ public record TopicImage(
         return withReplicas(changed);
     }
 
+    /** As {@link #withPartitions}, for a topic that may have records. It never removes partitions. */
+    TopicImage grownTo(int count, List<List<Integer>> chosen) {
+        return count <= partitionCount()
+                ? this
+                : withPartitions(count, chosen)
+                        .withInitialPartitions(initialPartitions == 0 ? partitionCount() : initialPartitions);
+    }
+
+    TopicImage withInitialPartitions(int count) {
+        return new TopicImage(name, topicId, replicas, replicationFactor, configs, createdMs, mirror, count);
+    }
+
     TopicImage withConfigs(Map<String, String> newConfigs) {
-        return new TopicImage(name, topicId, replicas, replicationFactor, newConfigs, createdMs, mirror);
+        return new TopicImage(
+                name, topicId, replicas, replicationFactor, newConfigs, createdMs, mirror, initialPartitions);
     }
 
     public TopicImage withReplicationFactor(int newFactor) {
-        return new TopicImage(name, topicId, replicas, newFactor, configs, createdMs, mirror);
+        return new TopicImage(name, topicId, replicas, newFactor, configs, createdMs, mirror, initialPartitions);
     }
 
     public TopicImage withReplicas(List<PartitionImage> newReplicas) {
-        return new TopicImage(name, topicId, newReplicas, replicationFactor, configs, createdMs, mirror);
+        return new TopicImage(
+                name, topicId, newReplicas, replicationFactor, configs, createdMs, mirror, initialPartitions);
     }
 
     public TopicImage withMirror(Optional<TopicMirror> newMirror) {
-        return new TopicImage(name, topicId, replicas, replicationFactor, configs, createdMs, newMirror);
+        return new TopicImage(
+                name, topicId, replicas, replicationFactor, configs, createdMs, newMirror, initialPartitions);
     }
 
     public int partitionCount() {
         return replicas.size();
+    }
+
+    /** Whether partitions were added, so that the old and the new records of a key may be in different partitions. */
+    public boolean hasGrown() {
+        return initialPartitions > 0 && partitionCount() > initialPartitions;
     }
 
     /**

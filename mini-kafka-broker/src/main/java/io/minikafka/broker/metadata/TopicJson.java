@@ -29,7 +29,8 @@ final class TopicJson {
                 in.int32("replicationFactor", -1, Integer.MAX_VALUE, 1), // older versions did not write it
                 readConfigs(in.object("configs")),
                 in.int64("createdMs", 0, Long.MAX_VALUE, TopicImage.UNKNOWN),
-                in.has("mirror") ? Optional.of(MirrorJson.readOfTopic(in.object("mirror"))) : Optional.empty());
+                in.has("mirror") ? Optional.of(MirrorJson.readOfTopic(in.object("mirror"))) : Optional.empty(),
+                in.int32("initialPartitions", 0, Integer.MAX_VALUE, 0));
     }
 
     static Map<String, String> readConfigs(JsonObject in) {
@@ -61,6 +62,9 @@ final class TopicJson {
         out.writeStringField("name", topic.name());
         out.writeStringField("topicId", topic.topicId());
         out.writeNumberField("partitions", topic.partitionCount());
+        if (topic.initialPartitions() > 0) {
+            out.writeNumberField("initialPartitions", topic.initialPartitions());
+        }
         out.writeNumberField("replicationFactor", topic.replicationFactor());
         if (topic.createdMs() != TopicImage.UNKNOWN) {
             out.writeNumberField("createdMs", topic.createdMs());

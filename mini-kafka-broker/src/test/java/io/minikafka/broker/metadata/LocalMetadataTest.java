@@ -63,9 +63,12 @@ final class LocalMetadataTest {
                         "orders", Map.of("flush.ms", "9"), ORDERS.configs().keySet()))
                 .join();
 
-        TopicImage grown = new TopicImage("orders", "id-1", 7, 3, Map.of("flush.ms", "9"), ORDERS.createdMs());
+        TopicImage grown = new TopicImage("orders", "id-1", 7, 3, Map.of("flush.ms", "9"), ORDERS.createdMs())
+                .withInitialPartitions(3);
         assertThat(store().load().topics()).containsExactly(Map.entry("orders", grown));
+        assertThat(grown.hasGrown()).isTrue();
         store.submit(new MetadataCommand.RemovePartitions("orders", "id-1", 3)).join();
+        assertThat(store.image().existing("orders").hasGrown()).isFalse();
         assertThat(store.image().existing("orders").partitionCount()).isEqualTo(3);
         store.submit(new MetadataCommand.RemovePartitions("orders", "another", 1))
                 .join();

@@ -114,7 +114,7 @@ final class RandomMetadata {
             case 3 -> new MirrorCommand.Finish(text(), number(), number());
             case 4 -> new MirrorCommand.Remove(text());
             case 5 -> new MirrorCommand.Mark(text(), text(), text(), text());
-            case 6 -> new MirrorCommand.Confirm(text(), text(), text());
+            case 6 -> new MirrorCommand.Confirm(text(), text(), text(), random.nextInt(3));
             case 7 -> new MirrorCommand.Release(text(), text(), text());
             case 8 -> new MirrorCommand.Follow(text(), text(), text(), id(), configs());
             case 9 -> new MirrorCommand.Stop(text(), text(), text(), stopped());
@@ -232,7 +232,8 @@ final class RandomMetadata {
         Optional<TopicMirror> mirror = Optional.of(
                         new TopicMirror(text(), text(), random.nextBoolean(), stopped(), progress()))
                 .filter(set -> random.nextBoolean());
-        return new TopicImage(text(), text(), partitions, random.nextInt(5) - 1, configs, createdMs, mirror);
+        return new TopicImage(
+                text(), text(), partitions, random.nextInt(5) - 1, configs, createdMs, mirror, random.nextInt(3));
     }
 
     private PartitionImage partition() {

@@ -286,8 +286,11 @@ final class TopicCopy {
     /**
      * Finishes the takeover of an existing topic: confirms it if all its leaders report it as empty, and releases it if a record
      * arrived before the mirror marked it.
+     *
+     * @param theirs null if the source does not list it
      */
-    CompletableFuture<?> settle(String mirror, TopicImage topic, Map<TopicPartition, CopyStatus> logs) {
+    CompletableFuture<?> settle(
+            String mirror, TopicImage topic, Source.Topic theirs, Map<TopicPartition, CopyStatus> logs) {
         List<CopyStatus> known = topic.partitions().stream()
                 .map(logs::get)
                 .filter(Objects::nonNull)
@@ -296,7 +299,11 @@ final class TopicCopy {
             return cluster.submit(new MirrorCommand.Release(mirror, topic.name(), topic.topicId()));
         }
         return known.size() == topic.partitionCount()
-                ? cluster.submit(new MirrorCommand.Confirm(mirror, topic.name(), topic.topicId()))
+                ? cluster.submit(new MirrorCommand.Confirm(
+                        mirror,
+                        topic.name(),
+                        topic.topicId(),
+                        theirs == null ? 0 : theirs.leaders().size()))
                 : CompletableFuture.completedFuture(null);
     }
 

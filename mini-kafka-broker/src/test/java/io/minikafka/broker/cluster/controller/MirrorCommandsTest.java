@@ -117,6 +117,36 @@ final class MirrorCommandsTest {
     }
 
     @Test
+    void anEmptyTopicThatIsTakenOverCountsAsGrownOnlyWhenItsSourceGrows() {
+        apply(
+                CREATE_OURS,
+                createMirror("move"),
+                new MirrorCommand.Mark("move", "ours", "id", "theirs"),
+                new MirrorCommand.Confirm("move", "ours", "id", 3),
+                new MirrorCommand.Follow("move", "ours", "id", 3, Map.of()));
+        assertThat(history)
+                .noneMatch(
+                        each -> each.topic("ours").filter(TopicImage::hasGrown).isPresent());
+
+        apply(
+                new MirrorCommand.Follow("move", "ours", "id", 4, Map.of()),
+                new MirrorCommand.Confirm("move", "ours", "id", 4));
+        assertThat(image.existing("ours").hasGrown()).isTrue();
+    }
+
+    @Test
+    void aCopyGrowsWithItsSource() {
+        apply(
+                createMirror("move"),
+                CREATE_OURS,
+                new MirrorCommand.Mark("move", "ours", "id", "theirs"),
+                new MirrorCommand.Confirm("move", "ours", "id", 0),
+                new MirrorCommand.Follow("move", "ours", "id", 2, Map.of()));
+
+        assertThat(image.existing("ours").hasGrown()).isTrue();
+    }
+
+    @Test
     void namesNumberAndSizeOfMirrorsHaveLimits() {
         Map<String, String> huge = Map.of("ssl.truststore.certificates", "x".repeat(300_000));
         apply(createMirror("move"));
@@ -211,12 +241,13 @@ final class MirrorCommandsTest {
     void anExistingTopicIsMarkedAndThenReleasedOrConfirmed() {
         MetadataCommand mark = new MirrorCommand.Mark("move", "ours", "id", "theirs");
         MetadataCommand release = new MirrorCommand.Release("move", "ours", "id");
-        MetadataCommand confirm = new MirrorCommand.Confirm("move", "ours", "id");
+        MetadataCommand confirm = new MirrorCommand.Confirm("move", "ours", "id", 1);
         apply(createMirror("move"), createMirror("other"), CREATE_OURS, mark);
         assertThat(refusal(new MirrorCommand.Follow("move", "ours", "id", 2, Map.of())))
                 .contains("not known to be empty");
         assertThat(refusal(new MirrorCommand.Mark("other", "ours", "id", ""))).contains("belongs to mirror move");
-        assertThat(refusal(new MirrorCommand.Confirm("move", "ours", "old id"))).contains("created again");
+        assertThat(refusal(new MirrorCommand.Confirm("move", "ours", "old id", 1)))
+                .contains("created again");
 
         apply(release);
         assertThat(refusal(confirm)).contains("is not mirrored");

@@ -12,7 +12,6 @@ import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -50,8 +49,7 @@ final class BrokerAsHostTest {
             String name, int secondsOlder, boolean isUnknown, @TempDir Path path) {
         try (DataFolder folder = DataFolder.open(path, 1, FileSystem.local())) {
             long createdMs = folder.origin().sinceMs() - 1000L * secondsOlder;
-            TopicImage topic =
-                    new TopicImage(name, "G5stHsiGQCmr2bpEl5ezWw", List.of(), 1, Map.of(), createdMs, Optional.empty());
+            TopicImage topic = new TopicImage(name, "G5stHsiGQCmr2bpEl5ezWw", List.of(), 1, Map.of(), createdMs);
             SchemaHost host = new BrokerAsHost(
                     folder, new Cluster(new MetadataImage(Map.of(name, topic), 0)), ImmediateEventExecutor.INSTANCE);
 
