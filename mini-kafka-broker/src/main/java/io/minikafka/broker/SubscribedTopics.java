@@ -11,7 +11,8 @@ record SubscribedTopics(MetadataImage image) implements GroupTopics {
     @Override
     public Optional<GroupTopic> topic(String name) {
         return image.topic(name)
-                .map(topic -> new GroupTopic(topic.topicId(), topic.partitionCount(), topic.createdMs()));
+                .map(topic ->
+                        new GroupTopic(topic.topicId(), topic.partitionCount(), topic.createdMs(), topic.hasGrown()));
     }
 
     @Override

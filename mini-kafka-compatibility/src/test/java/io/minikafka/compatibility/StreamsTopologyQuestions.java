@@ -129,6 +129,10 @@ final class StreamsTopologyQuestions {
         setup.working("later", "a", reading("0", "later")); // so the coordinator knows of the change
         stateful.heartbeat();
         answers.put("its changelog grows too", stateful.status());
+        StreamsMember newcomer = setup.member(
+                "newcomer", "a", reading("0", "late").setStateChangelogTopics(internal("stateful-log", 0)));
+        newcomer.heartbeat();
+        answers.put("a new group with state on grown topics", newcomer.status());
         setup.admin().deleteTopics(List.of("late")).all().get();
         heartbeatUntil(() -> stateless.active().isEmpty() && !stateless.status().isEmpty(), stateless);
         answers.put("a source topic is deleted", stateless.status());

@@ -1,6 +1,7 @@
 package io.minikafka.broker.group;
 
 import io.minikafka.broker.topic.StreamsSettings;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -26,7 +27,7 @@ public interface LiveSettings {
     }
 
     default StreamsSettings streams(String groupId) {
-        return new StreamsSettings(45_000, 5_000, false, 0, 100, 1_000);
+        return new StreamsSettings(45_000, 5_000, false, 0, 100, 1_000, List.of());
     }
 
     /** Whether a mirror copies the topic. */

@@ -20,6 +20,8 @@ public final class GroupConfigs {
      */
     public static final String DEAD_LETTER_USER = "errors.deadletterqueue.user";
 
+    public static final String ACCEPTED_GROWN_TOPICS = "streams.accepted.grown.topics";
+
     public static final GroupConfigs EMPTY = new GroupConfigs(new TreeMap<>());
 
     private static final int MAX_ID_CHARS = 1000;

@@ -279,6 +279,9 @@ public sealed interface MetadataCommand
     record AlterGroupConfigs(String group, Map<String, String> set, Set<String> unset) implements MetadataCommand {
         @Override
         public int format() {
+            if (set.containsKey(GroupConfigs.ACCEPTED_GROWN_TOPICS)) {
+                return MetadataFormat.STREAMS_GROUPS;
+            }
             return set.containsKey(GroupConfigs.DEAD_LETTER_USER)
                     ? MetadataFormat.DEAD_LETTER_USERS
                     : MetadataFormat.QUEUES;

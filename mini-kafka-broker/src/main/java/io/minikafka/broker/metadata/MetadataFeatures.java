@@ -78,6 +78,9 @@ public final class MetadataFeatures {
 
     private static void addGroup(Map<String, String> configs, Set<FolderFeature> features) {
         features.add(FolderFeature.GROUP_CONFIGS);
+        if (configs.containsKey(GroupConfigs.ACCEPTED_GROWN_TOPICS)) {
+            features.add(FolderFeature.STREAMS_GROUPS);
+        }
         if (configs.containsKey(GroupConfigs.DEAD_LETTER_USER)) {
             features.add(FolderFeature.DEAD_LETTER_USER);
         }

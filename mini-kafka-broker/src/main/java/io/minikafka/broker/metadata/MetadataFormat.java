@@ -71,7 +71,7 @@ public final class MetadataFormat {
     /** Brokers take part in the rounds of a bucket, and compact no further than it has saved. */
     public static final int BUCKET = 9;
 
-    /** Group coordinators store streams groups. */
+    /** Group coordinators store streams groups, and a group can have {@link GroupConfigs#ACCEPTED_GROWN_TOPICS}. */
     public static final int STREAMS_GROUPS = 9;
 
     public static final int NEWEST = STORED_FORMAT;

@@ -80,6 +80,14 @@ public final class GroupConfigKeys {
             inherited("consumer.heartbeat.interval.ms", GroupDefaults.POSITIVE);
     static final Key<Integer> STREAMS_SESSION_MS = inherited("streams.session.timeout.ms", GroupDefaults.POSITIVE);
     static final Key<Integer> STREAMS_HEARTBEAT_MS = inherited("streams.heartbeat.interval.ms", GroupDefaults.POSITIVE);
+    static final Key<List<String>> ACCEPTED_GROWN_TOPICS = new Key<>(
+            GroupConfigs.ACCEPTED_GROWN_TOPICS,
+            "",
+            Parser.anyNumberOf(new Parser<>(
+                    "a topic with its number of partitions, such as orders:6, or * for all",
+                    GroupConfigKeys::grownTopic)),
+            "Topics from which a streams group may build state although partitions were added to them. The results are wrong"
+                    + " if such a topic has the records of a key in different partitions");
 
     private static final Key<Integer> SHARE_ASSIGNMENT_MS =
             new Key<>("share.assignment.interval.ms", "1000", NOT_NEGATIVE, AT_ONCE);
@@ -115,6 +123,7 @@ public final class GroupConfigKeys {
             STREAMS_HEARTBEAT_MS,
             inherited("streams.num.standby.replicas", NOT_NEGATIVE),
             inherited("streams.initial.rebalance.delay.ms", NOT_NEGATIVE),
+            ACCEPTED_GROWN_TOPICS,
             STREAMS_ASSIGNMENT_MS);
 
     private GroupConfigKeys() {}
@@ -134,6 +143,18 @@ public final class GroupConfigKeys {
     private static Key<Integer> inherited(String name, Parser<Integer> parser) {
         return new Key<>(
                 name, "", parser, "Overrides the broker setting " + GroupDefaults.PREFIX + name + " for this group");
+    }
+
+    private static String grownTopic(String text) {
+        if (text.equals("*")) {
+            return text;
+        }
+        int colon = text.indexOf(':');
+        int partitions = Integer.parseInt(text.substring(colon + 1));
+        if (colon < 1 || partitions < 1) {
+            throw new IllegalArgumentException();
+        }
+        return topicOrNothing(text.substring(0, colon)) + ":" + partitions;
     }
 
     private static String topicOrNothing(String text) {

@@ -5,6 +5,7 @@ import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.common.config.Key;
 import io.minikafka.common.config.Settings;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -46,6 +47,7 @@ public final class GroupSettings {
 
     /** Cheap enough for each heartbeat. */
     public StreamsSettings streams(String group, int maxSize) {
+        Map<String, String> configs = metadata.image().groupConfigs().of(group);
         return new StreamsSettings(
                 effective(group, GroupDefaults.STREAMS_SESSION_MS),
                 effective(group, GroupDefaults.STREAMS_HEARTBEAT_MS),
@@ -53,7 +55,10 @@ public final class GroupSettings {
                         || broker.given().containsKey(GroupDefaults.STREAMS_HEARTBEAT_MS.name()),
                 effective(group, GroupDefaults.STREAMS_STANDBYS),
                 effective(group, GroupDefaults.STREAMS_DELAY_MS),
-                maxSize);
+                maxSize,
+                configs.containsKey(GroupConfigs.ACCEPTED_GROWN_TOPICS)
+                        ? parse(configs).get(GroupConfigKeys.ACCEPTED_GROWN_TOPICS)
+                        : List.of());
     }
 
     /** The group's own {@code consumer.session.timeout.ms}. */

@@ -1,9 +1,12 @@
 package io.minikafka.broker.topic;
 
+import java.util.List;
+
 /**
  * The settings that apply to one streams group now.
  *
  * @param isIntervalSet whether the group or the broker has set {@code heartbeatIntervalMs}
+ * @param acceptedGrownTopics each is {@code TOPIC:PARTITIONS} or {@code *}
  */
 public record StreamsSettings(
         int sessionTimeoutMs,
@@ -11,4 +14,5 @@ public record StreamsSettings(
         boolean isIntervalSet,
         int standbyReplicas,
         int initialDelayMs,
-        int maxSize) {}
+        int maxSize,
+        List<String> acceptedGrownTopics) {}

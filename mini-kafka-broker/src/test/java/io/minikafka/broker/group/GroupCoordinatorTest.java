@@ -49,7 +49,7 @@ final class GroupCoordinatorTest {
             new CoordinatorClock(clock, clock, owner),
             owner,
             () -> "made-up");
-    private final GroupTopics topics = new TestTopics(Map.of("orders", new GroupTopic("id", 2, 0)));
+    private final GroupTopics topics = new TestTopics(Map.of("orders", new GroupTopic("id", 2, 0, false)));
 
     @AfterEach
     void stop() {

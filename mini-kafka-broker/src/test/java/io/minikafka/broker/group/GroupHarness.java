@@ -113,13 +113,16 @@ public final class GroupHarness {
     }
 
     private GroupTopic newTopic(int partitions) {
-        return new GroupTopic("id-" + ++topicIds, partitions, clock.millis());
+        return new GroupTopic("id-" + ++topicIds, partitions, clock.millis(), false);
     }
 
     /** Creates it, or gives it more partitions. */
     public void setTopic(String topic, int partitions) {
         topics.merge(
-                topic, newTopic(partitions), (now, other) -> new GroupTopic(now.id(), partitions, now.createdMs()));
+                topic,
+                newTopic(partitions),
+                (now, other) -> new GroupTopic(
+                        now.id(), partitions, now.createdMs(), now.hasGrown() || partitions > now.partitionCount()));
         coordinator.topicsChanged(topics()).join();
     }
 

@@ -247,7 +247,7 @@ final class OffsetsExpiryTest {
         harness.put(
                 "{\"type\":\"offset\",\"group\":\"billing\",\"topic\":\"orders\",\"partition\":0}",
                 "{\"offset\":42,\"metadata\":\"\",\"commitTimeMs\":1600000000000}");
-        harness.topics.put("orders", new GroupTopic("of an older version", 4, -1));
+        harness.topics.put("orders", new GroupTopic("of an older version", 4, -1, false));
         harness.restart();
 
         harness.clock.advanceMs(RETENTION_MS - 1);
@@ -265,7 +265,7 @@ final class OffsetsExpiryTest {
         harness.put(
                 "{\"type\":\"offset\",\"group\":\"billing\",\"topic\":\"orders\",\"partition\":0}",
                 "{\"offset\":42,\"metadata\":\"\",\"commitTimeMs\":1600000000000}");
-        harness.topics.put("orders", new GroupTopic("of an older version", 4, -1));
+        harness.topics.put("orders", new GroupTopic("of an older version", 4, -1, false));
         harness.store.fail(true);
         harness.restart();
 

@@ -4,9 +4,11 @@ import static io.minikafka.broker.feature.streams.core.TestTopologies.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.feature.streams.core.Status;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A streams group assigns no tasks when keys would no longer reach their state. */
 final class StreamsStateLayoutTest extends StreamsTestBase {
@@ -45,6 +47,8 @@ final class StreamsStateLayoutTest extends StreamsTestBase {
 
         harness.deleteTopic("counts");
         grow("counts", "sums");
+        assertStopped(changed, "state: orders:6.");
+        settings.acceptedGrownTopics = List.of("orders:6");
         assertThat(confirm(changed).active()).hasSize(6);
     }
 
@@ -92,7 +96,63 @@ final class StreamsStateLayoutTest extends StreamsTestBase {
 
         assertThat(harness.delete(GroupHarness.GROUP)).isEmpty();
         harness.restart();
+        settings.acceptedGrownTopics = List.of("orders:6", "counts:6");
         assertThat(joined("d").target.active()).hasSize(6);
+    }
+
+    @Test
+    void aNewGroupCreatesNothingUntilItAcceptsTheCurrentSizeOfAGrownSource() {
+        harness.deleteTopic("counts");
+        grow("orders");
+        settings.acceptedGrownTopics = List.of("orders:5", "others:6");
+        TestStreamThread a = joined("a");
+        assertStopped(a, "state: orders:6.");
+        harness.restart();
+        assertStopped(a, "streams.accepted.grown.topics");
+        leave(a);
+        assertThat(view().status()).hasSize(1);
+        assertThat(requested).isEmpty();
+
+        settings.acceptedGrownTopics = List.of("orders:6");
+        assertThat(view().status()).isEmpty();
+        joined("b");
+        assertThat(requested).hasSize(1);
+    }
+
+    @Test
+    void aNewGroupDoesNotUseGrownInternalTopics() {
+        harness.setTopic("r", 4);
+        grow("orders", "r", "counts");
+
+        assertStopped(joined("a", topology("orders >r", "<r +counts")), "state: r:6, counts:6.");
+    }
+
+    @Test
+    void acceptingAllTopicsDoesNotCoverGrowthUnderExistingState() {
+        settings.acceptedGrownTopics = List.of("*");
+        grow("orders", "counts");
+        TestStreamThread a = joined("a");
+        harness.restart();
+        assertThat(confirm(a).active()).hasSize(6);
+
+        harness.setTopic("orders", 8);
+        harness.setTopic("counts", 8);
+        assertStopped(a, "orders from 6 to 8");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void membersFollowAChangeOfTheAcceptedTopics(boolean hasNewCoordinator) {
+        grow("orders", "counts");
+        TestStreamThread a = joined("a");
+        for (List<String> accepted : List.of(List.of("*"), List.<String>of())) {
+            confirm(a);
+            settings.acceptedGrownTopics = accepted;
+            if (hasNewCoordinator) {
+                harness.restart();
+            }
+            assertThat(confirm(a).active()).hasSize(accepted.isEmpty() ? 0 : 6);
+        }
     }
 
     private void grow(String... topics) {

@@ -1,6 +1,7 @@
 package io.minikafka.broker.group;
 
 import io.minikafka.broker.topic.StreamsSettings;
+import java.util.List;
 
 /** Settings of streams groups that a test can change. */
 final class TestLiveSettings implements LiveSettings {
@@ -9,9 +10,10 @@ final class TestLiveSettings implements LiveSettings {
     int standbys;
     int delayMs;
     int maxSize = 100;
+    List<String> acceptedGrownTopics = List.of();
 
     @Override
     public StreamsSettings streams(String groupId) {
-        return new StreamsSettings(sessionMs, 5_000, isIntervalSet, standbys, delayMs, maxSize);
+        return new StreamsSettings(sessionMs, 5_000, isIntervalSet, standbys, delayMs, maxSize, acceptedGrownTopics);
     }
 }

@@ -106,6 +106,15 @@ final class MetadataFeaturesTest {
     }
 
     @Test
+    void acceptedGrownTopicsNeedTheFormatsOfStreamsGroups() {
+        MetadataCommand command =
+                new MetadataCommand.AlterGroupConfigs("app", Map.of(GroupConfigs.ACCEPTED_GROWN_TOPICS, "*"), Set.of());
+
+        assertThat(command.format()).isEqualTo(MetadataFormat.STREAMS_GROUPS);
+        assertThat(MetadataFeatures.of(command.applyTo(MetadataImage.EMPTY))).contains(FolderFeature.STREAMS_GROUPS);
+    }
+
+    @Test
     void tieredStorageNeedsTheFormatsOfTheBucket() {
         Map<String, String> tiered =
                 Map.of("remote.storage.enable", " TRUE", "confluent.key.schema.validation", "true");

@@ -58,7 +58,8 @@ final class SimCoordinator {
         @Override
         public Optional<GroupTopic> topic(String name) {
             return image.topic(name)
-                    .map(topic -> new GroupTopic(topic.topicId(), topic.partitionCount(), topic.createdMs()));
+                    .map(topic -> new GroupTopic(
+                            topic.topicId(), topic.partitionCount(), topic.createdMs(), topic.hasGrown()));
         }
 
         @Override

@@ -79,16 +79,20 @@ public final class StreamsMembers implements MembersOfKind {
     }
 
     static StreamsMembers loaded(GroupParts group, Topology topology, StateLayout stored) {
-        return new StreamsMembers(
-                group, new TopologyPlan(topology, group.topics().get(), stored), stored, false);
+        return new StreamsMembers(group, planOf(group, topology, stored), stored, false);
     }
 
     /** For a group whose first member is about to join. */
     static StreamsMembers beginning(GroupParts group, Topology topology, StateLayout earlier) {
-        TopologyPlan plan = new TopologyPlan(topology, group.topics().get(), earlier);
+        TopologyPlan plan = planOf(group, topology, earlier);
         Topology.requireAtMost(plan.taskCount(), TopologyPlan.MAX_TASKS, "tasks");
         group.context().config().live().requireStreamsGroups();
         return new StreamsMembers(group, plan, plan.layout(), true);
+    }
+
+    private static TopologyPlan planOf(GroupParts group, Topology topology, StateLayout earlier) {
+        StreamsSettings settings = group.context().config().live().streams(group.id());
+        return new TopologyPlan(topology, group.topics().get(), earlier, settings.acceptedGrownTopics());
     }
 
     /** Includes the entries that the layout gets once the tasks can run. */
@@ -105,6 +109,7 @@ public final class StreamsMembers implements MembersOfKind {
             topicsChanged(); // stores it before any task is assigned
         }
         if (size() > 0) {
+            followAccepted(settings.acceptedGrownTopics());
             follow(settings);
         }
         int sessionMs = Math.max(settings.sessionTimeoutMs(), context.config().minSessionTimeoutMs());
@@ -172,11 +177,19 @@ public final class StreamsMembers implements MembersOfKind {
         return joining.equals(now.topology())
                 ? now
                 : new TaskPolicy(
-                        new TopologyPlan(joining, topics.get(), layout()),
+                        new TopologyPlan(
+                                joining, topics.get(), layout(), settings().acceptedGrownTopics()),
                         now.standbys(),
                         now.isDelayed(),
                         now.maxMembers(),
                         bytesOf(joining, layout()));
+    }
+
+    private void followAccepted(List<String> grownTopics) {
+        TaskPolicy next = policy().with(policy().plan().accepting(grownTopics, topics.get()));
+        if (!next.equals(policy())) {
+            reconciler.use(next, Cause.reconfigured("streams.accepted.grown.topics has changed"));
+        }
     }
 
     private void follow(StreamsSettings settings) {
@@ -196,8 +209,7 @@ public final class StreamsMembers implements MembersOfKind {
     @Override
     public void topicsChanged() {
         TaskPolicy now = policy();
-        TaskPolicy next = new TaskPolicy(
-                now.plan().updated(topics.get()), now.standbys(), now.isDelayed(), now.maxMembers(), now.bytes());
+        TaskPolicy next = now.with(now.plan().updated(topics.get()));
         if (size() > 0 && !next.equals(now)) {
             reconciler.use(
                     next,
@@ -265,7 +277,8 @@ public final class StreamsMembers implements MembersOfKind {
         Membership group = reconciler.membership();
         TaskPolicy policy = policy();
         TopologyPlan plan = size() == 0
-                ? new TopologyPlan(policy.topology(), topics.get(), layout())
+                ? new TopologyPlan(
+                        policy.topology(), topics.get(), layout(), settings().acceptedGrownTopics())
                 : policy.plan().updated(topics.get());
         return new StreamsView(
                 state(),

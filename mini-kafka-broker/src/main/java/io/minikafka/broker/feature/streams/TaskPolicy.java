@@ -46,6 +46,10 @@ record TaskPolicy(TopologyPlan plan, StateLayout stored, int standbys, boolean i
         this(plan, plan.layout(), standbys, isDelayed, maxMembers, bytes);
     }
 
+    TaskPolicy with(TopologyPlan newPlan) {
+        return new TaskPolicy(newPlan, standbys, isDelayed, maxMembers, bytes);
+    }
+
     Topology topology() {
         return plan.topology();
     }

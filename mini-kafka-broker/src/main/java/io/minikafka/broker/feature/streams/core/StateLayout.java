@@ -4,6 +4,7 @@ import io.minikafka.broker.group.GroupTopic;
 import io.minikafka.broker.group.GroupTopics;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -16,19 +17,20 @@ import java.util.stream.Stream;
 public record StateLayout(Map<String, Entry> topics) {
     public static final StateLayout NONE = new StateLayout(Map.of());
 
+    private static final String FOR_GROWN_SOURCES =
+            "If a source topic has the old and the new records of a key in different partitions, the application must call repartition() on it."
+                    + " That does not restore their order: if order matters, as in a table, copy the records in order to a new topic instead";
+
     /** A topic as it was when the tasks could last run. */
     public record Entry(String topicId, int partitions) {}
 
     /** The layout once this topology runs, whose topics must all exist. Those of earlier topologies stay, for a rollback. */
     StateLayout running(Topology topology, GroupTopics existing) {
         Map<String, Entry> next = new TreeMap<>();
-        topology.subtopologies().stream()
-                .filter(part -> !part.changelogs().isEmpty())
-                .flatMap(StateLayout::topicsOf)
-                .forEach(name -> {
-                    GroupTopic topic = existing.topic(name).orElseThrow();
-                    next.put(name, new Entry(topic.id(), topic.partitionCount()));
-                });
+        statefulTopics(topology).forEach(name -> {
+            GroupTopic topic = existing.topic(name).orElseThrow();
+            next.put(name, new Entry(topic.id(), topic.partitionCount()));
+        });
         topics.forEach((name, entry) -> {
             if (next.size() < Topology.MAX_TOPICS && !topology.topics().contains(name) && remains(name, existing)) {
                 next.put(name, entry);
@@ -37,8 +39,38 @@ public record StateLayout(Map<String, Entry> topics) {
         return new StateLayout(next);
     }
 
+    /**
+     * Why keys would miss their state, if they would.
+     *
+     * @param accepted the group's {@code streams.accepted.grown.topics}
+     */
+    Optional<String> objection(Topology topology, GroupTopics existing, List<String> accepted) {
+        List<String> conflicts = conflicts(topology, existing);
+        if (!conflicts.isEmpty()) {
+            return Optional.of("the number of partitions has changed since the application built its state: "
+                    + Status.listed(conflicts)
+                    + ". Keys would lose their state, so the application has to be reset:"
+                    + " delete its group, its internal topics and its state directories. " + FOR_GROWN_SOURCES);
+        }
+        List<String> grown = statefulTopics(topology)
+                .flatMap(
+                        name -> existing
+                                .topic(name)
+                                .filter(GroupTopic::hasGrown)
+                                .map(now -> name + ":" + now.partitionCount())
+                                .stream())
+                .filter(topic -> !accepted.contains(topic) && !accepted.contains("*"))
+                .toList();
+        return grown.isEmpty()
+                ? Optional.empty()
+                : Optional.of("partitions were added to topics that feed or store the application's state: "
+                        + Status.listed(grown)
+                        + ". If no records and no state from before that remain, add these entries to the group config streams.accepted.grown.topics."
+                        + " Otherwise, an application that has state has to be reset. " + FOR_GROWN_SOURCES);
+    }
+
     /** Describes the topics that no longer fit the state. A subtopology whose changelogs were all deleted has no state. */
-    List<String> conflicts(Topology topology, GroupTopics existing) {
+    private List<String> conflicts(Topology topology, GroupTopics existing) {
         return topology.subtopologies().stream()
                 .filter(part -> part.changelogs().stream().anyMatch(changelog -> remains(changelog.name(), existing)))
                 .flatMap(StateLayout::topicsOf)
@@ -55,6 +87,13 @@ public record StateLayout(Map<String, Entry> topics) {
                 && existing.topic(name)
                         .filter(now -> now.id().equals(topics.get(name).topicId()))
                         .isPresent();
+    }
+
+    private static Stream<String> statefulTopics(Topology topology) {
+        return topology.subtopologies().stream()
+                .filter(part -> !part.changelogs().isEmpty())
+                .flatMap(StateLayout::topicsOf)
+                .distinct();
     }
 
     private static Stream<String> topicsOf(Subtopology part) {

@@ -38,14 +38,17 @@ public final class TopologyPlan {
     private final List<ManagedTopic> missing = new ArrayList<>();
     private final Optional<Status> status;
     private final StateLayout layout;
+    private final List<String> accepted;
 
     /**
      * Throws a {@link BrokerException} with STREAMS_INVALID_TOPOLOGY if the number of partitions of a repartition topic cannot be
      * derived. That depends only on the topology.
      *
      * @param earlier the {@link #layout} of the group's previous plan
+     * @param accepted the group's {@code streams.accepted.grown.topics}
      */
-    public TopologyPlan(Topology topology, GroupTopics topics, StateLayout earlier) {
+    public TopologyPlan(Topology topology, GroupTopics topics, StateLayout earlier, List<String> accepted) {
+        this.accepted = accepted;
         this.topology = topology;
         this.existing = existing(topics);
         List<String> sources = topology.subtopologies().stream()
@@ -67,7 +70,7 @@ public final class TopologyPlan {
                         .filter(name -> !existing.containsKey(name))
                         .sorted()
                         .toList(),
-                earlier.conflicts(topology, topics));
+                earlier.objection(topology, topics, accepted));
         this.layout = status.isEmpty() ? earlier.running(topology, topics) : earlier;
     }
 
@@ -178,7 +181,7 @@ public final class TopologyPlan {
         }
     }
 
-    private Optional<Status> statusOf(List<String> missingSources, List<String> conflicts) {
+    private Optional<Status> statusOf(List<String> missingSources, Optional<String> objection) {
         if (!missingSources.isEmpty()) {
             return Optional.of(new Status(
                     Status.Code.MISSING_SOURCE_TOPICS, "source topics are missing: " + Status.listed(missingSources)));
@@ -188,16 +191,8 @@ public final class TopologyPlan {
                     Status.Code.INCORRECTLY_PARTITIONED_TOPICS,
                     "the topics have partitions for " + taskCount() + " tasks; allowed: at most " + MAX_TASKS));
         }
-        if (!conflicts.isEmpty()) { // first, because a disagreement would suggest growing the other topics too
-            return Optional.of(
-                    new Status(
-                            Status.Code.INCORRECTLY_PARTITIONED_TOPICS,
-                            "the number of partitions has changed since the application built its state: "
-                                    + Status.listed(conflicts)
-                                    + ". Keys would lose their state, so the application has to be reset:"
-                                    + " delete its group, its internal topics and its state directories. A grown source topic has the old and the new"
-                                    + " records of a key in different partitions, so the application must also call repartition() on it."
-                                    + " That does not restore their order: if order matters, as in a table, copy the records in order to a new topic instead"));
+        if (objection.isPresent()) { // first, because a disagreement would suggest growing the other topics too
+            return Optional.of(new Status(Status.Code.INCORRECTLY_PARTITIONED_TOPICS, objection.get()));
         }
         if (!disagreements.isEmpty()) {
             return Optional.of(new Status(Status.Code.INCORRECTLY_PARTITIONED_TOPICS, Status.listed(disagreements)));
@@ -211,7 +206,12 @@ public final class TopologyPlan {
 
     /** Returns this very plan if none of its topics has changed. */
     public TopologyPlan updated(GroupTopics topics) {
-        return existing(topics).equals(existing) ? this : new TopologyPlan(topology, topics, layout);
+        return existing(topics).equals(existing) ? this : new TopologyPlan(topology, topics, layout, accepted);
+    }
+
+    /** Returns this very plan if it accepts the same grown topics. */
+    public TopologyPlan accepting(List<String> grownTopics, GroupTopics topics) {
+        return grownTopics.equals(accepted) ? this : new TopologyPlan(topology, topics, layout, grownTopics);
     }
 
     public Topology topology() {

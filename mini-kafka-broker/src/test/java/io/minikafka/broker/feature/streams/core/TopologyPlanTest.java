@@ -15,14 +15,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class TopologyPlanTest {
     private static final TestTopics TOPICS = new TestTopics(Map.of(
             "two",
-            new GroupTopic("a", 2, 0),
+            new GroupTopic("a", 2, 0, false),
             "three",
-            new GroupTopic("b", 3, 0),
+            new GroupTopic("b", 3, 0, false),
             "huge",
-            new GroupTopic("c", 10_001, 0)));
+            new GroupTopic("c", 10_001, 0, false)));
 
     private static TopologyPlan plan(String parts) {
-        return new TopologyPlan(topology(parts.split("; ", -1)), TOPICS, StateLayout.NONE);
+        return new TopologyPlan(topology(parts.split("; ", -1)), TOPICS, StateLayout.NONE, List.of());
     }
 
     @ParameterizedTest

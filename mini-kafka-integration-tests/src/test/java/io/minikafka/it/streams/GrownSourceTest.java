@@ -1,0 +1,93 @@
+package io.minikafka.it.streams;
+
+import static io.minikafka.it.streams.SummingApplication.INPUT;
+import static io.minikafka.it.streams.SummingApplication.KEYS;
+import static io.minikafka.it.streams.SummingApplication.OUTPUT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.streams.KafkaStreams;
+import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
+import org.apache.kafka.streams.kstream.KStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** An application counts by key in a topic that got more partitions before the group existed. */
+@Tag("slow")
+final class GrownSourceTest extends StreamsTestBase {
+    private static final String ACCEPTED = "streams.accepted.grown.topics";
+
+    @Test
+    void itIsStoppedUntilItRepartitions() throws Exception {
+        application.send(1, 1);
+        grow();
+        application.send(2, 2);
+        assertStopped();
+
+        counting(KStream::repartition).start();
+
+        assertEachKeyCountsToTwo();
+    }
+
+    @Test
+    void aTopicThatGrewWhileItWasEmptyCanBeAccepted() throws Exception {
+        grow();
+        application.send(1, 2);
+        assertStopped();
+
+        application.configure(ACCEPTED, "other:2, " + INPUT + ":06");
+        counting(UnaryOperator.identity()).start();
+
+        assertEachKeyCountsToTwo();
+    }
+
+    @Test
+    void anEntryNeedsATopicAndItsPartitions() {
+        for (String wrong : List.of("orders", "orders:", ":6", "orders:0", "orders:6:7", "a b:6", "orders:*")) {
+            assertThatThrownBy(() -> application.configure(ACCEPTED, wrong))
+                    .hasMessageContainingAll(ACCEPTED, wrong, "such as orders:6");
+        }
+    }
+
+    private void grow() throws Exception {
+        application
+                .admin()
+                .createPartitions(Map.of(INPUT, NewPartitions.increaseTo(6)))
+                .all()
+                .get();
+    }
+
+    private KafkaStreams counting(UnaryOperator<KStream<String, String>> preparation) {
+        return application.instance(builder -> preparation
+                .apply(builder.stream(INPUT))
+                .groupByKey()
+                .count()
+                .toStream()
+                .mapValues(count -> Long.toString(count))
+                .to(OUTPUT));
+    }
+
+    private void assertStopped() throws Exception {
+        CompletableFuture<Throwable> failure = new CompletableFuture<>();
+        KafkaStreams instance = counting(UnaryOperator.identity());
+        instance.setUncaughtExceptionHandler(thrown -> {
+            failure.complete(thrown);
+            return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
+        });
+        instance.start();
+        assertThat(failure.get()).hasStackTraceContaining(INPUT + ":6").hasStackTraceContaining(ACCEPTED);
+        application.stop();
+    }
+
+    private void assertEachKeyCountsToTwo() {
+        assertThat(application.awaitOutput(
+                        "read_committed",
+                        output -> output.values().stream().mapToInt(List::size).sum() >= 2 * KEYS.size()))
+                .allSatisfy((key, counts) -> assertThat(counts).as(key).containsExactly("1", "2"));
+    }
+}
