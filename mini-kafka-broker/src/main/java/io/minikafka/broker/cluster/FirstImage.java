@@ -39,17 +39,10 @@ final class FirstImage {
 
     private static TopicImage converted(TopicImage topic, int founder) {
         int replicas = topic.replicationFactor();
-        return new TopicImage(
-                topic.name(),
-                topic.topicId(),
-                topic.replicas().stream()
+        return topic.withReplicas(topic.replicas().stream()
                         .map(partition -> converted(partition, founder))
-                        .toList(),
-                replicas == DEFAULT_REPLICATION_FACTOR ? FOLLOWS_CLUSTER : replicas,
-                topic.configs(),
-                topic.createdMs(),
-                topic.mirror(),
-                topic.initialPartitions());
+                        .toList())
+                .withReplicationFactor(replicas == DEFAULT_REPLICATION_FACTOR ? FOLLOWS_CLUSTER : replicas);
     }
 
     /** If the broker has left another cluster, the log has its epochs. */

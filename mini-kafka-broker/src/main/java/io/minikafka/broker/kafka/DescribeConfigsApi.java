@@ -2,6 +2,7 @@ package io.minikafka.broker.kafka;
 
 import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.handler.LogLevels;
+import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.network.Encryption;
 import io.minikafka.broker.request.BrokerAddresses;
 import io.minikafka.broker.request.Client;
@@ -92,7 +93,14 @@ final class DescribeConfigsApi {
     private List<ConfigView> views(Client client, DescribeConfigsResource resource) {
         Access access = client.access();
         if (resource.resourceType == ConfigCodes.TOPIC) {
-            return configs.topic(access, AclOperation.DESCRIBE_CONFIGS, TopicName.check(resource.resourceName));
+            String topic = TopicName.check(resource.resourceName);
+            // Only on request, because some programs send all described configs back with AlterConfigs.
+            boolean withGrowth = resource.configurationKeys != null
+                    && resource.configurationKeys.contains(TopicImage.INITIAL_PARTITIONS);
+            return Stream.concat(
+                            configs.topic(access, AclOperation.DESCRIBE_CONFIGS, topic).stream(),
+                            withGrowth ? configs.initialPartitions(access, topic).stream() : Stream.empty())
+                    .toList();
         }
         if (resource.resourceType == ConfigCodes.GROUP) {
             return configs.group(access, AclOperation.DESCRIBE_CONFIGS, resource.resourceName);

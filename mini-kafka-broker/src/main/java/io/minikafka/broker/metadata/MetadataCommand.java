@@ -280,7 +280,7 @@ public sealed interface MetadataCommand
         @Override
         public int format() {
             if (set.containsKey(GroupConfigs.ACCEPTED_GROWN_TOPICS)) {
-                return MetadataFormat.STREAMS_GROUPS;
+                return MetadataFormat.GROWN_TOPICS;
             }
             return set.containsKey(GroupConfigs.DEAD_LETTER_USER)
                     ? MetadataFormat.DEAD_LETTER_USERS

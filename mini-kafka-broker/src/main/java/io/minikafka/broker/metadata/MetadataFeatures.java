@@ -79,7 +79,7 @@ public final class MetadataFeatures {
     private static void addGroup(Map<String, String> configs, Set<FolderFeature> features) {
         features.add(FolderFeature.GROUP_CONFIGS);
         if (configs.containsKey(GroupConfigs.ACCEPTED_GROWN_TOPICS)) {
-            features.add(FolderFeature.STREAMS_GROUPS);
+            features.add(FolderFeature.GROWN_TOPICS);
         }
         if (configs.containsKey(GroupConfigs.DEAD_LETTER_USER)) {
             features.add(FolderFeature.DEAD_LETTER_USER);
@@ -161,6 +161,9 @@ public final class MetadataFeatures {
         }
         if (topic.mirror().isPresent() && !topic.mirror().get().progress().isEmpty()) {
             features.add(FolderFeature.MIRROR_HISTORY);
+        }
+        if (topic.initialPartitions() > 0) {
+            features.add(FolderFeature.GROWN_TOPICS);
         }
         if (topic.keepsSchemas()) {
             features.add(FolderFeature.SCHEMAS);

@@ -71,8 +71,11 @@ public final class MetadataFormat {
     /** Brokers take part in the rounds of a bucket, and compact no further than it has saved. */
     public static final int BUCKET = 9;
 
-    /** Group coordinators store streams groups, and a group can have {@link GroupConfigs#ACCEPTED_GROWN_TOPICS}. */
+    /** Group coordinators store streams groups. */
     public static final int STREAMS_GROUPS = 9;
+
+    /** A topic can have {@link TopicImage#initialPartitions}, and a group {@link GroupConfigs#ACCEPTED_GROWN_TOPICS}. */
+    public static final int GROWN_TOPICS = 9;
 
     public static final int NEWEST = STORED_FORMAT;
 
@@ -146,7 +149,8 @@ public final class MetadataFormat {
         return tooOld(brokers, command.format());
     }
 
-    private static List<Integer> tooOld(Map<Integer, BrokerImage> brokers, int format) {
+    /** The same for a format. */
+    public static List<Integer> tooOld(Map<Integer, BrokerImage> brokers, int format) {
         return brokers.values().stream()
                 .filter(broker -> broker.format() < format)
                 .map(BrokerImage::id)

@@ -266,31 +266,32 @@ public sealed interface MirrorCommand extends MetadataCommand {
         return topic.mirror().orElseThrow(() -> refused("topic " + topic.name() + " is not mirrored"));
     }
 
-    /** Makes an ordinary topic read-only, so that its leaders can say whether it is empty. */
-    record Mark(String mirror, String name, String topicId, String sourceTopicId) implements OfTopic {
+    /**
+     * Makes an ordinary topic read-only, so that its leaders can say whether it is empty.
+     *
+     * @param initialPartitions those of the source's topic; 0 from an earlier release
+     */
+    record Mark(String mirror, String name, String topicId, String sourceTopicId, int initialPartitions)
+            implements OfTopic {
         @Override
         public TopicImage applyTo(TopicImage topic) {
             TopicNames.checkNotInternal(name, topicId, "mirror");
-            return topic.withMirror(
-                    topic.mirror().or(() -> Optional.of(new TopicMirror(mirror, sourceTopicId, false, Map.of()))));
+            if (topic.mirror().isPresent()) {
+                return topic;
+            }
+            // A grown topic stays so, because it may turn out to have records.
+            return (topic.hasGrown() ? topic : topic.withInitialPartitions(initialPartitions))
+                    .withMirror(Optional.of(new TopicMirror(mirror, sourceTopicId, false, Map.of())));
         }
     }
 
-    /**
-     * Lets the copying into a marked topic begin.
-     *
-     * @param sourcePartitions 0 if it is not known. The topic is empty, so reaching this number does not count as growth
-     */
-    record Confirm(String mirror, String name, String topicId, int sourcePartitions) implements OfTopic {
+    /** Lets the copying into a marked topic begin. */
+    record Confirm(String mirror, String name, String topicId) implements OfTopic {
         @Override
         public TopicImage applyTo(TopicImage topic) {
             TopicMirror now = mirrorOf(topic);
-            if (now.confirmed()) {
-                return topic;
-            }
-            return topic.withInitialPartitions(sourcePartitions)
-                    .withMirror(Optional.of(
-                            new TopicMirror(mirror, now.sourceTopicId(), true, now.stopped(), now.progress())));
+            return topic.withMirror(
+                    Optional.of(new TopicMirror(mirror, now.sourceTopicId(), true, now.stopped(), now.progress())));
         }
     }
 

@@ -209,10 +209,14 @@ final class MirrorJson {
             case "listTopics" -> new MirrorCommand.ListTopics(mirror, in.int64("createdMs"), MirrorTopics.read(in));
             case "advance" -> new MirrorCommand.Advance(mirror, topic, topicId, readProgress(in));
             case "remove" -> new MirrorCommand.Remove(mirror);
-            case "mark" -> new MirrorCommand.Mark(mirror, topic, topicId, in.string("sourceTopicId"));
-            case "confirm" ->
-                new MirrorCommand.Confirm(
-                        mirror, topic, topicId, in.int32("sourcePartitions", 0, Integer.MAX_VALUE, 0));
+            case "mark" ->
+                new MirrorCommand.Mark(
+                        mirror,
+                        topic,
+                        topicId,
+                        in.string("sourceTopicId"),
+                        in.int32("initialPartitions", 0, Integer.MAX_VALUE, 0));
+            case "confirm" -> new MirrorCommand.Confirm(mirror, topic, topicId);
             case "release" -> new MirrorCommand.Release(mirror, topic, topicId);
             case "follow" ->
                 new MirrorCommand.Follow(
@@ -270,9 +274,9 @@ final class MirrorJson {
         if (command instanceof MirrorCommand.Mark mark) {
             out.writeStringField("action", "mark");
             out.writeStringField("sourceTopicId", mark.sourceTopicId());
-        } else if (command instanceof MirrorCommand.Confirm confirm) {
+            out.writeNumberField("initialPartitions", mark.initialPartitions());
+        } else if (command instanceof MirrorCommand.Confirm) {
             out.writeStringField("action", "confirm");
-            out.writeNumberField("sourcePartitions", confirm.sourcePartitions());
         } else if (command instanceof MirrorCommand.Release) {
             out.writeStringField("action", "release");
         } else if (command instanceof MirrorCommand.Follow follow) {

@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * @param configs the configs that were set for this topic
  * @param createdMs time of creation; {@link #UNKNOWN} if an older version created the topic
  * @param mirror present while a mirror copies the topic from another cluster
- * @param initialPartitions the number of partitions before the first were added; 0 if it is not recorded
+ * @param initialPartitions the number of partitions before the topic first grew, here or at the source of its mirror; 0 if it is not recorded
  */
 public record TopicImage(
         String name,
@@ -33,6 +33,9 @@ public record TopicImage(
     public static final String CONSUMED_BY = "retention.consumed.by";
     public static final String REMOTE_STORAGE = "remote.storage.enable";
     public static final String DELETE_ON_DISABLE = "remote.log.delete.on.disable";
+
+    /** The name by which a mirror asks DescribeConfigs for {@link #initialPartitions}. It cannot be set. */
+    public static final String INITIAL_PARTITIONS = "initial.partitions";
 
     public TopicImage {
         replicas = List.copyOf(replicas);
@@ -81,13 +84,15 @@ public record TopicImage(
 
     /** As {@link #withPartitions}, for a topic that may have records. It never removes partitions. */
     TopicImage grownTo(int count, List<List<Integer>> chosen) {
-        return count <= partitionCount()
-                ? this
-                : withPartitions(count, chosen)
-                        .withInitialPartitions(initialPartitions == 0 ? partitionCount() : initialPartitions);
+        if (count <= partitionCount()) {
+            return this;
+        }
+        // A topic that a mirror has taken over may not have reached the initial partitions of its source yet.
+        boolean isRecorded = hasGrown() || (mirror.isPresent() && initialPartitions > 0);
+        return withPartitions(count, chosen).withInitialPartitions(isRecorded ? initialPartitions : partitionCount());
     }
 
-    TopicImage withInitialPartitions(int count) {
+    public TopicImage withInitialPartitions(int count) {
         return new TopicImage(name, topicId, replicas, replicationFactor, configs, createdMs, mirror, count);
     }
 

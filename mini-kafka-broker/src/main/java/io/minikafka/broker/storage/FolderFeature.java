@@ -31,6 +31,7 @@ public enum FolderFeature {
     SETTLED_DEAD_LETTERS(4, "a list of dead letters that were retried or discarded out of order"),
     BUCKET(4, "a bucket, or the result of a restore"),
     STREAMS_GROUPS(4, "a streams group"),
+    GROWN_TOPICS(4, "the initial number of partitions of a topic, or a group that accepts grown topics"),
     METADATA_FORMAT_9(4, "metadata of format 9");
 
     private final int format;

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -168,6 +169,21 @@ public final class ConfigViews {
             views.add(view(topic, key.name(), key, key.defaultText(), builtIn(key)));
         }
         return views;
+    }
+
+    /** The read-only entry that tells a mirror that a topic has grown; empty if it has not. Throws as {@link #topic} does. */
+    public Optional<ConfigView> initialPartitions(Access access, String name) {
+        return Optional.of(metadata.topic(access, AclOperation.DESCRIBE_CONFIGS, name))
+                .filter(TopicImage::hasGrown)
+                .map(topic -> new Entry(
+                        TopicImage.INITIAL_PARTITIONS,
+                        Integer.toString(topic.initialPartitions()),
+                        "",
+                        ConfigSource.DEFAULT.wireName(),
+                        true,
+                        "int",
+                        "Number of partitions before the topic first grew"))
+                .map(entry -> ConfigView.of(entry, ConfigSource.DEFAULT));
     }
 
     /**

@@ -28,6 +28,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -89,7 +90,7 @@ public final class Topics {
     public CompletableFuture<TopicImage> check(Access access, Spec spec) {
         try {
             requireCreate(access, spec.name());
-            return metadata.check(image -> creation(spec, Optional.empty()))
+            return metadata.check(image -> creation(spec, UnaryOperator.identity()))
                     .thenApply(image -> image.existing(spec.name()));
         } catch (BrokerException e) {
             return CompletableFuture.failedFuture(e);
@@ -103,7 +104,7 @@ public final class Topics {
     }
 
     /** Takes a while: only for the metadata thread, because one request may create thousands of topics. */
-    private MetadataCommand creation(Spec spec, Optional<TopicMirror> mirror) {
+    private MetadataCommand creation(Spec spec, UnaryOperator<TopicImage> completion) {
         TopicName.check(spec.name());
         String existingId =
                 metadata.image().topic(spec.name()).map(TopicImage::topicId).orElse(TopicNames.SCHEMAS_ID);
@@ -129,8 +130,7 @@ public final class Topics {
         TieringConfigs.requireNoNewProblem(
                 spec.name(), List.of(), settings.configs().tiering().problems(spec.configs(), defaults));
         return new MetadataCommand.CreateTopic(
-                image(spec, spec.partitions() == -1 ? settings.partitions() : spec.partitions())
-                        .withMirror(mirror),
+                completion.apply(image(spec, spec.partitions() == -1 ? settings.partitions() : spec.partitions())),
                 unset(spec));
     }
 
@@ -169,22 +169,22 @@ public final class Topics {
     public CompletableFuture<TopicImage> create(Access access, Spec spec) {
         try {
             requireCreate(access, spec.name());
-            return create(spec, Optional.empty());
+            return create(spec, UnaryOperator.identity());
         } catch (BrokerException e) {
             return CompletableFuture.failedFuture(e);
         }
     }
 
     /** Creates the topic into which a mirror copies, as {@link #create} does. */
-    public CompletableFuture<TopicImage> createMirrored(Spec spec, TopicMirror mirror) {
-        return create(spec, Optional.of(mirror));
+    public CompletableFuture<TopicImage> createMirrored(Spec spec, TopicMirror mirror, int initialPartitions) {
+        return create(spec, topic -> topic.withMirror(Optional.of(mirror)).withInitialPartitions(initialPartitions));
     }
 
-    private CompletableFuture<TopicImage> create(Spec spec, Optional<TopicMirror> mirror) {
+    private CompletableFuture<TopicImage> create(Spec spec, UnaryOperator<TopicImage> completion) {
         if (withoutLogs.contains(spec.name())) {
-            return removeUnserved(spec.name()).thenCompose(image -> create(spec, mirror));
+            return removeUnserved(spec.name()).thenCompose(image -> create(spec, completion));
         }
-        return metadata.decide(image -> creation(spec, mirror))
+        return metadata.decide(image -> creation(spec, completion))
                 .thenCompose(image -> checkServed(image.existing(spec.name())))
                 .thenApply(this::warnOfMissingReplicas);
     }
@@ -221,7 +221,7 @@ public final class Topics {
         } catch (BrokerException e) {
             return CompletableFuture.failedFuture(e);
         }
-        return unlessItExists(create(Spec.withDefaults(name), Optional.empty()));
+        return unlessItExists(create(Spec.withDefaults(name), UnaryOperator.identity()));
     }
 
     /** Succeeds too if another request has created the topic meanwhile. */

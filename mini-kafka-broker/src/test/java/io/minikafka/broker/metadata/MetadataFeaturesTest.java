@@ -106,12 +106,12 @@ final class MetadataFeaturesTest {
     }
 
     @Test
-    void acceptedGrownTopicsNeedTheFormatsOfStreamsGroups() {
+    void acceptedGrownTopicsNeedNewerFormats() {
         MetadataCommand command =
                 new MetadataCommand.AlterGroupConfigs("app", Map.of(GroupConfigs.ACCEPTED_GROWN_TOPICS, "*"), Set.of());
 
-        assertThat(command.format()).isEqualTo(MetadataFormat.STREAMS_GROUPS);
-        assertThat(MetadataFeatures.of(command.applyTo(MetadataImage.EMPTY))).contains(FolderFeature.STREAMS_GROUPS);
+        assertThat(command.format()).isEqualTo(MetadataFormat.GROWN_TOPICS);
+        assertThat(MetadataFeatures.of(command.applyTo(MetadataImage.EMPTY))).contains(FolderFeature.GROWN_TOPICS);
     }
 
     @Test

@@ -113,8 +113,8 @@ final class RandomMetadata {
                         random.nextBoolean() ? OptionalLong.of(number()) : OptionalLong.empty());
             case 3 -> new MirrorCommand.Finish(text(), number(), number());
             case 4 -> new MirrorCommand.Remove(text());
-            case 5 -> new MirrorCommand.Mark(text(), text(), text(), text());
-            case 6 -> new MirrorCommand.Confirm(text(), text(), text(), random.nextInt(3));
+            case 5 -> new MirrorCommand.Mark(text(), text(), text(), text(), random.nextInt(3));
+            case 6 -> new MirrorCommand.Confirm(text(), text(), text());
             case 7 -> new MirrorCommand.Release(text(), text(), text());
             case 8 -> new MirrorCommand.Follow(text(), text(), text(), id(), configs());
             case 9 -> new MirrorCommand.Stop(text(), text(), text(), stopped());

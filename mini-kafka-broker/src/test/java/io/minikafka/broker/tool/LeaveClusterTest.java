@@ -156,7 +156,7 @@ final class LeaveClusterTest {
             lost.broker(2)
                     .state()
                     .topics()
-                    .createMirrored(Topics.Spec.withDefaults("orders"), copied)
+                    .createMirrored(Topics.Spec.withDefaults("orders"), copied, 0)
                     .join();
             mirror = lost.quorum().image().existingMirror("move");
 

@@ -37,12 +37,24 @@ final class Commands {
                             .equals(draft.topics().get(other.name()).mirror()))
                     .forEach(draft::put);
         } else if (topic.isPresent()) {
-            draft.put(Placement.place(topic.get(), draft));
+            draft.put(Placement.place(inCommonFormat(topic.get(), draft), draft));
             leaveOutInactive(command.name(), draft);
             reviewEligible(command.name()::equals, draft);
         } else {
             draft.removeTopic(command.name());
         }
+    }
+
+    /** A topic can grow during a rolling upgrade. That is not recorded, because the older brokers would drop the record. */
+    private static TopicImage inCommonFormat(TopicImage topic, Draft draft) {
+        if (topic.initialPartitions() == 0) {
+            return topic;
+        }
+        if (!MetadataFormat.tooOld(draft.brokers(), MetadataFormat.GROWN_TOPICS).isEmpty()) {
+            return topic.withInitialPartitions(0);
+        }
+        draft.useFormat(MetadataFormat.GROWN_TOPICS);
+        return topic;
     }
 
     /** New partitions may have replicas on brokers that do not run now. */

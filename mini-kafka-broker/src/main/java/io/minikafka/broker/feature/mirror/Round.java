@@ -76,8 +76,7 @@ final class Round {
         TopicMirror copy = topic.mirror().orElseThrow();
         if (!copy.confirmed()) {
             problems.delays.add("the leaders of topic " + topic.name() + " have not checked yet that it is empty");
-            return problems.attempt(
-                    "topic " + topic.name(), parts.topics().settle(mirror.name(), topic, original, logs));
+            return problems.attempt("topic " + topic.name(), parts.topics().settle(mirror.name(), topic, logs));
         }
         copy.stopped()
                 .forEach((number, reason) ->

@@ -97,6 +97,7 @@ final class TopicCopy {
                                         CompletableFuture.completedFuture(configs.get(name))
                                                 .thenCompose(found -> copy(
                                                         mirror,
+                                                        source,
                                                         name,
                                                         theirs.topics().get(name),
                                                         found,
@@ -172,7 +173,12 @@ final class TopicCopy {
 
     /** @param theirs null if the source does not list it */
     private CompletableFuture<?> copy(
-            MirrorImage image, String name, Source.Topic theirs, Source.Configs configs, SyncProblems problems) {
+            MirrorImage image,
+            Source source,
+            String name,
+            Source.Topic theirs,
+            Source.Configs configs,
+            SyncProblems problems) {
         String mirror = image.name();
         TopicImage ours = cluster.metadata().image().topic(name).orElse(null);
         if (theirs == null
@@ -196,9 +202,10 @@ final class TopicCopy {
         }
         int partitions = theirs.leaders().size();
         if (ours == null && !TopicNames.isInternal(name)) {
-            return cluster.onLoop(topics.createMirrored(
-                    new Topics.Spec(name, partitions, -1, followed(name, configs, Map.of(), problems)),
-                    new TopicMirror(mirror, theirs.id(), true, Map.of())));
+            Topics.Spec spec = new Topics.Spec(name, partitions, -1, followed(name, configs, Map.of(), problems));
+            return source.initialPartitions(name)
+                    .thenCompose(initial -> cluster.onLoop(topics.createMirrored(
+                            spec, new TopicMirror(mirror, theirs.id(), true, Map.of()), initial.orElse(0))));
         }
         TopicMirror copy = Optional.ofNullable(ours)
                 .flatMap(TopicImage::mirror)
@@ -208,7 +215,9 @@ final class TopicCopy {
             return isSkipped(image.sourceClusterId(), theirs, problems)
                     .thenCompose(skipped -> skipped
                             ? CompletableFuture.completedFuture(null)
-                            : cluster.submit(new MirrorCommand.Mark(mirror, name, ours.topicId(), theirs.id())));
+                            : source.initialPartitions(name)
+                                    .thenCompose(initial -> cluster.submit(new MirrorCommand.Mark(
+                                            mirror, name, ours.topicId(), theirs.id(), initial.orElse(partitions)))));
         }
         if (ours.isTiered() && configs.isCompacted()) {
             problems.obstacle(
@@ -286,11 +295,8 @@ final class TopicCopy {
     /**
      * Finishes the takeover of an existing topic: confirms it if all its leaders report it as empty, and releases it if a record
      * arrived before the mirror marked it.
-     *
-     * @param theirs null if the source does not list it
      */
-    CompletableFuture<?> settle(
-            String mirror, TopicImage topic, Source.Topic theirs, Map<TopicPartition, CopyStatus> logs) {
+    CompletableFuture<?> settle(String mirror, TopicImage topic, Map<TopicPartition, CopyStatus> logs) {
         List<CopyStatus> known = topic.partitions().stream()
                 .map(logs::get)
                 .filter(Objects::nonNull)
@@ -299,11 +305,7 @@ final class TopicCopy {
             return cluster.submit(new MirrorCommand.Release(mirror, topic.name(), topic.topicId()));
         }
         return known.size() == topic.partitionCount()
-                ? cluster.submit(new MirrorCommand.Confirm(
-                        mirror,
-                        topic.name(),
-                        topic.topicId(),
-                        theirs == null ? 0 : theirs.leaders().size()))
+                ? cluster.submit(new MirrorCommand.Confirm(mirror, topic.name(), topic.topicId()))
                 : CompletableFuture.completedFuture(null);
     }
 

@@ -13,6 +13,7 @@ import io.minikafka.broker.metadata.MetadataFeatures;
 import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataJson;
+import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.security.SecurityImage;
 import io.minikafka.broker.storage.FolderFeature;
 import io.minikafka.common.api.NodeRole;
@@ -94,6 +95,25 @@ final class FormatInUseTest {
 
         assertRefusedWithoutAMark(OF_26A612FE);
         assertThat(register(2, OF_8D47A080)).isEmpty();
+    }
+
+    @Test
+    void growthIsRecordedOnceAllBrokersCanKeepIt() {
+        image = cluster(NEWEST, OF_8D47A080);
+        assertThat(change(new MetadataCommand.CreateTopic(new TopicImage("orders", "id", 1, 1, Map.of(), 0))))
+                .isEmpty();
+        assertThat(change(new MetadataCommand.CreatePartitions("orders", 2, List.of())))
+                .isEmpty();
+        assertThat(register(2, OF_8D47A080)).isEmpty();
+
+        assertThat(register(2, NEWEST)).isEmpty();
+        assertThat(change(new MetadataCommand.CreatePartitions("orders", 3, List.of())))
+                .isEmpty();
+
+        assertThat(image.existing("orders").hasGrown()).isTrue();
+        assertThat(image.format()).isEqualTo(MetadataFormat.GROWN_TOPICS);
+        assertThat(MetadataFeatures.of(image)).contains(FolderFeature.GROWN_TOPICS);
+        assertRefusedWithoutAMark(OF_8D47A080);
     }
 
     @Test

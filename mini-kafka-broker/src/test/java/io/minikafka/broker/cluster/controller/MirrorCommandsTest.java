@@ -117,31 +117,13 @@ final class MirrorCommandsTest {
     }
 
     @Test
-    void anEmptyTopicThatIsTakenOverCountsAsGrownOnlyWhenItsSourceGrows() {
-        apply(
-                CREATE_OURS,
-                createMirror("move"),
-                new MirrorCommand.Mark("move", "ours", "id", "theirs"),
-                new MirrorCommand.Confirm("move", "ours", "id", 3),
-                new MirrorCommand.Follow("move", "ours", "id", 3, Map.of()));
-        assertThat(history)
-                .noneMatch(
-                        each -> each.topic("ours").filter(TopicImage::hasGrown).isPresent());
+    void aTopicThatIsReleasedCountsItsOwnGrowth() {
+        MetadataCommand mark = new MirrorCommand.Mark("move", "ours", "id", "theirs", 6);
+        MetadataCommand release = new MirrorCommand.Release("move", "ours", "id");
+        apply(CREATE_OURS, createMirror("move"), mark, release);
+        assertThat(image.existing("ours").hasGrown()).isFalse();
 
-        apply(
-                new MirrorCommand.Follow("move", "ours", "id", 4, Map.of()),
-                new MirrorCommand.Confirm("move", "ours", "id", 4));
-        assertThat(image.existing("ours").hasGrown()).isTrue();
-    }
-
-    @Test
-    void aCopyGrowsWithItsSource() {
-        apply(
-                createMirror("move"),
-                CREATE_OURS,
-                new MirrorCommand.Mark("move", "ours", "id", "theirs"),
-                new MirrorCommand.Confirm("move", "ours", "id", 0),
-                new MirrorCommand.Follow("move", "ours", "id", 2, Map.of()));
+        apply(new MetadataCommand.CreatePartitions("ours", 2, List.of()), mark, release);
 
         assertThat(image.existing("ours").hasGrown()).isTrue();
     }
@@ -239,15 +221,15 @@ final class MirrorCommandsTest {
 
     @Test
     void anExistingTopicIsMarkedAndThenReleasedOrConfirmed() {
-        MetadataCommand mark = new MirrorCommand.Mark("move", "ours", "id", "theirs");
+        MetadataCommand mark = new MirrorCommand.Mark("move", "ours", "id", "theirs", 1);
         MetadataCommand release = new MirrorCommand.Release("move", "ours", "id");
-        MetadataCommand confirm = new MirrorCommand.Confirm("move", "ours", "id", 1);
+        MetadataCommand confirm = new MirrorCommand.Confirm("move", "ours", "id");
         apply(createMirror("move"), createMirror("other"), CREATE_OURS, mark);
         assertThat(refusal(new MirrorCommand.Follow("move", "ours", "id", 2, Map.of())))
                 .contains("not known to be empty");
-        assertThat(refusal(new MirrorCommand.Mark("other", "ours", "id", ""))).contains("belongs to mirror move");
-        assertThat(refusal(new MirrorCommand.Confirm("move", "ours", "old id", 1)))
-                .contains("created again");
+        assertThat(refusal(new MirrorCommand.Mark("other", "ours", "id", "", 1)))
+                .contains("belongs to mirror move");
+        assertThat(refusal(new MirrorCommand.Confirm("move", "ours", "old id"))).contains("created again");
 
         apply(release);
         assertThat(refusal(confirm)).contains("is not mirrored");

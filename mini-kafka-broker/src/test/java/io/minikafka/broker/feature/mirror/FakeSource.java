@@ -97,6 +97,11 @@ final class FakeSource implements Source {
     }
 
     @Override
+    public CompletableFuture<Optional<Integer>> initialPartitions(String topic) {
+        throw new AssertionError("copying creates no topics");
+    }
+
+    @Override
     public CompletableFuture<Map<String, Configs>> configs(Collection<String> topics) {
         return CompletableFuture.completedFuture(Map.of(
                 "orders",

@@ -271,6 +271,11 @@ final class KafkaSource implements Source {
     }
 
     @Override
+    public CompletableFuture<Optional<Integer>> initialPartitions(String topic) {
+        return SourceSettings.initialPartitions(brokers, topic);
+    }
+
+    @Override
     public CompletableFuture<Map<String, Configs>> configs(Collection<String> topics) {
         return SourceSettings.configs(brokers, SourceSettings.Resource.TOPIC, List.copyOf(topics));
     }

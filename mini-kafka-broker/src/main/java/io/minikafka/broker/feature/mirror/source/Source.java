@@ -53,6 +53,9 @@ public interface Source extends AutoCloseable {
     /** Has an entry for each of {@code topics}. */
     CompletableFuture<Map<String, Configs>> configs(Collection<String> topics);
 
+    /** The number of partitions before a topic first grew. Empty if it has not grown, or if the source does not record that. */
+    CompletableFuture<Optional<Integer>> initialPartitions(String topic);
+
     /**
      * For each partition, the offset after the last record of a leader epoch or an earlier one. Finds the leaders by itself.
      *

@@ -6,6 +6,7 @@ import io.minikafka.broker.feature.mirror.source.Source.Configs;
 import io.minikafka.broker.feature.mirror.source.Source.Configured;
 import io.minikafka.broker.feature.mirror.source.Source.Listing;
 import io.minikafka.broker.feature.mirror.source.Source.Origin;
+import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.AclPermission;
@@ -66,19 +67,37 @@ final class SourceSettings {
             request.resources = names.stream()
                     .skip(from)
                     .limit(NAMES_IN_A_REQUEST)
-                    .map(name -> {
-                        var resource = new DescribeConfigsRequest.DescribeConfigsResource();
-                        resource.resourceType = type.code;
-                        resource.resourceName = name;
-                        resource.configurationKeys = null;
-                        return resource;
-                    })
+                    .map(name -> resource(type, name, null))
                     .toList();
             previous = previous.thenCompose(done -> brokers.any(link -> link.ask(DescribeConfigsRequest.API, request)))
                     .thenAccept(response ->
                             response.results.forEach(each -> all.put(each.resourceName, configs(type, each))));
         }
         return previous.thenApply(done -> all);
+    }
+
+    static CompletableFuture<Optional<Integer>> initialPartitions(SourceBrokers brokers, String topic) {
+        DescribeConfigsRequest request = new DescribeConfigsRequest();
+        request.resources = List.of(resource(Resource.TOPIC, topic, List.of(TopicImage.INITIAL_PARTITIONS)));
+        return brokers.any(link -> link.ask(DescribeConfigsRequest.API, request))
+                .thenApply(response -> {
+                    Configs found = configs(Resource.TOPIC, response.results.get(0));
+                    if (found.error().isPresent()) {
+                        throw found.error().get();
+                    }
+                    return Optional.ofNullable(found.values().get(TopicImage.INITIAL_PARTITIONS))
+                            .map(config -> Math.max(1, Integer.parseInt(config.value())));
+                });
+    }
+
+    /** @param keys null for all */
+    private static DescribeConfigsRequest.DescribeConfigsResource resource(
+            Resource type, String name, List<String> keys) {
+        var resource = new DescribeConfigsRequest.DescribeConfigsResource();
+        resource.resourceType = type.code;
+        resource.resourceName = name;
+        resource.configurationKeys = keys;
+        return resource;
     }
 
     private static Configs configs(Resource type, DescribeConfigsResult result) {
