@@ -52,7 +52,8 @@ final class ConfigDocTest {
                         Mini Kafka adds. If a config that overrides a broker setting is unset, the broker setting applies.
 
                         A session timeout must be between `group.min.session.timeout.ms` and `group.max.session.timeout.ms`, and longer than the heartbeat
-                        interval. At most 10,000 groups can have configs, and each value is limited to 1 KiB. A user with ALTER_CONFIGS on a group can
+                        interval. At most 10,000 groups can have configs, and each value is limited to 1 KiB, or 16 KiB for
+                        `streams.accepted.grown.topics`. A user with ALTER_CONFIGS on a group can
                         redirect its dead letters to a topic of their own, if they have the [permissions for that](permissions.md#dead-letter-topics).""", GroupConfigKeys.ALL)
                 + chapter("All clients", """
                         These settings apply to producers, consumers and admin clients. A client rejects invalid values. It ignores an unknown setting,

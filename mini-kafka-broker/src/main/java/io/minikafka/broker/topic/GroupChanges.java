@@ -128,11 +128,11 @@ public final class GroupChanges {
 
     private static void requireShort(String group, String name, String value) {
         int bytes = value.getBytes(StandardCharsets.UTF_8).length;
-        if (bytes > GroupConfigKeys.MAX_VALUE_BYTES) {
+        if (bytes > GroupConfigKeys.maxValueBytes(name)) {
             throw BrokerException.ofElement(
                     ErrorCode.POLICY_VIOLATION,
                     "group " + group + ": " + name + " has " + bytes + " bytes; allowed: "
-                            + GroupConfigKeys.MAX_VALUE_BYTES);
+                            + GroupConfigKeys.maxValueBytes(name));
         }
     }
 

@@ -12,7 +12,6 @@ import java.util.Optional;
 
 /** The table of the configs of a group. If the broker has the setting {@code group.NAME}, that is the default of {@code NAME}. */
 public final class GroupConfigKeys {
-    static final int MAX_VALUE_BYTES = 1024;
     static final int MAX_BACKOFF_STEPS = 20;
     static final Parser<Integer> NOT_NEGATIVE = GroupDefaults.NOT_NEGATIVE;
 
@@ -84,10 +83,8 @@ public final class GroupConfigKeys {
             GroupConfigs.ACCEPTED_GROWN_TOPICS,
             "",
             Parser.anyNumberOf(new Parser<>(
-                    "a topic with its number of partitions, such as orders:6, or * for all",
-                    GroupConfigKeys::grownTopic)),
-            "Topics from which a streams group may build state although partitions were added to them. The results are wrong"
-                    + " if such a topic has the records of a key in different partitions");
+                    "a topic with its number of partitions, such as orders:6", GroupConfigKeys::grownTopic)),
+            "Topics from which a streams group may build state although partitions were added to them. See limits.md for when that is safe");
 
     private static final Key<Integer> SHARE_ASSIGNMENT_MS =
             new Key<>("share.assignment.interval.ms", "1000", NOT_NEGATIVE, AT_ONCE);
@@ -128,6 +125,10 @@ public final class GroupConfigKeys {
 
     private GroupConfigKeys() {}
 
+    static int maxValueBytes(String name) {
+        return name.equals(GroupConfigs.ACCEPTED_GROWN_TOPICS) ? 16 * 1024 : 1024;
+    }
+
     /** The duration in a value of {@link #OFFSET_RESET}; empty if it has none, or a wrong one. */
     static Optional<Duration> lookBack(String reset) {
         try {
@@ -146,9 +147,6 @@ public final class GroupConfigKeys {
     }
 
     private static String grownTopic(String text) {
-        if (text.equals("*")) {
-            return text;
-        }
         int colon = text.indexOf(':');
         int partitions = Integer.parseInt(text.substring(colon + 1));
         if (colon < 1 || partitions < 1) {

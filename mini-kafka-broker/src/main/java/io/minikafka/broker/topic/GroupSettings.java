@@ -47,7 +47,6 @@ public final class GroupSettings {
 
     /** Cheap enough for each heartbeat. */
     public StreamsSettings streams(String group, int maxSize) {
-        Map<String, String> configs = metadata.image().groupConfigs().of(group);
         return new StreamsSettings(
                 effective(group, GroupDefaults.STREAMS_SESSION_MS),
                 effective(group, GroupDefaults.STREAMS_HEARTBEAT_MS),
@@ -56,9 +55,15 @@ public final class GroupSettings {
                 effective(group, GroupDefaults.STREAMS_STANDBYS),
                 effective(group, GroupDefaults.STREAMS_DELAY_MS),
                 maxSize,
-                configs.containsKey(GroupConfigs.ACCEPTED_GROWN_TOPICS)
-                        ? parse(configs).get(GroupConfigKeys.ACCEPTED_GROWN_TOPICS)
-                        : List.of());
+                acceptedGrownTopics(group));
+    }
+
+    private List<String> acceptedGrownTopics(String group) {
+        Key<List<String>> key = GroupConfigKeys.ACCEPTED_GROWN_TOPICS;
+        String text = metadata.image().groupConfigs().of(group).get(key.name());
+        return text == null
+                ? List.of()
+                : Settings.parse(List.of(key), Map.of(key.name(), text)).get(key);
     }
 
     /** The group's own {@code consumer.session.timeout.ms}. */

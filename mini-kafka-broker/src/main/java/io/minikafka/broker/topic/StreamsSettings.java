@@ -6,7 +6,7 @@ import java.util.List;
  * The settings that apply to one streams group now.
  *
  * @param isIntervalSet whether the group or the broker has set {@code heartbeatIntervalMs}
- * @param acceptedGrownTopics each is {@code TOPIC:PARTITIONS} or {@code *}
+ * @param acceptedGrownTopics each is {@code TOPIC:PARTITIONS}
  */
 public record StreamsSettings(
         int sessionTimeoutMs,

@@ -68,12 +68,23 @@ final class StreamsStateLayoutTest extends StreamsTestBase {
     }
 
     @Test
-    void aSourceMayGrowIfTheStateIsBehindARepartitionTopicOfAFixedSize() {
+    void anAcceptedSourceMayGrowIfTheStateIsBehindARepartitionTopicOfAFixedSize() {
+        settings.acceptedGrownTopics = List.of("orders:6");
         harness.setTopic("r", 4);
         TestStreamThread a = joined("a", topology("orders >r", "<r:4 +counts"));
         grow("orders");
         settle(a);
         assertThat(a.target.active()).hasSize(10);
+    }
+
+    @Test
+    void onlySourcesThatReachTheStateNeedToBeAccepted() {
+        List.of("r", "s", "clicks").forEach(topic -> harness.setTopic(topic, 4));
+        TestStreamThread a = joined("a", topology("orders >r", "<r:4 >s", "<s:4 +counts >r", "clicks"));
+
+        grow("orders", "clicks");
+
+        assertStopped(a, "state: orders:6.");
     }
 
     @Test
@@ -124,17 +135,18 @@ final class StreamsStateLayoutTest extends StreamsTestBase {
         harness.setTopic("r", 4);
         grow("orders", "r", "counts");
 
-        assertStopped(joined("a", topology("orders >r", "<r +counts")), "state: r:6, counts:6.");
+        assertStopped(joined("a", topology("orders >r", "<r +counts")), "state: r:6, counts:6, orders:6.");
     }
 
     @Test
-    void acceptingAllTopicsDoesNotCoverGrowthUnderExistingState() {
-        settings.acceptedGrownTopics = List.of("*");
+    void acceptingDoesNotCoverGrowthUnderExistingState() {
+        settings.acceptedGrownTopics = List.of("orders:6", "counts:6");
         grow("orders", "counts");
         TestStreamThread a = joined("a");
         harness.restart();
         assertThat(confirm(a).active()).hasSize(6);
 
+        settings.acceptedGrownTopics = List.of("orders:8", "counts:8");
         harness.setTopic("orders", 8);
         harness.setTopic("counts", 8);
         assertStopped(a, "orders from 6 to 8");
@@ -145,7 +157,7 @@ final class StreamsStateLayoutTest extends StreamsTestBase {
     void membersFollowAChangeOfTheAcceptedTopics(boolean hasNewCoordinator) {
         grow("orders", "counts");
         TestStreamThread a = joined("a");
-        for (List<String> accepted : List.of(List.of("*"), List.<String>of())) {
+        for (List<String> accepted : List.of(List.of("orders:6", "counts:6"), List.<String>of())) {
             confirm(a);
             settings.acceptedGrownTopics = accepted;
             if (hasNewCoordinator) {

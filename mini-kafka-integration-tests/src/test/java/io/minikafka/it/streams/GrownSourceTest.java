@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 import org.apache.kafka.streams.kstream.KStream;
@@ -23,12 +24,13 @@ final class GrownSourceTest extends StreamsTestBase {
     private static final String ACCEPTED = "streams.accepted.grown.topics";
 
     @Test
-    void itIsStoppedUntilItRepartitions() throws Exception {
+    void anApplicationThatRepartitionsCanAcceptOlderRecords() throws Exception {
         application.send(1, 1);
         grow();
         application.send(2, 2);
         assertStopped();
 
+        application.configure(ACCEPTED, INPUT + ":6");
         counting(KStream::repartition).start();
 
         assertEachKeyCountsToTwo();
@@ -40,7 +42,7 @@ final class GrownSourceTest extends StreamsTestBase {
         application.send(1, 2);
         assertStopped();
 
-        application.configure(ACCEPTED, "other:2, " + INPUT + ":06");
+        application.configure(ACCEPTED, "other:2, ".repeat(200) + INPUT + ":06");
         counting(UnaryOperator.identity()).start();
 
         assertEachKeyCountsToTwo();
@@ -48,10 +50,23 @@ final class GrownSourceTest extends StreamsTestBase {
 
     @Test
     void anEntryNeedsATopicAndItsPartitions() {
-        for (String wrong : List.of("orders", "orders:", ":6", "orders:0", "orders:6:7", "a b:6", "orders:*")) {
+        for (String wrong : List.of("orders", "orders:", ":6", "orders:0", "orders:6:7", "a b:6", "*")) {
             assertThatThrownBy(() -> application.configure(ACCEPTED, wrong))
                     .hasMessageContainingAll(ACCEPTED, wrong, "such as orders:6");
         }
+        assertThatThrownBy(() -> application.configure(ACCEPTED, "orders:6,".repeat(2_000)))
+                .hasMessageContaining("allowed: 16384");
+    }
+
+    @Test
+    void theGrowthIsNotAmongTheConfigsThatAProgramMaySendBack() throws Exception {
+        ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, INPUT);
+        var before = application.admin().describeConfigs(List.of(topic)).all().get();
+
+        grow();
+
+        assertThat(application.admin().describeConfigs(List.of(topic)).all().get())
+                .isEqualTo(before);
     }
 
     private void grow() throws Exception {

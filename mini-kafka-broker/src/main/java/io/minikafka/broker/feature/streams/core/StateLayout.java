@@ -2,9 +2,16 @@ package io.minikafka.broker.feature.streams.core;
 
 import io.minikafka.broker.group.GroupTopic;
 import io.minikafka.broker.group.GroupTopics;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -18,8 +25,9 @@ public record StateLayout(Map<String, Entry> topics) {
     public static final StateLayout NONE = new StateLayout(Map.of());
 
     private static final String FOR_GROWN_SOURCES =
-            "If a source topic has the old and the new records of a key in different partitions, the application must call repartition() on it."
-                    + " That does not restore their order: if order matters, as in a table, copy the records in order to a new topic instead";
+            "A source topic that still has older records may have a key in two partitions. It is safe to accept in streams.accepted.grown.topics only if"
+                    + " the application repartitions it, as repartition() and groupBy() do, and the order of its records does not matter."
+                    + " Repartitioning does not restore their order: for a table or a window, copy the records in order to a new topic instead";
 
     /** A topic as it was when the tasks could last run. */
     public record Entry(String topicId, int partitions) {}
@@ -52,21 +60,22 @@ public record StateLayout(Map<String, Entry> topics) {
                     + ". Keys would lose their state, so the application has to be reset:"
                     + " delete its group, its internal topics and its state directories. " + FOR_GROWN_SOURCES);
         }
-        List<String> grown = statefulTopics(topology)
+        List<String> grown = topicsReachingState(topology).stream()
                 .flatMap(
                         name -> existing
                                 .topic(name)
                                 .filter(GroupTopic::hasGrown)
                                 .map(now -> name + ":" + now.partitionCount())
                                 .stream())
-                .filter(topic -> !accepted.contains(topic) && !accepted.contains("*"))
+                .filter(topic -> !accepted.contains(topic))
                 .toList();
         return grown.isEmpty()
                 ? Optional.empty()
                 : Optional.of("partitions were added to topics that feed or store the application's state: "
                         + Status.listed(grown)
-                        + ". If no records and no state from before that remain, add these entries to the group config streams.accepted.grown.topics."
-                        + " Otherwise, an application that has state has to be reset. " + FOR_GROWN_SOURCES);
+                        + ". If no record or state is older than the new partitions, add the topics with these counts to the group config streams.accepted.grown.topics."
+                        + " If its state includes older records, the application has to be reset. "
+                        + FOR_GROWN_SOURCES);
     }
 
     /** Describes the topics that no longer fit the state. A subtopology whose changelogs were all deleted has no state. */
@@ -87,6 +96,29 @@ public record StateLayout(Map<String, Entry> topics) {
                 && existing.topic(name)
                         .filter(now -> now.id().equals(topics.get(name).topicId()))
                         .isPresent();
+    }
+
+    /** Includes the topics in front of repartition topics, which bring the records of a key together but not into their order. */
+    private static Set<String> topicsReachingState(Topology topology) {
+        Map<String, List<Subtopology>> writers = new HashMap<>();
+        for (Subtopology part : topology.subtopologies()) {
+            part.repartitionSinks()
+                    .forEach(sink -> writers.computeIfAbsent(sink, name -> new ArrayList<>())
+                            .add(part));
+        }
+        Set<String> found = new LinkedHashSet<>();
+        Set<String> visitedWriters = new HashSet<>();
+        Deque<String> open = new ArrayDeque<>(statefulTopics(topology).toList());
+        while (!open.isEmpty()) {
+            String topic = open.remove();
+            found.add(topic);
+            for (Subtopology writer : writers.getOrDefault(topic, List.of())) {
+                if (visitedWriters.add(writer.id())) {
+                    open.addAll(writer.inputs());
+                }
+            }
+        }
+        return found;
     }
 
     private static Stream<String> statefulTopics(Topology topology) {
