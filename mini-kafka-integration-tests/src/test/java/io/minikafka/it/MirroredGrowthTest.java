@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,6 +39,20 @@ final class MirroredGrowthTest extends MirrorTestBase {
                 .map(topic -> topic.get("name").asText() + " "
                         + topic.path("initialPartitions").asInt(3))
                 .containsExactlyInAnyOrder("orders 1", "later 1", "taken-grown 2", "taken 3", "plain 3");
+    }
+
+    @Test
+    void aCopyFromAnEarlierReleaseLearnsOfTheGrowth() throws Throwable {
+        Path topics = folder.resolve("target/topics.json");
+        String field = "\"initialPartitions\" : 1,";
+        grow("orders");
+        create();
+        eventually(() -> assertThat(topics).content().contains(field));
+
+        restartTarget(() -> Files.writeString(topics, Files.readString(topics).replace(field, "")));
+        promote("");
+
+        assertThat(topics).content().contains(field);
     }
 
     private void grow(String topic) throws IOException {

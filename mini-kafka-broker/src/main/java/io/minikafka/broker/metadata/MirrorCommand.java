@@ -309,9 +309,16 @@ public sealed interface MirrorCommand extends MetadataCommand {
     /**
      * Gives a confirmed topic at least the source's partitions, and its configs.
      *
+     * @param initialPartitions those of the source's topic if it has grown, and else 0
      * @param configs replace all {@link TopicMirror#FOLLOWED_CONFIGS}; others do not count. The caller has checked their values
      */
-    record Follow(String mirror, String name, String topicId, int partitions, Map<String, String> configs)
+    record Follow(
+            String mirror,
+            String name,
+            String topicId,
+            int partitions,
+            int initialPartitions,
+            Map<String, String> configs)
             implements OfTopic {
         @Override
         public TopicImage applyTo(TopicImage topic) {
@@ -321,7 +328,10 @@ public sealed interface MirrorCommand extends MetadataCommand {
             Map<String, String> all = new TreeMap<>(topic.configs());
             all.keySet().removeAll(TopicMirror.FOLLOWED_CONFIGS);
             all.putAll(TopicMirror.followed(configs));
-            return topic.withConfigs(all).grownTo(partitions, List.of());
+            TopicImage followed = topic.withConfigs(all).grownTo(partitions, List.of());
+            return initialPartitions == 0 || followed.hasGrown()
+                    ? followed
+                    : followed.withInitialPartitions(initialPartitions);
         }
     }
 

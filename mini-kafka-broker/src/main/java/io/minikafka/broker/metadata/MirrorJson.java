@@ -211,16 +211,17 @@ final class MirrorJson {
             case "remove" -> new MirrorCommand.Remove(mirror);
             case "mark" ->
                 new MirrorCommand.Mark(
-                        mirror,
-                        topic,
-                        topicId,
-                        in.string("sourceTopicId"),
-                        in.int32("initialPartitions", 0, Integer.MAX_VALUE, 0));
+                        mirror, topic, topicId, in.string("sourceTopicId"), TopicJson.readInitialPartitions(in));
             case "confirm" -> new MirrorCommand.Confirm(mirror, topic, topicId);
             case "release" -> new MirrorCommand.Release(mirror, topic, topicId);
             case "follow" ->
                 new MirrorCommand.Follow(
-                        mirror, topic, topicId, in.int32("partitions"), TopicJson.readConfigs(in.object("configs")));
+                        mirror,
+                        topic,
+                        topicId,
+                        in.int32("partitions"),
+                        TopicJson.readInitialPartitions(in),
+                        TopicJson.readConfigs(in.object("configs")));
             case "stop" -> new MirrorCommand.Stop(mirror, topic, topicId, readStopped(in));
             default -> throw in.wrong("action", "a command for mirrors");
         };
@@ -282,6 +283,7 @@ final class MirrorJson {
         } else if (command instanceof MirrorCommand.Follow follow) {
             out.writeStringField("action", "follow");
             out.writeNumberField("partitions", follow.partitions());
+            out.writeNumberField("initialPartitions", follow.initialPartitions());
             TopicJson.writeConfigs(out, "configs", follow.configs());
         } else if (command instanceof MirrorCommand.Advance advance) {
             out.writeStringField("action", "advance");

@@ -30,7 +30,11 @@ final class TopicJson {
                 readConfigs(in.object("configs")),
                 in.int64("createdMs", 0, Long.MAX_VALUE, TopicImage.UNKNOWN),
                 in.has("mirror") ? Optional.of(MirrorJson.readOfTopic(in.object("mirror"))) : Optional.empty(),
-                in.int32("initialPartitions", 0, Integer.MAX_VALUE, 0));
+                readInitialPartitions(in));
+    }
+
+    static int readInitialPartitions(JsonObject in) {
+        return in.int32("initialPartitions", 0, Integer.MAX_VALUE, 0);
     }
 
     static Map<String, String> readConfigs(JsonObject in) {

@@ -116,7 +116,7 @@ final class RandomMetadata {
             case 5 -> new MirrorCommand.Mark(text(), text(), text(), text(), random.nextInt(3));
             case 6 -> new MirrorCommand.Confirm(text(), text(), text());
             case 7 -> new MirrorCommand.Release(text(), text(), text());
-            case 8 -> new MirrorCommand.Follow(text(), text(), text(), id(), configs());
+            case 8 -> new MirrorCommand.Follow(text(), text(), text(), id(), random.nextInt(3), configs());
             case 9 -> new MirrorCommand.Stop(text(), text(), text(), stopped());
             case 10 -> new MirrorCommand.Remember(text(), one(MirrorHistory.Kind.class), fingerprints());
             case 11 ->

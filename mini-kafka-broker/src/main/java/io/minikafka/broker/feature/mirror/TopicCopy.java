@@ -3,6 +3,7 @@ package io.minikafka.broker.feature.mirror;
 import com.google.re2j.Pattern;
 import io.minikafka.broker.feature.mirror.source.Source;
 import io.minikafka.broker.group.ClientRegex;
+import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MirrorCommand;
 import io.minikafka.broker.metadata.MirrorHistory;
@@ -89,7 +90,7 @@ final class TopicCopy {
             Source.Cluster theirs,
             SyncProblems problems) {
         Set<String> names = wanted(mirror, cluster.metadata().image(), configured, theirs);
-        return source.configs(names)
+        return source.configsWithGrowth(names)
                 .thenCompose(configs -> cluster.forEach(
                                 List.copyOf(names),
                                 name -> problems.attempt(
@@ -97,7 +98,6 @@ final class TopicCopy {
                                         CompletableFuture.completedFuture(configs.get(name))
                                                 .thenCompose(found -> copy(
                                                         mirror,
-                                                        source,
                                                         name,
                                                         theirs.topics().get(name),
                                                         found,
@@ -173,12 +173,7 @@ final class TopicCopy {
 
     /** @param theirs null if the source does not list it */
     private CompletableFuture<?> copy(
-            MirrorImage image,
-            Source source,
-            String name,
-            Source.Topic theirs,
-            Source.Configs configs,
-            SyncProblems problems) {
+            MirrorImage image, String name, Source.Topic theirs, Source.Configs configs, SyncProblems problems) {
         String mirror = image.name();
         TopicImage ours = cluster.metadata().image().topic(name).orElse(null);
         if (theirs == null
@@ -201,11 +196,12 @@ final class TopicCopy {
             problems.compacted.add(name);
         }
         int partitions = theirs.leaders().size();
+        int initial = configs.initialPartitions();
         if (ours == null && !TopicNames.isInternal(name)) {
-            Topics.Spec spec = new Topics.Spec(name, partitions, -1, followed(name, configs, Map.of(), problems));
-            return source.initialPartitions(name)
-                    .thenCompose(initial -> cluster.onLoop(topics.createMirrored(
-                            spec, new TopicMirror(mirror, theirs.id(), true, Map.of()), initial.orElse(0))));
+            return cluster.onLoop(topics.createMirrored(
+                    new Topics.Spec(name, partitions, -1, followed(name, configs, Map.of(), problems)),
+                    new TopicMirror(mirror, theirs.id(), true, Map.of()),
+                    initial));
         }
         TopicMirror copy = Optional.ofNullable(ours)
                 .flatMap(TopicImage::mirror)
@@ -215,9 +211,8 @@ final class TopicCopy {
             return isSkipped(image.sourceClusterId(), theirs, problems)
                     .thenCompose(skipped -> skipped
                             ? CompletableFuture.completedFuture(null)
-                            : source.initialPartitions(name)
-                                    .thenCompose(initial -> cluster.submit(new MirrorCommand.Mark(
-                                            mirror, name, ours.topicId(), theirs.id(), initial.orElse(partitions)))));
+                            : cluster.submit(new MirrorCommand.Mark(
+                                    mirror, name, ours.topicId(), theirs.id(), initial > 0 ? initial : partitions)));
         }
         if (ours.isTiered() && configs.isCompacted()) {
             problems.obstacle(
@@ -225,10 +220,17 @@ final class TopicCopy {
                     "change cleanup.policy at the source, or delete the topic here to have it copied again");
         }
         Map<String, String> followed = followed(name, configs, ours.configs(), problems);
-        boolean differs = partitions > ours.partitionCount() || !followed.equals(TopicMirror.followed(ours.configs()));
+        // A copy that began under an earlier release lacks the growth, and can store it once all brokers are upgraded.
+        boolean lacksGrowth = initial > 0
+                && !ours.hasGrown()
+                && MetadataFormat.tooOld(cluster.metadata().image().brokers(), MetadataFormat.GROWN_TOPICS)
+                        .isEmpty();
+        boolean differs = lacksGrowth
+                || partitions > ours.partitionCount()
+                || !followed.equals(TopicMirror.followed(ours.configs()));
         return differs && copy.confirmed() && copy.stopped().size() < ours.partitionCount() && isSameTopic(copy, theirs)
-                ? cluster.onLoop(
-                        changes.follow(new MirrorCommand.Follow(mirror, name, ours.topicId(), partitions, followed)))
+                ? cluster.onLoop(changes.follow(
+                        new MirrorCommand.Follow(mirror, name, ours.topicId(), partitions, initial, followed)))
                 : CompletableFuture.completedFuture(null);
     }
 

@@ -178,7 +178,7 @@ final class MirrorCommandsTest {
 
         assertThat(refusal(to(PAUSED))).contains("is SEALING and cannot become PAUSED");
         assertThat(refusal(createTopic("move", "late", 1))).contains("copies no more");
-        assertThat(refusal(new MirrorCommand.Follow("move", "orders", "orders-id", 2, Map.of())))
+        assertThat(refusal(new MirrorCommand.Follow("move", "orders", "orders-id", 2, 0, Map.of())))
                 .contains("copies no more");
     }
 
@@ -225,7 +225,7 @@ final class MirrorCommandsTest {
         MetadataCommand release = new MirrorCommand.Release("move", "ours", "id");
         MetadataCommand confirm = new MirrorCommand.Confirm("move", "ours", "id");
         apply(createMirror("move"), createMirror("other"), CREATE_OURS, mark);
-        assertThat(refusal(new MirrorCommand.Follow("move", "ours", "id", 2, Map.of())))
+        assertThat(refusal(new MirrorCommand.Follow("move", "ours", "id", 2, 0, Map.of())))
                 .contains("not known to be empty");
         assertThat(refusal(new MirrorCommand.Mark("other", "ours", "id", "", 1)))
                 .contains("belongs to mirror move");
@@ -244,11 +244,11 @@ final class MirrorCommandsTest {
         apply(createMirror("move"), createTopic("move", "orders", 1));
 
         apply(
-                new MirrorCommand.Follow("move", "orders", "orders-id", 3, Map.of("segment.ms", "7")),
+                new MirrorCommand.Follow("move", "orders", "orders-id", 3, 0, Map.of("segment.ms", "7")),
                 new AlterConfigs(
                         "orders", Map.of("min.insync.replicas", "1", "segment.ms", "7"), Set.of("retention.ms")),
                 new MirrorCommand.Follow(
-                        "move", "orders", "orders-id", 2, Map.of("retention.ms", "5", "min.insync.replicas", "3")));
+                        "move", "orders", "orders-id", 2, 0, Map.of("retention.ms", "5", "min.insync.replicas", "3")));
 
         assertThat(image.existing("orders").configs())
                 .isEqualTo(Map.of("retention.ms", "5", "min.insync.replicas", "1"));

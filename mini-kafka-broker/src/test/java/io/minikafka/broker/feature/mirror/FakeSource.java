@@ -97,11 +97,6 @@ final class FakeSource implements Source {
     }
 
     @Override
-    public CompletableFuture<Optional<Integer>> initialPartitions(String topic) {
-        throw new AssertionError("copying creates no topics");
-    }
-
-    @Override
     public CompletableFuture<Map<String, Configs>> configs(Collection<String> topics) {
         return CompletableFuture.completedFuture(Map.of(
                 "orders",
@@ -123,6 +118,11 @@ final class FakeSource implements Source {
     @Override
     public CompletableFuture<Configured> configured() {
         throw new AssertionError("copying needs no groups");
+    }
+
+    @Override
+    public CompletableFuture<Map<String, Configs>> configsWithGrowth(Collection<String> topics) {
+        throw new AssertionError("copying creates no topics");
     }
 
     @Override

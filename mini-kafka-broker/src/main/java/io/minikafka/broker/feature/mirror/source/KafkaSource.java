@@ -271,11 +271,6 @@ final class KafkaSource implements Source {
     }
 
     @Override
-    public CompletableFuture<Optional<Integer>> initialPartitions(String topic) {
-        return SourceSettings.initialPartitions(brokers, topic);
-    }
-
-    @Override
     public CompletableFuture<Map<String, Configs>> configs(Collection<String> topics) {
         return SourceSettings.configs(brokers, SourceSettings.Resource.TOPIC, List.copyOf(topics));
     }
@@ -289,6 +284,11 @@ final class KafkaSource implements Source {
     @Override
     public CompletableFuture<Configured> configured() {
         return SourceSettings.configured(brokers);
+    }
+
+    @Override
+    public CompletableFuture<Map<String, Configs>> configsWithGrowth(Collection<String> topics) {
+        return SourceSettings.configsWithGrowth(brokers, List.copyOf(topics));
     }
 
     @Override

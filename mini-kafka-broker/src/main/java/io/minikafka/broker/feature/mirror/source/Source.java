@@ -1,5 +1,6 @@
 package io.minikafka.broker.feature.mirror.source;
 
+import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.Acl;
@@ -7,6 +8,7 @@ import io.minikafka.common.error.BrokerException;
 import io.netty.channel.EventLoop;
 import java.nio.ByteBuffer;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,8 +55,8 @@ public interface Source extends AutoCloseable {
     /** Has an entry for each of {@code topics}. */
     CompletableFuture<Map<String, Configs>> configs(Collection<String> topics);
 
-    /** The number of partitions before a topic first grew. Empty if it has not grown, or if the source does not record that. */
-    CompletableFuture<Optional<Integer>> initialPartitions(String topic);
+    /** The same, with {@link Configs#initialPartitions}. */
+    CompletableFuture<Map<String, Configs>> configsWithGrowth(Collection<String> topics);
 
     /**
      * For each partition, the offset after the last record of a leader epoch or an earlier one. Finds the leaders by itself.
@@ -144,6 +146,18 @@ public interface Source extends AutoCloseable {
 
     /** All configs of a topic or group that have a value; none after an error. */
     record Configs(Map<String, Config> values, Optional<BrokerException> error) {
+        Configs with(Configs more) {
+            Map<String, Config> all = new HashMap<>(more.values);
+            all.putAll(values);
+            return new Configs(all, error.or(more::error));
+        }
+
+        /** The number of partitions before the topic first grew; 0 if it has not grown, or if the source does not record that. */
+        public int initialPartitions() {
+            Config found = values.get(TopicImage.INITIAL_PARTITIONS);
+            return found == null ? 0 : Math.max(0, Integer.parseInt(found.value()));
+        }
+
         public boolean isCompacted() {
             return values.containsKey("cleanup.policy")
                     && values.get("cleanup.policy").value().contains("compact");

@@ -60,6 +60,22 @@ final class SourceSettings {
     private SourceSettings() {}
 
     static CompletableFuture<Map<String, Configs>> configs(SourceBrokers brokers, Resource type, List<String> names) {
+        return configs(brokers, type, names, null);
+    }
+
+    /** Takes a second request, because the initial partitions are only described when they are asked for by name. */
+    static CompletableFuture<Map<String, Configs>> configsWithGrowth(SourceBrokers brokers, List<String> topics) {
+        return configs(brokers, Resource.TOPIC, topics)
+                .thenCompose(all -> configs(brokers, Resource.TOPIC, topics, List.of(TopicImage.INITIAL_PARTITIONS))
+                        .thenApply(growth -> {
+                            all.replaceAll((topic, usual) -> usual.with(growth.get(topic)));
+                            return all;
+                        }));
+    }
+
+    /** @param keys null for all */
+    private static CompletableFuture<Map<String, Configs>> configs(
+            SourceBrokers brokers, Resource type, List<String> names, List<String> keys) {
         Map<String, Configs> all = new HashMap<>();
         CompletableFuture<?> previous = CompletableFuture.completedFuture(null);
         for (int from = 0; from < names.size(); from += NAMES_IN_A_REQUEST) {
@@ -67,37 +83,19 @@ final class SourceSettings {
             request.resources = names.stream()
                     .skip(from)
                     .limit(NAMES_IN_A_REQUEST)
-                    .map(name -> resource(type, name, null))
+                    .map(name -> {
+                        var resource = new DescribeConfigsRequest.DescribeConfigsResource();
+                        resource.resourceType = type.code;
+                        resource.resourceName = name;
+                        resource.configurationKeys = keys;
+                        return resource;
+                    })
                     .toList();
             previous = previous.thenCompose(done -> brokers.any(link -> link.ask(DescribeConfigsRequest.API, request)))
                     .thenAccept(response ->
                             response.results.forEach(each -> all.put(each.resourceName, configs(type, each))));
         }
         return previous.thenApply(done -> all);
-    }
-
-    static CompletableFuture<Optional<Integer>> initialPartitions(SourceBrokers brokers, String topic) {
-        DescribeConfigsRequest request = new DescribeConfigsRequest();
-        request.resources = List.of(resource(Resource.TOPIC, topic, List.of(TopicImage.INITIAL_PARTITIONS)));
-        return brokers.any(link -> link.ask(DescribeConfigsRequest.API, request))
-                .thenApply(response -> {
-                    Configs found = configs(Resource.TOPIC, response.results.get(0));
-                    if (found.error().isPresent()) {
-                        throw found.error().get();
-                    }
-                    return Optional.ofNullable(found.values().get(TopicImage.INITIAL_PARTITIONS))
-                            .map(config -> Math.max(1, Integer.parseInt(config.value())));
-                });
-    }
-
-    /** @param keys null for all */
-    private static DescribeConfigsRequest.DescribeConfigsResource resource(
-            Resource type, String name, List<String> keys) {
-        var resource = new DescribeConfigsRequest.DescribeConfigsResource();
-        resource.resourceType = type.code;
-        resource.resourceName = name;
-        resource.configurationKeys = keys;
-        return resource;
     }
 
     private static Configs configs(Resource type, DescribeConfigsResult result) {
