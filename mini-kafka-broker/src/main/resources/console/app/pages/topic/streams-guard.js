@@ -24,7 +24,7 @@ export async function objectionToGrowing(topic) {
     return dependent.length === 0 ? null
         : `${topic} is used by streams ${dependent.length === 1 ? 'group' : 'groups'} ${dependent.join(', ')}. `
             + 'More partitions can stop the application, or move keys away from their state and make its results wrong. '
-            + 'If you add them anyway, reset the application as docs/guides/kafka-streams.md describes.';
+            + 'Before you add them anyway, read "Growing a topic of a streams group" in docs/reference/limits.md.';
 }
 
 /** @param {string} topic */

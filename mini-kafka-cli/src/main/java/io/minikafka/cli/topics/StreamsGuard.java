@@ -60,7 +60,7 @@ final class StreamsGuard {
                     "topic " + topic + " is used by streams " + (dependent.size() == 1 ? "group " : "groups ")
                             + String.join(", ", dependent)
                             + ". More partitions can stop the application, or move keys away from their state and make its results wrong; nothing was changed",
-                    "--force adds them anyway; then reset the application as docs/guides/kafka-streams.md describes");
+                    "--force adds them anyway; first read \"Growing a topic of a streams group\" in docs/reference/limits.md");
         }
         return hidden.isEmpty()
                 ? Optional.empty()

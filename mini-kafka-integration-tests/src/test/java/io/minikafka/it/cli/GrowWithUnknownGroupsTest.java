@@ -53,7 +53,17 @@ final class GrowWithUnknownGroupsTest {
             cluster.stop(coordinator);
             cluster.awaitState(coordinator, BrokerImage.State.FENCED);
 
-            Ran grown = grow(address, "2");
+            Ran grown = CliTestBase.run(
+                    "topics",
+                    "grow",
+                    "orders",
+                    "-p",
+                    "2",
+                    "--dry-run",
+                    "--bootstrap-server",
+                    address,
+                    "--timeout",
+                    "60");
             assertThat(grown.err()).isEmpty();
             assertThat(grown.status()).isZero();
 

@@ -74,7 +74,7 @@ public record StateLayout(Map<String, Entry> topics) {
                 : Optional.of("partitions were added to topics that feed or store the application's state: "
                         + Status.listed(grown)
                         + ". If no record or state is older than the new partitions, add the topics with these counts to the group config streams.accepted.grown.topics."
-                        + " If its state includes older records, the application has to be reset. "
+                        + " An application whose state includes older records has to be reset, unless that state is behind a repartition topic that has kept its size. "
                         + FOR_GROWN_SOURCES);
     }
 
