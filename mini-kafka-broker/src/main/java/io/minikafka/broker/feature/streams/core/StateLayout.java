@@ -26,8 +26,10 @@ public record StateLayout(Map<String, Entry> topics) {
 
     private static final String FOR_GROWN_SOURCES =
             "A source topic that still has older records may have a key in two partitions. It is safe to accept in streams.accepted.grown.topics only if"
-                    + " the application repartitions it, as repartition() and groupBy() do, and the order of its records does not matter."
-                    + " Repartitioning does not restore their order: for a table or a window, copy the records in order to a new topic instead";
+                    + " the application repartitions it before its first stateful operation, as repartition() and groupBy() do,"
+                    + " and the order of its records does not matter."
+                    + " Repartitioning does not restore their order: for a table or a window, copy the records in order to a new topic instead,"
+                    + " and reset the application before it reads that topic";
 
     /** A topic as it was when the tasks could last run. */
     public record Entry(String topicId, int partitions) {}
