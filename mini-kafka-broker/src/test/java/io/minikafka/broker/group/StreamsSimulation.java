@@ -157,7 +157,7 @@ final class StreamsSimulation extends Simulation {
 
     @Override
     void happen() {
-        switch (random.nextInt(26)) {
+        switch (random.nextInt(27)) {
             case 0, 1, 2, 3, 4 -> someRequestArrives(4);
             case 5, 6, 7, 8, 9 -> some(client -> runNext(client.link.answers));
             case 10, 11, 12, 13, 14 -> some(Client::beat);
@@ -168,6 +168,7 @@ final class StreamsSimulation extends Simulation {
             case 21 -> sometimes(3, this::start);
             case 22 -> sometimes(15, () -> some(random.nextInt(3) == 0 ? clients::remove : Client::leave));
             case 23 -> runNext(creations);
+            case 24 -> sometimes(2, this::acceptGrowth);
             default -> sometimes(8, this::somethingRare);
         }
     }
@@ -184,6 +185,11 @@ final class StreamsSimulation extends Simulation {
             case 6 -> harness.clock.advanceMs(random.nextInt(10_000));
             default -> harness.store.fail(true);
         }
+    }
+
+    private void acceptGrowth() {
+        settings.acceptedGrownTopics =
+                List.of("refunds:" + harness.topics.get("refunds").partitionCount());
     }
 
     /** Clients do not always notice it, and then do not repeat their reports. */
@@ -236,6 +242,7 @@ final class StreamsSimulation extends Simulation {
 
     @Override
     void actCalmly() {
+        acceptGrowth();
         runNext(creations);
         for (Client client : clients) {
             client.thread.reconcile();
