@@ -2,7 +2,9 @@ package io.minikafka.broker.metadata;
 
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -77,6 +79,22 @@ public final class GroupConfigs {
             }
         });
         return new GroupConfigs(changed);
+    }
+
+    /** Removes a deleted topic from each {@link #ACCEPTED_GROWN_TOPICS}, because nobody has checked the next topic of its name. */
+    GroupConfigs withoutAcceptanceOf(String topic) {
+        Map<String, Map<String, String>> changed = new TreeMap<>();
+        byGroup.forEach((group, configs) -> {
+            String accepted = configs.getOrDefault(ACCEPTED_GROWN_TOPICS, "");
+            List<String> entries = new ArrayList<>(List.of(accepted.split(",", -1)));
+            if (entries.removeIf(entry -> entry.trim().startsWith(topic + ":"))) {
+                Map<String, String> rest = new TreeMap<>(configs);
+                rest.put(ACCEPTED_GROWN_TOPICS, String.join(",", entries).trim());
+                rest.remove(ACCEPTED_GROWN_TOPICS, "");
+                changed.put(group, rest);
+            }
+        });
+        return changed.isEmpty() ? this : with(changed);
     }
 
     @Override

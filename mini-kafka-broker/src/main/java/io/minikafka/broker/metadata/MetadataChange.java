@@ -32,7 +32,17 @@ public sealed interface MetadataChange {
     record PutBrokerConfigs(int broker, Map<String, String> configs) implements MetadataChange {}
 
     /** Replaces the configs of a group. */
-    record PutGroupConfigs(String group, Map<String, String> configs) implements MetadataChange {}
+    record PutGroupConfigs(String group, Map<String, String> configs) implements MetadataChange {
+        @Override
+        public int weight() {
+            return 1
+                    + (group.length()
+                                    + configs.values().stream()
+                                            .mapToInt(String::length)
+                                            .sum())
+                            / 200;
+        }
+    }
 
     record PutMirror(MirrorImage mirror) implements MetadataChange {
         @Override

@@ -252,7 +252,7 @@ public sealed interface MetadataCommand
         public MetadataImage applyTo(MetadataImage image) {
             Map<String, TopicImage> topics = new TreeMap<>(image.topics());
             topics.remove(image.existing(name).name());
-            return image.with(topics);
+            return image.with(topics).with(image.groupConfigs().withoutAcceptanceOf(name));
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
@@ -46,6 +47,22 @@ final class GrownSourceTest extends StreamsTestBase {
         counting(UnaryOperator.identity()).start();
 
         assertEachKeyCountsToTwo();
+    }
+
+    @Test
+    void aNewTopicOfAnAcceptedNameIsNotAccepted() throws Exception {
+        grow();
+        application.configure(ACCEPTED, INPUT + ":6");
+
+        application.admin().deleteTopics(List.of(INPUT)).all().get();
+        application
+                .admin()
+                .createTopics(List.of(new NewTopic(INPUT, 2, (short) 1)))
+                .all()
+                .get();
+        grow();
+
+        assertStopped();
     }
 
     @Test

@@ -22,7 +22,8 @@ final class Commands {
             draft.change(security.change());
             return;
         }
-        MetadataImage after = command.applyTo(draft.image());
+        MetadataImage before = draft.image();
+        MetadataImage after = command.applyTo(before);
         Optional<TopicImage> topic = after.topic(command.name());
         if (command instanceof MetadataCommand.AlterBrokerConfigs alter) {
             draft.putConfigs(alter.broker(), after.brokerConfigs().of(alter.broker()));
@@ -42,6 +43,11 @@ final class Commands {
             reviewEligible(command.name()::equals, draft);
         } else {
             draft.removeTopic(command.name());
+            before.groupConfigs().byGroup().forEach((group, configs) -> {
+                if (!configs.equals(after.groupConfigs().stored(group))) {
+                    draft.putConfigs(group, after.groupConfigs());
+                }
+            });
         }
     }
 

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
@@ -44,6 +45,7 @@ final class Draft {
     private final List<MetadataChange> configChanges = new ArrayList<>();
     private BrokerConfigs brokerConfigs;
     private GroupConfigs groupConfigs;
+    private final Set<String> changedGroups = new TreeSet<>();
     private final Map<String, MirrorImage> firstMirrors;
     private Map<String, MirrorImage> mirrors;
     private final MetadataImage first;
@@ -113,10 +115,10 @@ final class Draft {
         configChanges.add(new MetadataChange.PutBrokerConfigs(broker, configs));
     }
 
-    /** @param all the configs of all groups, of which only those of {@code group} have changed */
+    /** @param all the configs of all groups. The caller names each group whose configs have changed */
     void putConfigs(String group, GroupConfigs all) {
         groupConfigs = all;
-        configChanges.add(new MetadataChange.PutGroupConfigs(group, all.stored(group)));
+        changedGroups.add(group);
     }
 
     Map<String, MirrorImage> mirrors() {
@@ -197,6 +199,7 @@ final class Draft {
         return !(changedBrokers.isEmpty()
                 && changedTopics.isEmpty()
                 && changedPartitions.isEmpty()
+                && changedGroups.isEmpty()
                 && configChanges.isEmpty());
     }
 
@@ -247,9 +250,12 @@ final class Draft {
         Stream<MetadataChange> ofSecurity = securityChanges.stream().map(MetadataChange.ChangeSecurity::new);
         Stream<MetadataChange> ofFormat =
                 Stream.of(format).filter(used -> used != first.format()).map(MetadataChange.PutFormat::new);
+        Stream<MetadataChange> ofGroups = changedGroups.stream()
+                .map(group -> new MetadataChange.PutGroupConfigs(group, groupConfigs.stored(group)));
         return Stream.of(
                         ofFormat,
                         ofFirstBrokers,
+                        ofGroups, // a group stops accepting a grown topic before that is deleted
                         ofTopics,
                         ofPartitions,
                         configChanges.stream(),
