@@ -22,7 +22,6 @@ import io.minikafka.broker.http.stream.StreamRoute;
 import io.minikafka.broker.kafka.KafkaService;
 import io.minikafka.broker.metadata.BrokerIdentity;
 import io.minikafka.broker.metadata.MetadataCommand.CreateTopic;
-import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.metadata.ProducerIds;
@@ -38,7 +37,6 @@ import io.minikafka.broker.rpc.JsonRpc;
 import io.minikafka.broker.security.LoginPolicy;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.FileSystem;
-import io.minikafka.broker.storage.FolderFeature;
 import io.minikafka.broker.storage.RandomIds;
 import io.minikafka.broker.topic.BrokerChanges;
 import io.minikafka.broker.topic.ConfigViews;
@@ -64,7 +62,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -234,7 +231,7 @@ final class BrokerStart {
             MetadataStore metadata,
             TopicRegistry registry,
             LogsStart logs) {
-        Topics topics = serveTopics(identity, folder, metadata, registry);
+        Topics topics = serveTopics(identity, metadata, registry);
         groupStart = new GroupStart(context, metadata, leaders(metadata), registry);
         GroupCoordinator groups = groupStart.coordinator(groupConfig(), folder);
         groupStart.awaitAfterLoss(groups);
@@ -282,8 +279,7 @@ final class BrokerStart {
         return new ConfigViews(metadata, config.settings(), defaults, internal, config.dataDir());
     }
 
-    private Topics serveTopics(
-            BrokerIdentity identity, DataFolder folder, MetadataStore metadata, TopicRegistry registry) {
+    private Topics serveTopics(BrokerIdentity identity, MetadataStore metadata, TopicRegistry registry) {
         Map<String, String> given = config.settings().given();
         NewTopicSettings newTopics = new NewTopicSettings(
                 defaults,
@@ -299,17 +295,9 @@ final class BrokerStart {
             change(() -> topics.createInternal(config.offsetsTopic()));
         }
         TopicChanges changes = new TopicChanges(metadata, registry, defaults, internal, features.bucket);
-        BooleanSupplier mayHaveStreamsGroups = () -> folder.mayHave(FolderFeature.STREAMS_GROUPS)
-                || metadata.image().format() >= MetadataFormat.STREAMS_GROUPS;
         context.dispatcher
                 .with(new MetadataHandler(
-                        identity,
-                        addresses(metadata),
-                        metadata,
-                        topics,
-                        registry,
-                        config.autoCreateTopics(),
-                        mayHaveStreamsGroups))
+                        identity, addresses(metadata), metadata, topics, registry, config.autoCreateTopics()))
                 .with(new TopicHandlers(topics, changes));
         context.metrics.with(new TopicMetrics(registry));
         return topics;

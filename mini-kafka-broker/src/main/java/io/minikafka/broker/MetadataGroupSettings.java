@@ -2,6 +2,7 @@ package io.minikafka.broker;
 
 import io.minikafka.broker.coordinator.NotYetException;
 import io.minikafka.broker.group.LiveSettings;
+import io.minikafka.broker.metadata.MetadataCommand;
 import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataStore;
@@ -77,7 +78,10 @@ record MetadataGroupSettings(
 
     @Override
     public void requireStreamsGroups() {
-        NotYetException.unless(
-                metadata.useFormat(MetadataFormat.STREAMS_GROUPS), "the cluster has stored that it has streams groups");
+        if (!metadata.mayHaveStreamsGroups()) {
+            MetadataCommand command =
+                    MetadataFormat.requireAll(metadata.image().brokers(), new MetadataCommand.UseStreamsGroups());
+            NotYetException.unless(metadata.submit(command), "the cluster has stored that it has streams groups");
+        }
     }
 }

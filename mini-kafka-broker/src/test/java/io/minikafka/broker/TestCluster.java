@@ -140,12 +140,6 @@ public final class TestCluster implements AutoCloseable {
         return quorum;
     }
 
-    /** Lets a broker raise the format of the metadata, and waits until all know it. */
-    public void useFormat(int id, int format) {
-        broker(id).metadata().useFormat(format).join();
-        awaitMetadata();
-    }
-
     /** Stops a broker cleanly. */
     public void stop(int id) {
         brokers.remove(id).join().close();

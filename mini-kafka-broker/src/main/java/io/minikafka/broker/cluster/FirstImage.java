@@ -34,7 +34,8 @@ final class FirstImage {
                 single.brokerConfigs(),
                 single.groupConfigs(),
                 single.mirrors(),
-                Math.max(single.format(), MetadataFormat.ofFolder(folderFormat)));
+                Math.max(single.format(), MetadataFormat.ofFolder(folderFormat)),
+                single.mayHaveStreamsGroups());
     }
 
     private static TopicImage converted(TopicImage topic, int founder) {

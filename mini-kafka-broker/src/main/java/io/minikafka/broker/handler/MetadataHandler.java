@@ -29,7 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -52,7 +51,6 @@ public final class MetadataHandler implements HandlerSet {
     private final Topics topics;
     private final TopicRegistry registry;
     private final boolean autoCreateAllowed;
-    private final BooleanSupplier mayHaveStreamsGroups;
 
     public MetadataHandler(
             BrokerIdentity identity,
@@ -60,15 +58,13 @@ public final class MetadataHandler implements HandlerSet {
             MetadataStore metadata,
             Topics topics,
             TopicRegistry registry,
-            boolean autoCreateAllowed,
-            BooleanSupplier mayHaveStreamsGroups) {
+            boolean autoCreateAllowed) {
         this.identity = identity;
         this.addresses = addresses;
         this.metadata = metadata;
         this.topics = topics;
         this.registry = registry;
         this.autoCreateAllowed = autoCreateAllowed;
-        this.mayHaveStreamsGroups = mayHaveStreamsGroups;
     }
 
     @Override
@@ -136,7 +132,7 @@ public final class MetadataHandler implements HandlerSet {
                 brokers,
                 answers,
                 metadata.hasSchemas(),
-                mayHaveStreamsGroups.getAsBoolean());
+                metadata.mayHaveStreamsGroups());
     }
 
     /** Clients send changes to the controller, and any broker takes them. So one stands in if they are not told of it. */

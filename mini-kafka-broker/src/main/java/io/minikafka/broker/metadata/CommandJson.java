@@ -60,6 +60,9 @@ public final class CommandJson {
         if (in.has("useFormat")) {
             return new MetadataCommand.UseFormat(in.int32("useFormat", MetadataFormat.FIRST, MetadataFormat.NEWEST));
         }
+        if (in.has("useStreamsGroups")) {
+            return new MetadataCommand.UseStreamsGroups();
+        }
         if (in.has("mirror")) {
             return MirrorJson.readCommand(in);
         }
@@ -96,6 +99,8 @@ public final class CommandJson {
             out.writeNumberField("reserveProducerIds", reserve.count());
         } else if (command instanceof MetadataCommand.UseFormat use) {
             out.writeNumberField("useFormat", use.format());
+        } else if (command instanceof MetadataCommand.UseStreamsGroups) {
+            out.writeBooleanField("useStreamsGroups", true);
         } else if (command instanceof MirrorCommand ofMirror) {
             MirrorJson.writeFields(out, ofMirror);
         } else {

@@ -31,6 +31,9 @@ public final class EntryJson {
         if (in.has("putFormat")) {
             return new MetadataChange.PutFormat(MetadataFormat.requireKnown(in.int32("putFormat")));
         }
+        if (in.has("useStreamsGroups")) {
+            return new MetadataChange.UseStreamsGroups();
+        }
         if (in.has("putTopic")) {
             return new PutTopic(TopicJson.read(in.object("putTopic")));
         }
@@ -112,6 +115,8 @@ public final class EntryJson {
             MirrorJson.write(out, put.mirror());
         } else if (change instanceof MetadataChange.RemoveMirror remove) {
             out.writeStringField("removeMirror", remove.name());
+        } else if (change instanceof MetadataChange.UseStreamsGroups) {
+            out.writeBooleanField("useStreamsGroups", true);
         } else if (change instanceof MetadataChange.PutFormat put) {
             out.writeNumberField("putFormat", put.format());
             if (put.format() < MetadataFormat.STORED_FORMAT) {

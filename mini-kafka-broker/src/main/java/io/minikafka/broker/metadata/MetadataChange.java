@@ -56,6 +56,9 @@ public sealed interface MetadataChange {
     /** Raises {@link MetadataImage#format}. */
     record PutFormat(int format) implements MetadataChange {}
 
+    /** Sets {@link MetadataImage#mayHaveStreamsGroups}. */
+    record UseStreamsGroups() implements MetadataChange {}
+
     /** All smaller producer ids are assigned. */
     record PutNextProducerId(long next) implements MetadataChange {}
 }

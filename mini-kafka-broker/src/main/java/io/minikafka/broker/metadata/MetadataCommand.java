@@ -25,6 +25,7 @@ public sealed interface MetadataCommand
                 MetadataCommand.ChangeSecurity,
                 MetadataCommand.ReserveProducerIds,
                 MetadataCommand.UseFormat,
+                MetadataCommand.UseStreamsGroups,
                 MirrorCommand {
     /**
      * Returns the image with this change.
@@ -363,6 +364,24 @@ public sealed interface MetadataCommand
         @Override
         public MetadataImage applyTo(MetadataImage image) {
             return image.withNextProducerId(image.nextProducerId() + count);
+        }
+    }
+
+    /** Sets {@link MetadataImage#mayHaveStreamsGroups}. */
+    record UseStreamsGroups() implements MetadataCommand {
+        @Override
+        public int format() {
+            return MetadataFormat.STREAMS_GROUPS;
+        }
+
+        @Override
+        public String name() {
+            return "";
+        }
+
+        @Override
+        public MetadataImage applyTo(MetadataImage image) {
+            return image.withStreamsGroups();
         }
     }
 

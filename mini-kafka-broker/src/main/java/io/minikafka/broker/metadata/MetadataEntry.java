@@ -35,6 +35,7 @@ public record MetadataEntry(long base, List<MetadataChange> changes) {
         Map<String, MirrorImage> mirrors = new TreeMap<>(image.mirrors());
         long nextProducerId = image.nextProducerId();
         int format = MetadataFormat.inUse(image); // it stays when the entry removes what has needed it
+        boolean mayHaveStreamsGroups = image.mayHaveStreamsGroups();
         SecurityImage security = image.security();
         BrokerConfigs configs = image.brokerConfigs();
         Map<String, List<PartitionImage>> changed = new TreeMap<>(); // copied once, however many partitions change
@@ -70,6 +71,8 @@ public record MetadataEntry(long base, List<MetadataChange> changes) {
                 mirrors.remove(remove.name());
             } else if (change instanceof MetadataChange.PutFormat put) {
                 format = Math.max(format, put.format());
+            } else if (change instanceof MetadataChange.UseStreamsGroups) {
+                mayHaveStreamsGroups = true;
             }
         }
         changed.forEach(
@@ -77,6 +80,15 @@ public record MetadataEntry(long base, List<MetadataChange> changes) {
         GroupConfigs groups =
                 ofGroups.isEmpty() ? image.groupConfigs() : image.groupConfigs().with(ofGroups);
         return new MetadataImage(
-                image.version() + 1, topics, brokers, nextProducerId, security, configs, groups, mirrors, format);
+                image.version() + 1,
+                topics,
+                brokers,
+                nextProducerId,
+                security,
+                configs,
+                groups,
+                mirrors,
+                format,
+                mayHaveStreamsGroups);
     }
 }

@@ -17,6 +17,9 @@ public final class MetadataFeatures {
     public static Set<FolderFeature> of(MetadataImage image) {
         Set<FolderFeature> features = EnumSet.noneOf(FolderFeature.class);
         addFormat(image.format(), features);
+        if (image.mayHaveStreamsGroups()) {
+            features.add(FolderFeature.STREAMS_GROUPS);
+        }
         if (!image.security().isEmpty()) {
             features.add(FolderFeature.SECURITY);
         }
@@ -56,6 +59,8 @@ public final class MetadataFeatures {
                 addGroup(put.configs(), features);
             } else if (change instanceof MetadataChange.PutMirror put) {
                 add(put.mirror(), features);
+            } else if (change instanceof MetadataChange.UseStreamsGroups) {
+                features.add(FolderFeature.STREAMS_GROUPS);
             } else if (change instanceof MetadataChange.PutFormat put) {
                 addFormat(put.format(), features);
             }

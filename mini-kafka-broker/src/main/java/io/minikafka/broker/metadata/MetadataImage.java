@@ -15,6 +15,7 @@ import java.util.TreeMap;
  * @param version how many entries of the metadata log it contains; 0 without a cluster
  * @param brokers those of the cluster; empty without one
  * @param format the highest {@link MetadataFormat} that is known to have been used; see {@link MetadataFormat#inUse}
+ * @param mayHaveStreamsGroups set before the first streams group is stored, and never cleared
  */
 public record MetadataImage(
         long version,
@@ -25,7 +26,8 @@ public record MetadataImage(
         BrokerConfigs brokerConfigs,
         GroupConfigs groupConfigs,
         Map<String, MirrorImage> mirrors,
-        int format) {
+        int format,
+        boolean mayHaveStreamsGroups) {
     public static final MetadataImage EMPTY = new MetadataImage(Map.of(), 0);
 
     public MetadataImage {
@@ -50,7 +52,8 @@ public record MetadataImage(
                 BrokerConfigs.EMPTY,
                 GroupConfigs.EMPTY,
                 Map.of(),
-                MetadataFormat.FIRST);
+                MetadataFormat.FIRST,
+                false);
     }
 
     /** The metadata of a broker without a cluster and without users. */
@@ -107,7 +110,16 @@ public record MetadataImage(
 
     public MetadataImage withNextProducerId(long next) {
         return new MetadataImage(
-                version, topics, brokers, next, security, brokerConfigs, groupConfigs, mirrors, format);
+                version,
+                topics,
+                brokers,
+                next,
+                security,
+                brokerConfigs,
+                groupConfigs,
+                mirrors,
+                format,
+                mayHaveStreamsGroups);
     }
 
     /** Returns this image with at least this format. */
@@ -121,7 +133,13 @@ public record MetadataImage(
                 brokerConfigs,
                 groupConfigs,
                 mirrors,
-                Math.max(format, least));
+                Math.max(format, least),
+                mayHaveStreamsGroups);
+    }
+
+    MetadataImage withStreamsGroups() {
+        return new MetadataImage(
+                version, topics, brokers, nextProducerId, security, brokerConfigs, groupConfigs, mirrors, format, true);
     }
 
     /** Without users, permissions, quotas and the source configs of mirrors, for everybody else than brokers. */
@@ -146,12 +164,30 @@ public record MetadataImage(
 
     MetadataImage withMirrors(Map<String, MirrorImage> newMirrors) {
         return new MetadataImage(
-                version, topics, brokers, nextProducerId, security, brokerConfigs, groupConfigs, newMirrors, format);
+                version,
+                topics,
+                brokers,
+                nextProducerId,
+                security,
+                brokerConfigs,
+                groupConfigs,
+                newMirrors,
+                format,
+                mayHaveStreamsGroups);
     }
 
     MetadataImage with(SecurityImage newSecurity) {
         return new MetadataImage(
-                version, topics, brokers, nextProducerId, newSecurity, brokerConfigs, groupConfigs, mirrors, format);
+                version,
+                topics,
+                brokers,
+                nextProducerId,
+                newSecurity,
+                brokerConfigs,
+                groupConfigs,
+                mirrors,
+                format,
+                mayHaveStreamsGroups);
     }
 
     /** How many partitions all topics have. */
@@ -172,16 +208,43 @@ public record MetadataImage(
 
     MetadataImage with(Map<String, TopicImage> newTopics) {
         return new MetadataImage(
-                version, newTopics, brokers, nextProducerId, security, brokerConfigs, groupConfigs, mirrors, format);
+                version,
+                newTopics,
+                brokers,
+                nextProducerId,
+                security,
+                brokerConfigs,
+                groupConfigs,
+                mirrors,
+                format,
+                mayHaveStreamsGroups);
     }
 
     MetadataImage with(BrokerConfigs newConfigs) {
         return new MetadataImage(
-                version, topics, brokers, nextProducerId, security, newConfigs, groupConfigs, mirrors, format);
+                version,
+                topics,
+                brokers,
+                nextProducerId,
+                security,
+                newConfigs,
+                groupConfigs,
+                mirrors,
+                format,
+                mayHaveStreamsGroups);
     }
 
     MetadataImage with(GroupConfigs newConfigs) {
         return new MetadataImage(
-                version, topics, brokers, nextProducerId, security, brokerConfigs, newConfigs, mirrors, format);
+                version,
+                topics,
+                brokers,
+                nextProducerId,
+                security,
+                brokerConfigs,
+                newConfigs,
+                mirrors,
+                format,
+                mayHaveStreamsGroups);
     }
 }

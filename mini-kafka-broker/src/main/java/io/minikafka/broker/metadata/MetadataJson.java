@@ -68,7 +68,8 @@ public final class MetadataJson {
                 readBrokerConfigs(in),
                 readGroupConfigs(in),
                 readMirrors(in),
-                format);
+                format,
+                in.bool("mayHaveStreamsGroups", false));
     }
 
     private static Map<String, MirrorImage> readMirrors(JsonObject in) {
@@ -157,6 +158,9 @@ public final class MetadataJson {
         }
         if (image.format() != MetadataFormat.FIRST) {
             out.writeNumberField("formatInUse", image.format());
+        }
+        if (image.mayHaveStreamsGroups()) {
+            out.writeBooleanField("mayHaveStreamsGroups", true);
         }
         out.writeNumberField("nextProducerId", image.nextProducerId());
         if (!image.brokers().isEmpty()) {

@@ -85,6 +85,11 @@ public interface MetadataStore {
         return topic != null && topic.topicId().equals(TopicNames.SCHEMAS_ID);
     }
 
+    /** Whether there has ever been a streams group. Every client may know that. */
+    default boolean mayHaveStreamsGroups() {
+        return image().mayHaveStreamsGroups();
+    }
+
     /** Whether this is the metadata of a cluster. */
     default boolean isCluster() {
         return !image().brokers().isEmpty();

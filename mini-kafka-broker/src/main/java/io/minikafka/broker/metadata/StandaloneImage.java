@@ -91,6 +91,7 @@ public final class StandaloneImage {
                 image.brokerConfigs(),
                 image.groupConfigs(),
                 image.mirrors(),
-                MetadataFormat.inUse(image));
+                MetadataFormat.inUse(image),
+                image.mayHaveStreamsGroups());
     }
 }

@@ -55,7 +55,8 @@ final class RandomMetadata {
                 BrokerConfigs.EMPTY.with(BrokerConfigs.ALL, configs()).with(id(), configs()),
                 GroupConfigs.EMPTY.with(Map.of(text(), configs())),
                 some(this::mirror).collect(Collectors.toMap(MirrorImage::name, Function.identity(), (a, b) -> a)),
-                1 + random.nextInt(MetadataFormat.NEWEST));
+                1 + random.nextInt(MetadataFormat.NEWEST),
+                random.nextBoolean());
     }
 
     private MirrorImage mirror() {
@@ -135,7 +136,7 @@ final class RandomMetadata {
     }
 
     private MetadataChange change() {
-        return switch (random.nextInt(11)) {
+        return switch (random.nextInt(12)) {
             case 0 -> new PutTopic(topic());
             case 1 -> new RemoveTopic(text());
             case 2 -> new PutPartition(new TopicPartition(text(), id()), partition());
@@ -146,6 +147,7 @@ final class RandomMetadata {
             case 7 -> new MetadataChange.PutGroupConfigs(text(), configs());
             case 8 -> new MetadataChange.PutMirror(mirror());
             case 9 -> new MetadataChange.RemoveMirror(text());
+            case 10 -> new MetadataChange.UseStreamsGroups();
             default -> new PutNextProducerId(number());
         };
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minikafka.broker.Broker;
 import io.minikafka.broker.TestCluster;
 import io.minikafka.broker.metadata.BrokerImage;
-import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Topics;
 import io.minikafka.common.api.ApiMethod;
@@ -33,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class GrowWithUnknownGroupsTest {
     @Test
     @Tag("slow")
-    void groupsWithoutACoordinatorStopItOnlyIfTheClusterMayHaveStreamsGroups(@TempDir Path folder) {
+    void groupsWithoutACoordinatorStopItOnlyIfTheClusterMayHaveStreamsGroups(@TempDir Path folder) throws IOException {
         Map<String, String> settings =
                 Map.of("offsets.topic.num.partitions", "1", "offsets.topic.replication.factor", "1");
         try (TestCluster cluster = new TestCluster(folder, 3, settings)) {
@@ -53,23 +52,23 @@ final class GrowWithUnknownGroupsTest {
             cluster.stop(coordinator);
             cluster.awaitState(coordinator, BrokerImage.State.FENCED);
 
-            Ran grown = CliTestBase.run(
-                    "topics",
-                    "grow",
-                    "orders",
-                    "-p",
-                    "2",
-                    "--dry-run",
-                    "--bootstrap-server",
-                    address,
-                    "--timeout",
-                    "60");
-            assertThat(grown.err()).isEmpty();
-            assertThat(grown.status()).isZero();
+            for (String partitions : List.of("2", "3")) { // the first one raises the format
+                Ran grown = grow(address, partitions);
+                assertThat(grown.err()).isEmpty();
+                assertThat(grown.status()).isZero();
+            }
 
-            cluster.useFormat(otherId, MetadataFormat.STREAMS_GROUPS);
+            cluster.start(coordinator);
+            try (IdleStreamsApplication application = new IdleStreamsApplication(
+                    cluster.broker(coordinator).address().getPort(),
+                    "shop",
+                    IdleStreamsApplication.counting("other"))) {
+                application.join("first", "one");
+            }
+            cluster.stop(coordinator);
+            cluster.awaitState(coordinator, BrokerImage.State.FENCED);
 
-            Ran refused = grow(address, "3");
+            Ran refused = grow(address, "4");
             assertThat(refused.err()).contains("no working coordinator", "--force");
             assertThat(refused.status()).isEqualTo(1);
         }

@@ -30,6 +30,8 @@ final class Commands {
             reviewEligible(name -> true, draft);
         } else if (command instanceof MetadataCommand.AlterGroupConfigs alter) {
             draft.putConfigs(alter.group(), after.groupConfigs());
+        } else if (command instanceof MetadataCommand.UseStreamsGroups) {
+            draft.useStreamsGroups();
         } else if (command.name().isEmpty()) {
             draft.setNextProducerId(after.nextProducerId());
             draft.setMirrors(after.mirrors());

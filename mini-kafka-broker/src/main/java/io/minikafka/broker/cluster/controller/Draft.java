@@ -50,6 +50,7 @@ final class Draft {
     private Map<String, MirrorImage> mirrors;
     private final MetadataImage first;
     private int format;
+    private boolean mayHaveStreamsGroups;
 
     Draft(MetadataImage image, long nowMs) {
         this.nowMs = nowMs;
@@ -66,6 +67,7 @@ final class Draft {
         mirrors = firstMirrors;
         first = image;
         format = image.format();
+        mayHaveStreamsGroups = image.mayHaveStreamsGroups();
     }
 
     /** The version of the metadata once the changes are applied. */
@@ -138,6 +140,10 @@ final class Draft {
         format = Math.max(format, used);
     }
 
+    void useStreamsGroups() {
+        mayHaveStreamsGroups = true;
+    }
+
     /** See {@link BrokerConfigs#withSharedDefaults}. */
     TopicImage withSharedDefaults(String topic) {
         return brokerConfigs.withSharedDefaults(topics.get(topic));
@@ -146,7 +152,16 @@ final class Draft {
     /** The image with the changes so far, except those of partitions. */
     MetadataImage image() {
         return new MetadataImage(
-                base, topics, brokers, nextProducerId, security, brokerConfigs, groupConfigs, mirrors, format);
+                base,
+                topics,
+                brokers,
+                nextProducerId,
+                security,
+                brokerConfigs,
+                groupConfigs,
+                mirrors,
+                format,
+                mayHaveStreamsGroups);
     }
 
     void put(BrokerImage broker) {
@@ -250,10 +265,14 @@ final class Draft {
         Stream<MetadataChange> ofSecurity = securityChanges.stream().map(MetadataChange.ChangeSecurity::new);
         Stream<MetadataChange> ofFormat =
                 Stream.of(format).filter(used -> used != first.format()).map(MetadataChange.PutFormat::new);
+        Stream<MetadataChange> ofStreams = mayHaveStreamsGroups == first.mayHaveStreamsGroups()
+                ? Stream.empty()
+                : Stream.of(new MetadataChange.UseStreamsGroups());
         Stream<MetadataChange> ofGroups = changedGroups.stream()
                 .map(group -> new MetadataChange.PutGroupConfigs(group, groupConfigs.stored(group)));
         return Stream.of(
                         ofFormat,
+                        ofStreams,
                         ofFirstBrokers,
                         ofGroups, // a group stops accepting a grown topic before that is deleted
                         ofTopics,

@@ -13,6 +13,7 @@ import io.minikafka.broker.metadata.MetadataFeatures;
 import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataJson;
+import io.minikafka.broker.metadata.StandaloneImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.security.SecurityImage;
 import io.minikafka.broker.storage.FolderFeature;
@@ -114,6 +115,21 @@ final class FormatInUseTest {
         assertThat(image.format()).isEqualTo(MetadataFormat.GROWN_TOPICS);
         assertThat(MetadataFeatures.of(image)).contains(FolderFeature.GROWN_TOPICS);
         assertRefusedWithoutAMark(OF_8D47A080);
+    }
+
+    @Test
+    void streamsGroupsHaveTheirOwnMarkWhichNeedsAllBrokers() {
+        image = cluster(NEWEST, OF_8D47A080);
+        assertThat(change(new MetadataCommand.UseStreamsGroups())).isPresent();
+        assertThat(register(2, NEWEST)).isEmpty();
+        assertThat(change(new MetadataCommand.UseFormat(NEWEST))).isEmpty();
+        assertThat(image.mayHaveStreamsGroups()).isFalse();
+
+        assertThat(change(new MetadataCommand.UseStreamsGroups())).isEmpty();
+        assertThat(change(KEEP_FOREVER)).isEmpty();
+
+        assertThat(image.mayHaveStreamsGroups()).isTrue();
+        assertThat(MetadataFeatures.of(StandaloneImage.toSave(image))).contains(FolderFeature.STREAMS_GROUPS);
     }
 
     @Test
