@@ -44,6 +44,27 @@ final class RestoredStreamsGroupTest {
         }
     }
 
+    @Test
+    void aGrownTopicStillHasToBeAccepted(@TempDir Path folder) throws Exception {
+        try (BackedUpBroker broker = new BackedUpBroker(folder).start("first")) {
+            try (SummingApplication application = applicationOf(broker)) {
+                application.createTopics();
+                application.growInput(6);
+            }
+            broker.save();
+            broker.stop();
+
+            broker.restored("second", "--take-over");
+
+            try (SummingApplication application = applicationOf(broker.start("second"))) {
+                assertThat(application.startAndFail()).hasStackTraceContaining("sums-input:6");
+                application.configure("streams.accepted.grown.topics", "sums-input:6");
+                application.start();
+                application.process(1, 1);
+            }
+        }
+    }
+
     private static SummingApplication applicationOf(BackedUpBroker broker) {
         return new SummingApplication(TestBroker.addressOf(broker.broker()), broker.folder);
     }

@@ -7,14 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
-import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.streams.KafkaStreams;
-import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 import org.apache.kafka.streams.kstream.KStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,7 +23,7 @@ final class GrownSourceTest extends StreamsTestBase {
     @Test
     void anApplicationThatRepartitionsCanAcceptOlderRecords() throws Exception {
         application.send(1, 1);
-        grow();
+        application.growInput(6);
         application.send(2, 2);
         assertStopped();
 
@@ -39,7 +35,7 @@ final class GrownSourceTest extends StreamsTestBase {
 
     @Test
     void aTopicThatGrewWhileItWasEmptyCanBeAccepted() throws Exception {
-        grow();
+        application.growInput(6);
         application.send(1, 2);
         assertStopped();
 
@@ -51,7 +47,7 @@ final class GrownSourceTest extends StreamsTestBase {
 
     @Test
     void aNewTopicOfAnAcceptedNameIsNotAccepted() throws Exception {
-        grow();
+        application.growInput(6);
         application.configure(ACCEPTED, INPUT + ":6");
 
         application.admin().deleteTopics(List.of(INPUT)).all().get();
@@ -60,7 +56,7 @@ final class GrownSourceTest extends StreamsTestBase {
                 .createTopics(List.of(new NewTopic(INPUT, 2, (short) 1)))
                 .all()
                 .get();
-        grow();
+        application.growInput(6);
 
         assertStopped();
     }
@@ -80,18 +76,10 @@ final class GrownSourceTest extends StreamsTestBase {
         ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, INPUT);
         var before = application.admin().describeConfigs(List.of(topic)).all().get();
 
-        grow();
+        application.growInput(6);
 
         assertThat(application.admin().describeConfigs(List.of(topic)).all().get())
                 .isEqualTo(before);
-    }
-
-    private void grow() throws Exception {
-        application
-                .admin()
-                .createPartitions(Map.of(INPUT, NewPartitions.increaseTo(6)))
-                .all()
-                .get();
     }
 
     private KafkaStreams counting(UnaryOperator<KStream<String, String>> preparation) {
@@ -105,15 +93,9 @@ final class GrownSourceTest extends StreamsTestBase {
     }
 
     private void assertStopped() throws Exception {
-        CompletableFuture<Throwable> failure = new CompletableFuture<>();
-        KafkaStreams instance = counting(UnaryOperator.identity());
-        instance.setUncaughtExceptionHandler(thrown -> {
-            failure.complete(thrown);
-            return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
-        });
-        instance.start();
-        assertThat(failure.get()).hasStackTraceContaining(INPUT + ":6").hasStackTraceContaining(ACCEPTED);
-        application.stop();
+        assertThat(application.startAndFail(counting(UnaryOperator.identity())))
+                .hasStackTraceContaining(INPUT + ":6")
+                .hasStackTraceContaining(ACCEPTED);
     }
 
     private void assertEachKeyCountsToTwo() {

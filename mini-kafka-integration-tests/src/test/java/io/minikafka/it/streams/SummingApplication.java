@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -22,6 +23,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.StreamsGroupDescription;
@@ -38,6 +40,7 @@ import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.TopologyConfig;
+import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 import org.apache.kafka.streams.kstream.Grouped;
 import org.apache.kafka.streams.kstream.KStream;
 import org.apache.kafka.streams.kstream.Materialized;
@@ -93,6 +96,29 @@ public final class SummingApplication implements AutoCloseable {
     public void createTopics() throws Exception {
         createTopic(INPUT, PARTITIONS);
         createTopic(OUTPUT, 1);
+    }
+
+    public void growInput(int partitions) throws Exception {
+        admin.createPartitions(Map.of(INPUT, NewPartitions.increaseTo(partitions)))
+                .all()
+                .get();
+    }
+
+    /** Starts an instance that is expected to fail, and returns why it has. */
+    public Throwable startAndFail() throws Exception {
+        return startAndFail(instance(SummingApplication::addTo));
+    }
+
+    Throwable startAndFail(KafkaStreams instance) throws Exception {
+        CompletableFuture<Throwable> failure = new CompletableFuture<>();
+        instance.setUncaughtExceptionHandler(thrown -> {
+            failure.complete(thrown);
+            return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
+        });
+        instance.start();
+        Throwable thrown = failure.get();
+        stop();
+        return thrown;
     }
 
     /** Returns when all partitions have leaders. */
