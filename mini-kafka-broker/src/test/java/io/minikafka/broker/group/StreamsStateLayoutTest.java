@@ -177,6 +177,7 @@ final class StreamsStateLayoutTest extends StreamsTestBase {
         assertThat(confirm(thread).active()).isEmpty();
         assertThat(thread.last.status()).map(Status::code).containsExactly(Status.Code.INCORRECTLY_PARTITIONED_TOPICS);
         assertThat(thread.last.status().get(0).detail())
-                .contains(conflict, "has to be reset", "repartition()", "does not restore their order");
+                .contains(conflict, "Growing a topic of a streams group")
+                .containsPattern("has to be reset. That alone is not enough|when it is safe to list them");
     }
 }

@@ -24,12 +24,8 @@ import java.util.stream.Stream;
 public record StateLayout(Map<String, Entry> topics) {
     public static final StateLayout NONE = new StateLayout(Map.of());
 
-    private static final String FOR_GROWN_SOURCES =
-            "A source topic that still has older records may have a key in two partitions. It is safe to accept in streams.accepted.grown.topics only if"
-                    + " the application repartitions it before its first stateful operation, as repartition() and groupBy() do,"
-                    + " and the order of its records does not matter."
-                    + " Repartitioning does not restore their order: for a table or a window, copy the records in order to a new topic instead,"
-                    + " and reset the application before it reads that topic";
+    private static final String MANUAL =
+            "\"Growing a topic of a streams group\" in Mini Kafka's docs/reference/limits.md";
 
     /** A topic as it was when the tasks could last run. */
     public record Entry(String topicId, int partitions) {}
@@ -59,8 +55,8 @@ public record StateLayout(Map<String, Entry> topics) {
         if (!conflicts.isEmpty()) {
             return Optional.of("the number of partitions has changed since the application built its state: "
                     + Status.listed(conflicts)
-                    + ". Keys would lose their state, so the application has to be reset:"
-                    + " delete its group, its internal topics and its state directories. " + FOR_GROWN_SOURCES);
+                    + ". Keys would lose their state, so the application has to be reset. That alone is not enough for a grown source topic,"
+                    + " so first read " + MANUAL);
         }
         List<String> grown = topicsReachingState(topology).stream()
                 .flatMap(
@@ -73,11 +69,12 @@ public record StateLayout(Map<String, Entry> topics) {
                 .toList();
         return grown.isEmpty()
                 ? Optional.empty()
-                : Optional.of("partitions were added to topics that feed or store the application's state: "
-                        + Status.listed(grown)
-                        + ". If no record or state is older than the new partitions, add the topics with these counts to the group config streams.accepted.grown.topics."
-                        + " An application whose state includes older records has to be reset, unless that state is behind a repartition topic that has kept its size. "
-                        + FOR_GROWN_SOURCES);
+                : Optional.of(
+                        "partitions were added to topics that feed or store the application's state: "
+                                + Status.listed(grown)
+                                + ". A key may have records in two partitions, which can make the results wrong. "
+                                + MANUAL
+                                + " says when it is safe to list them in the group config streams.accepted.grown.topics, and what to do otherwise");
     }
 
     /** Describes the topics that no longer fit the state. A subtopology whose changelogs were all deleted has no state. */
