@@ -132,6 +132,7 @@ final class ArchitectureTest {
             "groupChanges",
             "hasSchemas",
             "isCluster",
+            "mayHaveStreamsGroups",
             "prepareSubscription",
             "replicaIn",
             "running",
