@@ -211,7 +211,7 @@ async function inspectTargets(groupId, targets, signal) {
 }
 
 /**
- * A group that cannot be described may be a reader.
+ * A group that cannot be described may be a reader. Fails while a group has no working coordinator.
  *
  * @param {string[]} topics
  * @param {AbortSignal} signal
@@ -219,11 +219,12 @@ async function inspectTargets(groupId, targets, signal) {
  */
 async function groupsReading(topics, signal) {
     /** @type {{groups: {groupId: string, type: string}[]}} */
-    const listed = await call('listGroups', {}, signal);
+    const listed = await call('listGroups', { requireAll: true }, signal);
     const described = await Promise.all(['describeGroups', 'describeQueues'].map(async (method) => {
         const groups = listed.groups.filter(({ type }) => (type === 'share') === (method === 'describeQueues')).map((g) => g.groupId);
         return groups.length === 0 ? [] : (await call(method, { groups }, signal)).groups;
     }));
+    throwFirstError(described.flat().filter(({ error }) => error?.data?.retriable));
     return described.flat()
         .filter(({ error, partitions, members }) => error
             ? error.data?.error !== 'GROUP_ID_NOT_FOUND'

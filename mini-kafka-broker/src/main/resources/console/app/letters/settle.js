@@ -1,6 +1,7 @@
 // @ts-check
 import { AwayError, BrokerError, call, throwFirstError } from '../api.js';
 import { counted } from '../format.js';
+import { RETRY_FOR_MS, retrying } from '../retrying.js';
 import { metadataOf, readPositions, redriveId, withSettled } from './position.js';
 
 /**
@@ -14,8 +15,6 @@ import { metadataOf, readPositions, redriveId, withSettled } from './position.js
 
 const LETTERS_AT_ONCE = 500;
 const TRANSACTION_TIMEOUT_MS = 30_000; // if the page is closed, its open transaction holds up the workers for so long
-const RETRY_FOR_MS = 15_000;
-const RETRY_PAUSE_MS = 200;
 
 /** @type {Record<string, string>} by error */
 const ADVICE = {
@@ -120,22 +119,4 @@ function send(method, params) {
         throwFirstError(result.partitions ?? []);
         return result;
     });
-}
-
-/**
- * @template T
- * @param {() => Promise<T>} attempt
- */
-async function retrying(attempt) {
-    const untilMs = Date.now() + RETRY_FOR_MS;
-    for (;;) {
-        try {
-            return await attempt();
-        } catch (e) {
-            if (!(e instanceof BrokerError && e.retriable) || Date.now() > untilMs) throw e;
-        }
-        await new Promise((resolve) => {
-            setTimeout(resolve, RETRY_PAUSE_MS);
-        });
-    }
 }

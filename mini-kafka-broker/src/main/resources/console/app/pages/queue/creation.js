@@ -1,5 +1,6 @@
 // @ts-check
 import { BrokerError, call, callForOne, throwFirstError } from '../../api.js';
+import { retrying } from '../../retrying.js';
 
 /**
  * Creates a queue, with the same result as `mini-kafka queues create`. Each step accepts what exists, so all of them can be
@@ -23,7 +24,6 @@ const HEADER_BYTES = 64 << 10; // a dead letter is larger than its record
 
 /** In a cluster, it takes a moment until a new topic has its leaders, and until all brokers know it. */
 const TOO_EARLY = /^(UNKNOWN_TOPIC|LEADER_NOT_AVAILABLE|NOT_LEADER|NOT_COORDINATOR|COORDINATOR_)/;
-const PATIENCE_MS = 15_000;
 
 /** @param {Wanted} wanted */
 export async function createQueue(wanted) {
@@ -112,7 +112,7 @@ async function groupConfigs({ groupId, topic, configs: chosen }) {
 async function findQueue(groupId) {
     const queue = await patiently(() => callForOne('describeQueues', { groups: [groupId] }, 'groups')).catch(nullFor('GROUP_ID_NOT_FOUND'));
     /** @type {{groups: {groupId: string}[]}} */
-    const others = queue ? { groups: [] } : await call('listGroups');
+    const others = queue ? { groups: [] } : await patiently(() => call('listGroups'));
     if (others.groups.some((group) => group.groupId === groupId)) throw new Error(`${groupId} is a consumer group, not a queue; choose another name`);
     return queue;
 }
@@ -174,14 +174,6 @@ function nullFor(error) {
  * @param {() => Promise<T>} attempt
  * @returns {Promise<T>}
  */
-async function patiently(attempt) {
-    const untilMs = Date.now() + PATIENCE_MS;
-    for (;;) {
-        try {
-            return await attempt();
-        } catch (e) {
-            if (!(e instanceof BrokerError && TOO_EARLY.test(e.error)) || Date.now() > untilMs) throw e;
-            await new Promise((resolve) => setTimeout(resolve, 200));
-        }
-    }
+function patiently(attempt) {
+    return retrying(attempt, ({ error }) => TOO_EARLY.test(error));
 }

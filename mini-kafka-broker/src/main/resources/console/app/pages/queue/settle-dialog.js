@@ -9,6 +9,7 @@ import { preview } from '../../forms.js';
 import { planDiscard, planRetry, targetsOf } from '../../letters/plan.js';
 import { header } from '../../letters/read.js';
 import { settle } from '../../letters/settle.js';
+import { retrying } from '../../retrying.js';
 import { refresh } from '../../samples.js';
 
 /**
@@ -55,7 +56,7 @@ export function settleDialog(groupId, action, letter) {
         accepted.checked = false;
         fill(effect, h('p', {}, 'Reading the dead letters …'));
         try {
-            plan = await (action === 'Discard' ? planDiscard : planRetry)(groupId, letter, closed.signal);
+            plan = await retrying(() => (action === 'Discard' ? planDiscard : planRetry)(groupId, letter, closed.signal));
             fill(effect, action === 'Discard' ? discardEffect(plan) : retryEffect(plan, accepted));
         } catch (e) {
             fill(effect, errorBox(/** @type {Error} */ (e)));

@@ -166,6 +166,32 @@ final class ConsoleDeadLettersTest {
     }
 
     @Test
+    void aPreviewWaitsForCoordinatorsThatMove() {
+        createQueues(this::call, "posts", "", "posters");
+        write("dlq.posts", letter("posters", "posts", 0, "post"));
+        open(1, "queues/posters");
+        awaitExactly("#dead", "1");
+        // The preview's first list of groups fails, and the next descriptions have a group whose coordinator has moved.
+        browser.script("""
+                const real = fetch;
+                const error = {code: 16, message: 'moved', data: {error: 'NOT_COORDINATOR', retriable: true}};
+                window.lists = 0;
+                window.fetch = async (path, init) => {
+                    if (init.body?.includes('"requireAll":true') && ++lists <= 2) {
+                        return Response.json(lists === 1 ? {error} : {result: {groups: [{groupId: 'moving', type: 'consumer'}]}});
+                    }
+                    return init.body?.includes('"moving"')
+                        ? Response.json({result: {groups: [{groupId: 'moving', error}]}}) : real(path, init);
+                };""");
+
+        choose("Retry", 0);
+        submit();
+
+        assertThat((Long) browser.script("return window.lists")).isGreaterThan(2);
+        assertThat(position("posters", "posts")).isEqualTo("1 settled:");
+    }
+
+    @Test
     void aRedriveThatIsInterruptedOrOvertakenCopiesEachLetterOnce() {
         createQueues(this::call, "mails", ",'configs':{'max.message.bytes':'2000'}", "mailers");
         List<String> values = new ArrayList<>();
@@ -310,19 +336,25 @@ final class ConsoleDeadLettersTest {
     }
 
     /** Repeats the call while a new topic or coordinator is not ready. */
-    private void call(String method, String params) {
+    private JsonNode call(String method, String params) {
         List<String> answers = new ArrayList<>();
-        browser.await()
+        return browser.await()
                 .withMessage(() -> method + ": " + answers.get(answers.size() - 1))
                 .until(d -> {
+                    JsonNode result = null;
                     try {
-                        answers.add(rpc.call(method, params).toString());
+                        result = rpc.call(method, params);
+                        answers.add(result.toString());
                     } catch (AssertionError e) {
                         answers.add(e.getMessage());
                     }
-                    return !answers.get(answers.size() - 1).contains("\"retriable\":true");
+                    String answer = answers.get(answers.size() - 1);
+                    if (answer.contains("\"retriable\":true")) {
+                        return null;
+                    }
+                    assertThat(answer).doesNotContain("\"error\"");
+                    return result;
                 });
-        assertThat(answers.get(answers.size() - 1)).doesNotContain("\"error\"");
     }
 
     private static String letter(String group, String topic, int partition, String value) {
@@ -354,15 +386,14 @@ final class ConsoleDeadLettersTest {
         String params = "{'groupId':'" + group
                 + ".redrive','requireStable':true,'knowsSettled':true,'partitions':[{'topic':'dlq." + topic
                 + "','partition':0}]}";
-        call("offsetFetch", params);
-        JsonNode position = rpc.call("offsetFetch", params).at("/partitions/0");
+        JsonNode position = call("offsetFetch", params).at("/partitions/0");
         return position.get("offset") + " " + position.get("metadata").asText();
     }
 
     /** The committed records, as soon as the partition has no open transaction. */
     private List<JsonNode> records(String topic, int partition) {
         JsonNode fetched = browser.await().until(d -> {
-            JsonNode now = rpc.call(
+            JsonNode now = call(
                             "fetch",
                             "{'format':'json','isolationLevel':'read_committed','partitions':[{'topic':'" + topic
                                     + "','partition':" + partition + ",'offset':0}]}")
@@ -389,6 +420,9 @@ final class ConsoleDeadLettersTest {
     }
 
     private void submit() {
+        browser.await()
+                .withMessage(() -> browser.textOf("dialog"))
+                .until(d -> browser.find("dialog [type=submit]").isEnabled());
         browser.click("dialog [type=submit]");
         browser.await()
                 .withMessage(() -> browser.textOf("dialog"))
