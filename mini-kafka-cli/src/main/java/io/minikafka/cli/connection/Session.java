@@ -24,13 +24,18 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 /** An admin client for commands, which wait for each answer. Failures are {@link CliException}s. */
 public final class Session implements AutoCloseable {
     /** An answer that takes longer may be in vain. */
     private static final long PATIENCE_MS = 3000;
 
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(50);
+
     private final MiniKafkaAdmin admin;
+    private final Duration timeout;
     private final AclOperation purpose;
 
     /** @throws CliException if nothing listens at the address */
@@ -41,6 +46,7 @@ public final class Session implements AutoCloseable {
     /** @param purpose what the command does with each topic or group that it describes; see {@link Failures#of(Throwable, AclOperation)} */
     public Session(CommonOptions options, AclOperation purpose) {
         this.purpose = purpose;
+        this.timeout = Duration.ofMillis(options.timeoutMs());
         Reach.require(options);
         this.admin = new MiniKafkaAdmin(options.adminSettings());
     }
@@ -126,7 +132,24 @@ public final class Session implements AutoCloseable {
         return get(calling(request));
     }
 
-    /** The same, without waiting. */
+    /** Repeats calls while they fail with a retriable error, for example because a coordinator moves, until {@code --timeout}. */
+    public <T> T retrying(Supplier<T> attempt) {
+        long deadlineNanos = System.nanoTime() + timeout.toNanos();
+        while (true) {
+            try {
+                return attempt.get();
+            } catch (CliException e) {
+                boolean isRetriable = e.getCause() instanceof BrokerException refusal
+                        && refusal.code().retriable();
+                if (!isRetriable || System.nanoTime() - deadlineNanos > 0) {
+                    throw e;
+                }
+            }
+            LockSupport.parkNanos(RETRY_PAUSE.toNanos());
+        }
+    }
+
+    /** As {@link #call}, without waiting. */
     public <R> CompletableFuture<R> calling(RpcCall<R> request) {
         return calling(request, object(Json.text(request)).with("forward", true));
     }

@@ -8,18 +8,13 @@ import io.minikafka.common.Redrive;
 import io.minikafka.common.RedrivePosition;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.OffsetFetch;
-import io.minikafka.common.error.BrokerException;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 
 /** The dead-letter topic of a queue. Other queues may use it too. */
 record DeadLetterTopic(String groupId, String name, String topicId, List<TopicPartition> partitions) {
-    private static final Duration RETRY_PAUSE = Duration.ofMillis(50);
-
     /** Fails if the queue has no such topic. */
     static DeadLetterTopic of(Session session, String groupId) {
         String name = QueueQuery.value(
@@ -65,20 +60,8 @@ record DeadLetterTopic(String groupId, String name, String topicId, List<TopicPa
     }
 
     /** The position in each partition, as soon as no open transaction can change it. */
-    Map<TopicPartition, RedrivePosition> stablePositions(Session session, Duration timeout) {
-        long deadlineNanos = System.nanoTime() + timeout.toNanos();
-        while (true) {
-            try {
-                return positions(session, true);
-            } catch (CliException e) {
-                boolean isRetriable = e.getCause() instanceof BrokerException refusal
-                        && refusal.code().retriable();
-                if (!isRetriable || System.nanoTime() - deadlineNanos > 0) {
-                    throw e;
-                }
-            }
-            LockSupport.parkNanos(RETRY_PAUSE.toNanos());
-        }
+    Map<TopicPartition, RedrivePosition> stablePositions(Session session) {
+        return session.retrying(() -> positions(session, true));
     }
 
     /** Fails if another topic has this name by now. Its offsets would be those of other dead letters. */

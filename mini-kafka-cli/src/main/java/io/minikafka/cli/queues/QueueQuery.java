@@ -46,6 +46,10 @@ public final class QueueQuery {
 
     /** Describes those of these groups that are share groups. */
     public static List<DescribeQueues.Group> find(Session session, List<String> ids) {
+        return session.retrying(() -> findOnce(session, ids));
+    }
+
+    private static List<DescribeQueues.Group> findOnce(Session session, List<String> ids) {
         List<DescribeQueues.Group> groups = new ArrayList<>();
         for (int from = 0; from < ids.size(); from += ApiRequest.MAX_NAMES) {
             List<String> some = ids.subList(from, Math.min(ids.size(), from + ApiRequest.MAX_NAMES));

@@ -10,6 +10,7 @@ import io.minikafka.cli.terminal.Amount;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.QueueHeaders;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.ListGroups;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.RecordBatchBuilder;
@@ -155,7 +156,7 @@ public final class QueuesRedrive implements Callable<Integer> {
     }
 
     private void requireNoOtherReaders(Session session) {
-        List<String> ids = session.groupIds();
+        List<String> ids = allGroupIds(session);
         Set<String> others = new TreeSet<>();
         targets.forEach(topic -> others.addAll(QueueQuery.consumedBy(session, topic)));
         QueueQuery.find(session, ids).stream()
@@ -177,6 +178,22 @@ public final class QueuesRedrive implements Callable<Integer> {
                     "other groups read " + String.join(", ", targets) + ", and would get the records again: "
                             + String.join(", ", others) + "; nothing was changed",
                     "--force copies them anyway; mini-kafka queues delete or groups delete removes a group that nobody needs");
+        }
+    }
+
+    /** Fails while a group has no working coordinator, because that group may be a reader. */
+    private List<String> allGroupIds(Session session) {
+        try {
+            return session.retrying(() -> session.call(new ListGroups.Request(true))).groups.stream()
+                    .map(group -> group.groupId)
+                    .toList();
+        } catch (CliException e) {
+            throw new CliException(
+                    e.exitCode(),
+                    "cannot tell whether other groups read " + String.join(", ", targets) + ": " + e.getMessage()
+                            + "; nothing was changed",
+                    (e.next().isEmpty() ? "try again" : e.next()) + "; --force skips this check",
+                    e);
         }
     }
 

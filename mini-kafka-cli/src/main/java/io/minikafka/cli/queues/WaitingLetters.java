@@ -13,7 +13,6 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.formats.WireFormat;
 import io.minikafka.consumer.ConsumerRecord;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -52,7 +51,7 @@ final class WaitingLetters implements AutoCloseable {
         requireNoSearchInSettings();
         Set<LetterPlace> named = selection.places(topic.name());
         Set<LetterPlace> missing = new LinkedHashSet<>(named);
-        Map<TopicPartition, RedrivePosition> positions = topic.positions(session);
+        Map<TopicPartition, RedrivePosition> positions = session.retrying(() -> topic.positions(session));
         Map<TopicPartition, Long> ends = reader.ends();
         Predicate<ConsumerRecord<byte[], byte[]>> matches = matches(positions, ends);
         List<LetterPlan.Part> parts = new ArrayList<>();
@@ -80,8 +79,7 @@ final class WaitingLetters implements AutoCloseable {
 
     /** The plan without what other commands have settled since it was made. The caller must have its producer epoch. */
     LetterPlan refresh(Session session, LetterPlan plan) {
-        Map<TopicPartition, RedrivePosition> positions =
-                topic.stablePositions(session, Duration.ofMillis(common.timeoutMs()));
+        Map<TopicPartition, RedrivePosition> positions = topic.stablePositions(session);
         List<LetterPlan.Part> parts = new ArrayList<>();
         for (LetterPlan.Part old : plan.parts()) {
             RedrivePosition now = positions.get(old.partition());
