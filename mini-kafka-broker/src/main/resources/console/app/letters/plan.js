@@ -195,7 +195,13 @@ function copyOf(letter, read, topicIds) {
  * @returns {Promise<Pick<Plan, 'readers' | 'unchecked' | 'batchBytes'>>}
  */
 async function inspectTargets(groupId, targets, signal) {
-    const readers = new Set(await groupsReading(targets, signal));
+    const readers = new Set(await groupsReading(targets, signal).catch((e) => {
+        if (e instanceof BrokerError) {
+            e.message = `cannot tell whether other groups would get the records again: ${e.message}. `
+                + 'mini-kafka queues redrive --force skips this check';
+        }
+        throw e;
+    }));
     const unchecked = [];
     let batchBytes = BATCH_BYTES;
     for (const { name, configs, error } of (await call('describeConfigs', { topics: targets }, signal)).topics) {
