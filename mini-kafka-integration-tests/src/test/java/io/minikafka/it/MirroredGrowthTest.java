@@ -55,6 +55,26 @@ final class MirroredGrowthTest extends MirrorTestBase {
         assertThat(topics).content().contains(field);
     }
 
+    @Test
+    void aGroupNewlyAcceptsOnlyTopicsThatAreCopied() throws IOException {
+        String accept = "{groups:[{name:'NAME',set:{'streams.accepted.grown.topics':'orders:3,local:3'}}]}";
+        grow("orders");
+        createTopic(here, "local", 1, "{}");
+        there.call("alterConfigs", accept.replace("NAME", "shop")).result();
+        there.call("alterConfigs", accept.replace("NAME", "checked")).result();
+        here.call("alterConfigs", accept.replace("NAME", "checked")).result();
+        create();
+
+        promote("");
+
+        assertThat(new ObjectMapper()
+                        .readTree(folder.resolve("target/topics.json").toFile())
+                        .get("groupConfigs"))
+                .map(one -> one.get("group").asText() + " "
+                        + one.at("/configs/streams.accepted.grown.topics").asText())
+                .containsExactlyInAnyOrder("shop orders:3", "checked orders:3,local:3");
+    }
+
     private void grow(String topic) throws IOException {
         there.call("createPartitions", "{topics:[{name:'" + topic + "',partitions:3}]}")
                 .result();

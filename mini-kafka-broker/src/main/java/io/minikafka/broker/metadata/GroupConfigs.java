@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** The configs that were set for single groups, which need not exist. Immutable. */
 public final class GroupConfigs {
@@ -85,16 +86,41 @@ public final class GroupConfigs {
     GroupConfigs withoutAcceptanceOf(String topic) {
         Map<String, Map<String, String>> changed = new TreeMap<>();
         byGroup.forEach((group, configs) -> {
-            String accepted = configs.getOrDefault(ACCEPTED_GROWN_TOPICS, "");
-            List<String> entries = new ArrayList<>(List.of(accepted.split(",", -1)));
-            if (entries.removeIf(entry -> entry.trim().startsWith(topic + ":"))) {
-                Map<String, String> rest = new TreeMap<>(configs);
-                rest.put(ACCEPTED_GROWN_TOPICS, String.join(",", entries).trim());
-                rest.remove(ACCEPTED_GROWN_TOPICS, "");
+            Map<String, String> rest =
+                    withoutAccepted(configs, entry -> topicOf(entry).equals(topic));
+            if (!rest.equals(configs)) {
                 changed.put(group, rest);
             }
         });
         return changed.isEmpty() ? this : with(changed);
+    }
+
+    /**
+     * Returns the configs that a group has in another cluster, as they may be stored here. They add no acceptance of a topic that is
+     * not copied, because a topic of that name here has other records.
+     */
+    public Map<String, String> copyOf(String group, Map<String, String> theirs, Predicate<String> isCopiedTopic) {
+        List<String> ours = accepted(of(group)).stream().map(String::trim).toList();
+        return withoutAccepted(theirs, entry -> !isCopiedTopic.test(topicOf(entry)) && !ours.contains(entry));
+    }
+
+    private static Map<String, String> withoutAccepted(Map<String, String> configs, Predicate<String> isRemoved) {
+        List<String> entries = new ArrayList<>(accepted(configs));
+        if (!entries.removeIf(entry -> !entry.isBlank() && isRemoved.test(entry.trim()))) {
+            return configs;
+        }
+        Map<String, String> rest = new TreeMap<>(configs);
+        rest.put(ACCEPTED_GROWN_TOPICS, String.join(",", entries).trim());
+        rest.remove(ACCEPTED_GROWN_TOPICS, "");
+        return rest;
+    }
+
+    private static List<String> accepted(Map<String, String> configs) {
+        return List.of(configs.getOrDefault(ACCEPTED_GROWN_TOPICS, "").split(",", -1));
+    }
+
+    private static String topicOf(String entry) {
+        return entry.split(":", -1)[0];
     }
 
     @Override

@@ -42,6 +42,8 @@ public final class StandaloneImage {
                 // A cluster adds replicas only to internal topics, and to those that follow its size, as 1 does.
                 TopicImage growing = topic.isInternal() ? topic : topic.withReplicationFactor(1);
                 topics.put(topic.name(), growing.withReplicas(inLaterEpochs(topic, lastEpochs)));
+            } else {
+                image = image.with(image.groupConfigs().withoutAcceptanceOf(topic.name()));
             }
         }
         for (MirrorImage mirror : saved.mirrors().values()) {

@@ -1,8 +1,10 @@
 package io.minikafka.broker.feature.mirror;
 
 import io.minikafka.broker.feature.mirror.source.Source;
+import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MirrorHistory;
 import io.minikafka.broker.metadata.MirrorImage;
+import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.GroupChanges;
 import io.minikafka.broker.topic.GroupSettings;
@@ -70,8 +72,17 @@ record GroupConfigCopy(TargetCluster cluster, GroupChanges changes, GroupSetting
      * the source.
      */
     private CompletableFuture<Void> follow(
-            MirrorImage mirror, ConfigFollower follower, String id, Map<String, String> wanted) {
-        Map<String, String> ours = cluster.metadata().image().groupConfigs().of(id);
+            MirrorImage mirror, ConfigFollower follower, String id, Map<String, String> theirs) {
+        MetadataImage image = cluster.metadata().image();
+        Map<String, String> ours = image.groupConfigs().of(id);
+        Map<String, String> wanted = image.groupConfigs()
+                .copyOf(
+                        id,
+                        theirs,
+                        topic -> image.topic(topic)
+                                .flatMap(TopicImage::mirror)
+                                .filter(copy -> copy.mirror().equals(mirror.name()))
+                                .isPresent());
         if (!follower.followed().contains(id) || wanted.keySet().containsAll(ours.keySet())) {
             return follower.follow(id, wanted);
         }

@@ -8,8 +8,10 @@ import io.minikafka.broker.metadata.MetadataCommand;
 import io.minikafka.broker.metadata.MetadataEntry;
 import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
+import io.minikafka.broker.metadata.StandaloneImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.security.SecurityImage;
+import io.minikafka.common.TopicPartition;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -62,6 +64,18 @@ final class AcceptedTopicsTest {
         }
         assertThat(image.topics()).isEmpty();
         assertThat(image.groupConfigs().toString()).doesNotContain("orders");
+    }
+
+    @Test
+    void aRestoreKeepsItOnlyWithTheTopic() {
+        apply(create("first"), accept("shop", "orders:6"));
+        MetadataImage saved = StandaloneImage.toSave(image);
+
+        MetadataImage with = StandaloneImage.restored(saved, 1, Map.of(new TopicPartition("orders", 0), 0), 0);
+        MetadataImage without = StandaloneImage.restored(saved, 1, Map.of(), 0);
+
+        assertThat(with.groupConfigs().of("shop")).containsEntry(ACCEPTED_GROWN_TOPICS, "orders:6");
+        assertThat(without.groupConfigs().of("shop")).isEmpty();
     }
 
     private static MetadataCommand create(String topicId) {
