@@ -1,5 +1,5 @@
 // @ts-check
-import { quoted } from '../../api.js';
+import { AwayError, quoted } from '../../api.js';
 import { errorBox } from '../../components/errors.js';
 import { formDialog } from '../../components/form-dialog.js';
 import { notify } from '../../components/notices.js';
@@ -59,7 +59,9 @@ export function settleDialog(groupId, action, letter) {
             plan = await retrying(() => (action === 'Discard' ? planDiscard : planRetry)(groupId, letter, closed.signal));
             fill(effect, action === 'Discard' ? discardEffect(plan) : retryEffect(plan, accepted));
         } catch (e) {
-            fill(effect, errorBox(/** @type {Error} */ (e)));
+            // The box for an AwayError says that nothing was done, but the run before this preview may have committed.
+            const error = e instanceof AwayError ? new Error(`the dead letters cannot be read, because ${e.message}`) : e;
+            fill(effect, errorBox(/** @type {Error} */ (error)));
         }
         update();
     }

@@ -192,6 +192,30 @@ final class ConsoleDeadLettersTest {
     }
 
     @Test
+    void aCommitWhoseAnswerIsLostIsNotReportedAsUndone() {
+        createQueues(this::call, "notes", "", "noters");
+        write("dlq.notes", letter("noters", "notes", 0, "note"));
+        open(1, "queues/noters");
+        awaitExactly("#dead", "1");
+        browser.script("""
+                const real = fetch;
+                let isAway = false;
+                window.fetch = async (path, init) => {
+                    const answer = await real(path, init);
+                    if (init.body?.includes('endTxn') && !(await answer.clone().json()).error) isAway = true;
+                    if (isAway) throw new TypeError('no answer');
+                    return answer;
+                };""");
+
+        choose("Retry", 0);
+        browser.click("dialog [type=submit]");
+
+        browser.awaitText("#effect", "does not answer");
+        assertThat(browser.textOf("dialog")).contains("settles only the others").doesNotContain("Nothing was");
+        assertThat(position("noters", "notes")).isEqualTo("1 settled:");
+    }
+
+    @Test
     void aRedriveThatIsInterruptedOrOvertakenCopiesEachLetterOnce() {
         createQueues(this::call, "mails", ",'configs':{'max.message.bytes':'2000'}", "mailers");
         List<String> values = new ArrayList<>();
