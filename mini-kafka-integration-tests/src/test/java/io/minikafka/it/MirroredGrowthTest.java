@@ -62,7 +62,8 @@ final class MirroredGrowthTest extends MirrorTestBase {
         createTopic(here, "local", 1, "{}");
         there.call("alterConfigs", accept.replace("NAME", "shop")).result();
         there.call("alterConfigs", accept.replace("NAME", "checked")).result();
-        here.call("alterConfigs", accept.replace("NAME", "checked")).result();
+        here.call("alterConfigs", accept.replace("NAME", "checked").replace("orders:3,", ""))
+                .result();
         create();
 
         promote("");

@@ -1,5 +1,6 @@
 package io.minikafka.broker.feature.mirror;
 
+import io.minikafka.broker.metadata.GroupConfigs;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -62,7 +63,10 @@ final class ConfigFollower {
 
     CompletableFuture<Void> follow(String name, Map<String, String> wanted) {
         Map<String, String> ours = here.apply(name);
-        if (wanted.entrySet().containsAll(ours.entrySet())) {
+        List<String> differing = ours.keySet().stream()
+                .filter(config -> !GroupConfigs.isIncluded(config, ours, wanted))
+                .toList();
+        if (differing.isEmpty()) {
             followed.add(name);
         }
         Map<String, String> set = new TreeMap<>(wanted);
@@ -71,7 +75,7 @@ final class ConfigFollower {
         if (followed.contains(name)) {
             ours.keySet().stream().filter(config -> !wanted.containsKey(config)).forEach(unset::add);
         } else {
-            for (String config : ours.keySet()) {
+            for (String config : differing) {
                 if (set.remove(config) != null) {
                     problems.obstacle(
                             noun + " " + name + " has " + config + "=" + ours.get(config) + " here and "

@@ -81,7 +81,8 @@ record GroupConfigCopy(TargetCluster cluster, GroupChanges changes, GroupSetting
                         theirs,
                         topic -> image.topic(topic)
                                 .flatMap(TopicImage::mirror)
-                                .filter(copy -> copy.mirror().equals(mirror.name()))
+                                .filter(copy ->
+                                        copy.confirmed() && copy.mirror().equals(mirror.name()))
                                 .isPresent());
         if (!follower.followed().contains(id) || wanted.keySet().containsAll(ours.keySet())) {
             return follower.follow(id, wanted);
