@@ -43,6 +43,7 @@ final class OlderFoldersTest extends BrokerTestBase {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String[] WITHOUT_RETENTION = {
         "log.retention.ms=-1",
+        "log.roll.ms=" + Long.MAX_VALUE, // the folders age, and a fetch reads only one segment
         "offsets.retention.minutes=" + Integer.MAX_VALUE,
         "transactional.id.expiration.ms=" + Long.MAX_VALUE
     };
