@@ -52,7 +52,7 @@ final class ClusterHistoryTest {
         // The test moves the leaders itself, and asks broker 1 for the offsets after the restore.
         nodes.setAll("auto.leader.rebalance.enable", "false");
         launch(IDS);
-        processes.values().forEach(BrokerProcess::awaitReady);
+        awaitAllReady();
         nodes.createTopic("left", "1,2,3", TIERED);
         nodes.createTopic("right", "2,3,1", TIERED);
         nodes.createTopic("jobs", "3,1,2", TIERED);
@@ -71,6 +71,17 @@ final class ClusterHistoryTest {
         for (int id : ids) {
             processes.put(
                     id, BrokerProcess.launch(List.of(), BrokerProcess.classPathAndMain(), folder, nodes.options(id)));
+        }
+    }
+
+    /** A broker waits for the others, so the cause of a failure may be in their logs. */
+    private void awaitAllReady() {
+        try {
+            processes.values().forEach(BrokerProcess::awaitReady);
+        } catch (AssertionError e) {
+            StringBuilder logs = new StringBuilder("the cluster did not start");
+            processes.forEach((id, process) -> logs.append("\nport " + nodes.port(id) + ": " + process.err()));
+            throw new AssertionError(logs.toString(), e);
         }
     }
 
@@ -146,7 +157,7 @@ final class ClusterHistoryTest {
 
         nodes.restore(1, "--take-over");
         launch(List.of(1));
-        processes.values().forEach(BrokerProcess::awaitReady);
+        awaitAllReady();
     }
 
     private void assertWholeTransactions(KafkaConsumer<String, String> consumer, Set<Integer> acknowledged) {
