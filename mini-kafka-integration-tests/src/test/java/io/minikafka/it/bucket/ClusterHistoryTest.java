@@ -80,7 +80,9 @@ final class ClusterHistoryTest {
             processes.values().forEach(BrokerProcess::awaitReady);
         } catch (AssertionError e) {
             StringBuilder logs = new StringBuilder("the cluster did not start");
-            processes.forEach((id, process) -> logs.append("\nport " + nodes.port(id) + ": " + process.err()));
+            processes.forEach((id, process) -> logs.append("\nport " + nodes.port(id)
+                    + (ProcessHandle.of(process.pid()).isPresent() ? "" : ", exit status " + process.awaitEnd()) + ": "
+                    + process.err()));
             throw new AssertionError(logs.toString(), e);
         }
     }
