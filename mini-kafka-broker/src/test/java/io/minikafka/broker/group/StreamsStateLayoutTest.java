@@ -28,9 +28,9 @@ final class StreamsStateLayoutTest extends StreamsTestBase {
 
         grow(grown.split(" ", -1));
 
-        assertStopped(a, conflict);
+        assertNeedsReset(a, conflict);
         harness.restart();
-        assertStopped(a, conflict);
+        assertNeedsReset(a, conflict);
     }
 
     @Test
@@ -42,12 +42,12 @@ final class StreamsStateLayoutTest extends StreamsTestBase {
         leave(joined("b"));
 
         TestStreamThread changed = joined("c", topology("orders +counts +sums"));
-        assertStopped(changed, "counts from 4 to 6");
+        assertNeedsReset(changed, "counts from 4 to 6");
         assertThat(requested).isEmpty();
 
         harness.deleteTopic("counts");
         grow("counts", "sums");
-        assertStopped(changed, "state: orders:6.");
+        assertNeedsAcceptance(changed, "state: orders:6.");
         settings.acceptedGrownTopics = List.of("orders:6");
         assertThat(confirm(changed).active()).hasSize(6);
     }
@@ -64,7 +64,7 @@ final class StreamsStateLayoutTest extends StreamsTestBase {
         grow("orders", "counts");
         harness.restart();
 
-        assertStopped(joined("b"), "counts from 4 to 6");
+        assertNeedsReset(joined("b"), "counts from 4 to 6");
     }
 
     @Test
@@ -84,7 +84,7 @@ final class StreamsStateLayoutTest extends StreamsTestBase {
 
         grow("orders", "clicks");
 
-        assertStopped(a, "state: orders:6.");
+        assertNeedsAcceptance(a, "state: orders:6.");
     }
 
     @Test
@@ -102,7 +102,7 @@ final class StreamsStateLayoutTest extends StreamsTestBase {
         leave(joined("b", topology("orders")));
         grow("orders", "counts");
         TestStreamThread rolledBack = joined("c");
-        assertStopped(rolledBack, "counts from 4 to 6");
+        assertNeedsReset(rolledBack, "counts from 4 to 6");
         leave(rolledBack);
 
         assertThat(harness.delete(GroupHarness.GROUP)).isEmpty();
@@ -117,9 +117,9 @@ final class StreamsStateLayoutTest extends StreamsTestBase {
         grow("orders");
         settings.acceptedGrownTopics = List.of("orders:5", "others:6");
         TestStreamThread a = joined("a");
-        assertStopped(a, "state: orders:6.");
+        assertNeedsAcceptance(a, "state: orders:6.");
         harness.restart();
-        assertStopped(a, "streams.accepted.grown.topics");
+        assertNeedsAcceptance(a, "streams.accepted.grown.topics");
         leave(a);
         assertThat(view().status()).hasSize(1);
         assertThat(requested).isEmpty();
@@ -135,7 +135,7 @@ final class StreamsStateLayoutTest extends StreamsTestBase {
         harness.setTopic("r", 4);
         grow("orders", "r", "counts");
 
-        assertStopped(joined("a", topology("orders >r", "<r +counts")), "state: r:6, counts:6, orders:6.");
+        assertNeedsAcceptance(joined("a", topology("orders >r", "<r +counts")), "state: r:6, counts:6, orders:6.");
     }
 
     @Test
@@ -149,7 +149,7 @@ final class StreamsStateLayoutTest extends StreamsTestBase {
         settings.acceptedGrownTopics = List.of("orders:8", "counts:8");
         harness.setTopic("orders", 8);
         harness.setTopic("counts", 8);
-        assertStopped(a, "orders from 6 to 8");
+        assertNeedsReset(a, "orders from 6 to 8");
     }
 
     @ParameterizedTest
@@ -173,11 +173,18 @@ final class StreamsStateLayoutTest extends StreamsTestBase {
         }
     }
 
-    private void assertStopped(TestStreamThread thread, String conflict) {
+    private void assertNeedsReset(TestStreamThread thread, String conflict) {
+        assertStopped(thread, conflict, "has to be reset. That alone is not enough");
+    }
+
+    private void assertNeedsAcceptance(TestStreamThread thread, String conflict) {
+        assertStopped(thread, conflict, "when it is safe to list them");
+    }
+
+    private void assertStopped(TestStreamThread thread, String conflict, String remedy) {
         assertThat(confirm(thread).active()).isEmpty();
         assertThat(thread.last.status()).map(Status::code).containsExactly(Status.Code.INCORRECTLY_PARTITIONED_TOPICS);
         assertThat(thread.last.status().get(0).detail())
-                .contains(conflict, "Growing a topic of a streams group")
-                .containsPattern("has to be reset. That alone is not enough|when it is safe to list them");
+                .contains(conflict, remedy, "Growing a topic of a streams group");
     }
 }
