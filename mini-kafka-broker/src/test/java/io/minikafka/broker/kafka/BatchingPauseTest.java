@@ -61,7 +61,7 @@ final class BatchingPauseTest {
     }
 
     @Test
-    void aRequestWithFewBatchesGetsNoThrottleTime() {
+    void aRequestWithoutSmallBatchesGetsNoThrottleTime() {
         serve(50);
 
         send(127, 32_000);
