@@ -198,7 +198,7 @@ async function inspectTargets(groupId, targets, signal) {
     const readers = new Set(await groupsReading(targets, signal).catch((e) => {
         if (e instanceof BrokerError) {
             e.message = `cannot tell whether other groups would get the records again: ${e.message}. `
-                + 'To skip this check, add --force to the command that the curl button shows';
+                + 'To skip this check, add --force after "redrive" in the command that the curl button shows';
         }
         throw e;
     }));

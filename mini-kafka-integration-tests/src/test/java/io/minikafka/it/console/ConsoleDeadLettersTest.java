@@ -192,6 +192,26 @@ final class ConsoleDeadLettersTest {
     }
 
     @Test
+    void aPreviewThatCannotListTheReadersRefusesAndNamesTheCommand() {
+        createQueues(this::call, "cards", "", "carders");
+        write("dlq.cards", letter("carders", "cards", 0, "card"));
+        open(1, "queues/carders");
+        awaitExactly("#dead", "1");
+        browser.script("""
+                const real = fetch;
+                const error = {code: -1, message: 'failed', data: {error: 'UNKNOWN_SERVER_ERROR', retriable: false}};
+                window.fetch = async (path, init) =>
+                    init.body?.includes('"requireAll":true') ? Response.json({error}) : real(path, init);""");
+
+        choose("Retry", 0);
+
+        browser.awaitText("#effect", "add --force after \"redrive\"");
+        assertThat(browser.find("dialog [type=submit]").isEnabled()).isFalse();
+        runShownCommand("--force");
+        assertThat(position("carders", "cards")).isEqualTo("1 settled:");
+    }
+
+    @Test
     void aCommitWhoseAnswerIsLostIsNotReportedAsUndone() {
         createQueues(this::call, "notes", "", "noters");
         write("dlq.notes", letter("noters", "notes", 0, "note"));
