@@ -100,19 +100,13 @@ public final class GroupConfigs {
      * not copied, because a topic of that name here has other records.
      */
     public Map<String, String> copyOf(String group, Map<String, String> theirs, Predicate<String> isCopiedTopic) {
-        List<String> ours = trimmedEntries(of(group));
-        return withoutAccepted(theirs, entry -> !isCopiedTopic.test(topicOf(entry)) && !ours.contains(entry));
-    }
-
-    /** Whether {@code theirs} has our value of this config or, for {@link #ACCEPTED_GROWN_TOPICS}, at least our entries. */
-    public static boolean isIncluded(String config, Map<String, String> ours, Map<String, String> theirs) {
-        return config.equals(ACCEPTED_GROWN_TOPICS)
-                ? theirs.containsKey(config) && trimmedEntries(theirs).containsAll(trimmedEntries(ours))
-                : ours.get(config).equals(theirs.get(config));
-    }
-
-    private static List<String> trimmedEntries(Map<String, String> configs) {
-        return accepted(configs).stream().map(String::trim).toList();
+        List<String> ours = accepted(of(group)).stream().map(String::trim).toList();
+        Map<String, String> copy = new TreeMap<>(
+                withoutAccepted(theirs, entry -> !isCopiedTopic.test(topicOf(entry)) && !ours.contains(entry)));
+        if (theirs.containsKey(ACCEPTED_GROWN_TOPICS) && of(group).containsKey(ACCEPTED_GROWN_TOPICS)) {
+            copy.putIfAbsent(ACCEPTED_GROWN_TOPICS, ""); // a missing config could leave our entries in place
+        }
+        return copy;
     }
 
     private static Map<String, String> withoutAccepted(Map<String, String> configs, Predicate<String> isRemoved) {

@@ -119,6 +119,12 @@ public record TopicImage(
         return replicas.size();
     }
 
+    /** False while the mirror's takeover is not confirmed, because the topic may still turn out to have records of its own. */
+    public boolean isCopiedBy(String mirrorName) {
+        return mirror.filter(copy -> copy.confirmed() && copy.mirror().equals(mirrorName))
+                .isPresent();
+    }
+
     /** Whether partitions were added, so that the old and the new records of a key may be in different partitions. */
     public boolean hasGrown() {
         return initialPartitions > 0 && partitionCount() > initialPartitions;

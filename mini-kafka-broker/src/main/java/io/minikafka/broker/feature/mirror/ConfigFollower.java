@@ -1,6 +1,5 @@
 package io.minikafka.broker.feature.mirror;
 
-import io.minikafka.broker.metadata.GroupConfigs;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -63,10 +62,7 @@ final class ConfigFollower {
 
     CompletableFuture<Void> follow(String name, Map<String, String> wanted) {
         Map<String, String> ours = here.apply(name);
-        List<String> differing = ours.keySet().stream()
-                .filter(config -> !GroupConfigs.isIncluded(config, ours, wanted))
-                .toList();
-        if (differing.isEmpty()) {
+        if (wanted.entrySet().containsAll(ours.entrySet())) {
             followed.add(name);
         }
         Map<String, String> set = new TreeMap<>(wanted);
@@ -75,11 +71,12 @@ final class ConfigFollower {
         if (followed.contains(name)) {
             ours.keySet().stream().filter(config -> !wanted.containsKey(config)).forEach(unset::add);
         } else {
-            for (String config : differing) {
+            for (String config : ours.keySet()) {
                 if (set.remove(config) != null) {
                     problems.obstacle(
                             noun + " " + name + " has " + config + "=" + ours.get(config) + " here and "
-                                    + wanted.get(config) + " at the source",
+                                    + (wanted.get(config).isEmpty() ? "an empty value" : wanted.get(config))
+                                    + " at the source",
                             "give it the same value on both sides");
                 }
             }

@@ -4,7 +4,6 @@ import io.minikafka.broker.feature.mirror.source.Source;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MirrorHistory;
 import io.minikafka.broker.metadata.MirrorImage;
-import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.GroupChanges;
 import io.minikafka.broker.topic.GroupSettings;
@@ -80,9 +79,7 @@ record GroupConfigCopy(TargetCluster cluster, GroupChanges changes, GroupSetting
                         id,
                         theirs,
                         topic -> image.topic(topic)
-                                .flatMap(TopicImage::mirror)
-                                .filter(copy ->
-                                        copy.confirmed() && copy.mirror().equals(mirror.name()))
+                                .filter(found -> found.isCopiedBy(mirror.name()))
                                 .isPresent());
         if (!follower.followed().contains(id) || wanted.keySet().containsAll(ours.keySet())) {
             return follower.follow(id, wanted);

@@ -80,10 +80,7 @@ record VerifyPlan(MirrorImage mirror, MetadataImage image, Source.Cluster theirs
     }
 
     private Optional<TopicImage> copyOf(String name) {
-        return image.topic(name)
-                .filter(topic -> topic.mirror()
-                        .filter(copy -> copy.confirmed() && copy.mirror().equals(mirror.name()))
-                        .isPresent());
+        return image.topic(name).filter(topic -> topic.isCopiedBy(mirror.name()));
     }
 
     private static Topic without(String name, String problem) {

@@ -225,6 +225,7 @@ final class MirrorCommandsTest {
         MetadataCommand release = new MirrorCommand.Release("move", "ours", "id");
         MetadataCommand confirm = new MirrorCommand.Confirm("move", "ours", "id");
         apply(createMirror("move"), createMirror("other"), CREATE_OURS, mark);
+        assertThat(image.existing("ours").isCopiedBy("move")).isFalse();
         assertThat(refusal(new MirrorCommand.Follow("move", "ours", "id", 2, 0, Map.of())))
                 .contains("not known to be empty");
         assertThat(refusal(new MirrorCommand.Mark("other", "ours", "id", "", 1)))
@@ -236,6 +237,8 @@ final class MirrorCommandsTest {
         apply(mark, confirm, mark);
 
         assertThat(image.existing("ours").mirror()).hasValue(new TopicMirror("move", "theirs", true, Map.of()));
+        assertThat(image.existing("ours").isCopiedBy("move")).isTrue();
+        assertThat(image.existing("ours").isCopiedBy("other")).isFalse();
         assertThat(refusal(release)).contains("copies topic ours already");
     }
 
