@@ -12,8 +12,8 @@ import java.util.concurrent.ThreadLocalRandom;
  * Ports for brokers that must know each other's before they start. They lie below those that the system gives to outgoing
  * connections, which could take the port of a broker while it restarts.
  *
- * <p>Another test must not take it either. So a process hands out each port once, from blocks that it has reserved. It reserves a
- * block by binding the block's first port for UDP until it ends.
+ * <p>Another test must not take such a port either. So a process hands out each port once, from blocks that it has reserved. It reserves a
+ * block by binding the block's first port for UDP until the process ends.
  */
 public final class FreePorts {
     private static final int FIRST = 12_000;
