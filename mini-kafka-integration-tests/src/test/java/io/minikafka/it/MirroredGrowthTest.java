@@ -106,7 +106,7 @@ final class MirroredGrowthTest extends MirrorTestBase {
 
         accept(there, "local:3");
 
-        assertHoldsUpAPromotion(ACCEPTED + "=orders:3 here and an empty value at the source");
+        assertHoldsUpAPromotion(ACCEPTED + "=orders:3 here and an empty value at the source (not counting");
         accept(here, "");
         promote("");
     }

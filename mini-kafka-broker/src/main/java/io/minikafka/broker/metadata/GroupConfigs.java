@@ -104,7 +104,7 @@ public final class GroupConfigs {
         Map<String, String> copy = new TreeMap<>(
                 withoutAccepted(theirs, entry -> !isCopiedTopic.test(topicOf(entry)) && !ours.contains(entry)));
         if (theirs.containsKey(ACCEPTED_GROWN_TOPICS) && of(group).containsKey(ACCEPTED_GROWN_TOPICS)) {
-            copy.putIfAbsent(ACCEPTED_GROWN_TOPICS, ""); // a missing config could leave our entries in place
+            copy.putIfAbsent(ACCEPTED_GROWN_TOPICS, ""); // a mirror does not always unset a missing config
         }
         return copy;
     }

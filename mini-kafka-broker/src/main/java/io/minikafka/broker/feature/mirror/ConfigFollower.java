@@ -1,10 +1,11 @@
 package io.minikafka.broker.feature.mirror;
 
+import io.minikafka.broker.metadata.GroupConfigs;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,7 +31,8 @@ final class ConfigFollower {
     private final Alteration alteration;
     private final Fingerprints fingerprints;
     private final SyncProblems problems;
-    private final Set<String> followed = new HashSet<>();
+    /** By name, the fingerprint of the configs as the mirror has left them. */
+    private final Map<String, Long> followed = new HashMap<>();
 
     /**
      * @param noun "group" or "topic"
@@ -50,33 +52,36 @@ final class ConfigFollower {
         this.fingerprints = fingerprints;
         this.problems = problems;
         Set<Long> stored = fingerprints.stored();
-        names.stream()
-                .filter(name -> !stored.isEmpty() && stored.contains(fingerprint(name)))
-                .forEach(followed::add);
+        if (!stored.isEmpty()) {
+            names.forEach(name -> followed.put(name, fingerprint(name, here.apply(name))));
+            followed.values().retainAll(stored);
+        }
     }
 
     /** The groups or topics whose configs still follow the source. */
     Set<String> followed() {
-        return Collections.unmodifiableSet(followed);
+        return Collections.unmodifiableSet(followed.keySet());
     }
 
     CompletableFuture<Void> follow(String name, Map<String, String> wanted) {
         Map<String, String> ours = here.apply(name);
+        long now = fingerprint(name, ours);
         if (wanted.entrySet().containsAll(ours.entrySet())) {
-            followed.add(name);
+            followed.put(name, now);
+        } else if (followed.getOrDefault(name, now) != now) {
+            followed.remove(name); // an operator has changed them during this sync
         }
         Map<String, String> set = new TreeMap<>(wanted);
         set.entrySet().removeAll(ours.entrySet());
         Set<String> unset = new TreeSet<>();
-        if (followed.contains(name)) {
+        if (followed.containsKey(name)) {
             ours.keySet().stream().filter(config -> !wanted.containsKey(config)).forEach(unset::add);
         } else {
             for (String config : ours.keySet()) {
                 if (set.remove(config) != null) {
                     problems.obstacle(
                             noun + " " + name + " has " + config + "=" + ours.get(config) + " here and "
-                                    + (wanted.get(config).isEmpty() ? "an empty value" : wanted.get(config))
-                                    + " at the source",
+                                    + atSource(config, wanted.get(config)),
                             "give it the same value on both sides");
                 }
             }
@@ -84,6 +89,13 @@ final class ConfigFollower {
         return set.isEmpty() && unset.isEmpty()
                 ? CompletableFuture.completedFuture(null)
                 : alter(name, set, unset).exceptionallyCompose(refused -> alterOneByOne(name, set, unset));
+    }
+
+    private static String atSource(String config, String value) {
+        return (value.isEmpty() ? "an empty value" : value) + " at the source"
+                + (config.equals(GroupConfigs.ACCEPTED_GROWN_TOPICS)
+                        ? " (not counting further topics outside this mirror)"
+                        : "");
     }
 
     /** One config that is not valid here must not keep the others out. A session timeout has to come before its heartbeat interval. */
@@ -101,9 +113,8 @@ final class ConfigFollower {
     private CompletableFuture<Void> alter(String name, Map<String, String> set, Set<String> unset) {
         return fingerprints
                 .cluster()
-                .onLoop(CompletableFuture.completedFuture(name)
-                        .thenCompose(one -> alteration.apply(one, set, unset))
-                        .thenAccept(altered -> {}));
+                .onLoop(CompletableFuture.completedFuture(name).thenCompose(one -> alteration.apply(one, set, unset)))
+                .thenRun(() -> followed.replace(name, fingerprint(name, here.apply(name))));
     }
 
     String notCopied(String name) {
@@ -112,15 +123,15 @@ final class ConfigFollower {
 
     /** Stores fingerprints of the configs that follow the source, so that the next sync can detect an operator's change. */
     CompletableFuture<?> finish() {
-        return fingerprints.store(followed.stream()
+        return fingerprints.store(followed.keySet().stream()
                 .filter(name -> !here.apply(name).isEmpty())
-                .map(this::fingerprint)
+                .map(followed::get)
                 .collect(Collectors.toSet()));
     }
 
-    private long fingerprint(String name) {
+    private static long fingerprint(String name, Map<String, String> configs) {
         List<String> parts = new ArrayList<>(List.of(name));
-        new TreeMap<>(here.apply(name)).forEach((config, value) -> parts.addAll(List.of(config, value)));
+        new TreeMap<>(configs).forEach((config, value) -> parts.addAll(List.of(config, value)));
         return Fingerprints.of(parts);
     }
 }
