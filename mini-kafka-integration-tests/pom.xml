@@ -35,6 +35,11 @@
         </dependency>
         <dependency>
             <groupId>io.minikafka</groupId>
+            <artifactId>mini-kafka-wire</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.minikafka</groupId>
             <artifactId>mini-kafka-quorum</artifactId>
             <scope>test</scope>
         </dependency>
