@@ -111,12 +111,7 @@ final class ClusterEmptyReplicaTest {
     @Test
     void afterAnUncleanElectionTheLogWinsUnlessItIsEmpty() throws IOException {
         try (ClusterNodes nodes = new ClusterNodes(folder, 3)) {
-            nodes.setAll("cluster.brokers", null);
-            nodes.setAll("controller.quorum.voters", "1@127.0.0.1:" + nodes.port(1));
-            nodes.set(1, "cluster.joinable", "true");
-            nodes.set(2, "process.roles", "broker");
-            nodes.set(3, "process.roles", "broker");
-            nodes.start(1, 2, 3);
+            nodes.startWithOneController();
             nodes.createTopic("short", "2,3", "'min.insync.replicas':'1'");
             nodes.createTopic("empty", "2,3", "'min.insync.replicas':'1'");
             nodes.produce(1, "short", "both");

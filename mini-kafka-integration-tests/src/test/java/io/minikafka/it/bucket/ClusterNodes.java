@@ -113,6 +113,19 @@ final class ClusterNodes implements AutoCloseable {
         awaitMetadata();
     }
 
+    /**
+     * Starts all brokers with broker 1 as the only controller, so that a test may stop all others. Broker 1 starts first, because the
+     * offsets topic is placed on the first brokers that are active, and a save needs its leaders.
+     */
+    void startWithOneController() {
+        setAll("cluster.brokers", null);
+        setAll("controller.quorum.voters", "1@127.0.0.1:" + port(1));
+        set(1, "cluster.joinable", "true");
+        IntStream.rangeClosed(2, ports.size()).forEach(id -> set(id, "process.roles", "broker"));
+        start(1);
+        start(IntStream.rangeClosed(2, ports.size()).toArray());
+    }
+
     /** As {@link TestCluster#awaitMetadata()}, for the brokers in this process. */
     void awaitMetadata() {
         running.forEach((id, broker) -> TestCluster.awaitMetadata(quorum, id, broker));

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -58,7 +57,7 @@ final class TieredClusterTest {
     @Test
     void aReplicaThatNeverHadTheOldRecordsRefusesThoseOfAnotherHistory() {
         try (ClusterNodes nodes = new ClusterNodes(folder, 4)) {
-            startWithOneController(nodes, 4);
+            startWithOneController(nodes);
             nodes.createTopic("clicks", "2,3,4", TieredTopic.CONFIGS + ",'min.insync.replicas':'1'");
             nodes.stop(4);
             nodes.produce(1, "clicks", "common");
@@ -92,7 +91,7 @@ final class TieredClusterTest {
     @ValueSource(booleans = {true, false})
     void aReplicaWhoseStartWasDroppedCopiesTheRecordsBeforeIt(boolean isEmpty) {
         try (ClusterNodes nodes = new ClusterNodes(folder, 3)) {
-            startWithOneController(nodes, 3);
+            startWithOneController(nodes);
             nodes.createTopic("clicks", "2,3", "'min.insync.replicas':'1'");
             nodes.produce(1, "clicks", "common");
             nodes.stop(3);
@@ -113,14 +112,10 @@ final class TieredClusterTest {
         }
     }
 
-    private static void startWithOneController(ClusterNodes nodes, int size) {
+    private static void startWithOneController(ClusterNodes nodes) {
         nodes.setAll("log.retention.check.interval.ms", "50");
         nodes.setAll("bucket.interval.ms", "3600000");
-        nodes.setAll("cluster.brokers", null);
-        nodes.setAll("controller.quorum.voters", "1@127.0.0.1:" + nodes.port(1));
-        nodes.set(1, "cluster.joinable", "true");
-        IntStream.rangeClosed(2, size).forEach(id -> nodes.set(id, "process.roles", "broker"));
-        nodes.start(IntStream.rangeClosed(1, size).toArray());
+        nodes.startWithOneController();
     }
 
     private static void replaceLeader(ClusterNodes nodes, int leader, int outOfSync) {
