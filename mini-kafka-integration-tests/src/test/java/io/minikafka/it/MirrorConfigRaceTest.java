@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -43,21 +44,41 @@ final class MirrorConfigRaceTest extends MirrorTestBase implements RequestHook {
         handler.accept(exchange);
     }
 
-    @Test
-    void theChangeIsKeptAndReported() throws Exception {
+    @BeforeEach
+    void copyAConfig() throws IOException {
         setGroupConfigs(there, "shop", "set:{'" + STANDBYS + "':'1'}");
         create();
         eventually(() -> assertThat(config("groups:['shop']", STANDBYS)).isEqualTo("1"));
         awaitRound();
+    }
 
+    @Test
+    void theChangeIsKeptAndReported() throws Exception {
+        setDuringASync(STANDBYS, "2");
+
+        assertHoldsUpAPromotion(STANDBYS + "=2 here and 1 at the source");
+        assertThat(config("groups:['shop']", STANDBYS)).isEqualTo("2");
+    }
+
+    @Test
+    void aConfigThatIsAddedToAGroupInUseDoesNotFollowTheSource() throws Exception {
+        String timeout = "streams.session.timeout.ms";
+        commit(here, "shop", 0);
+        setDuringASync(timeout, "50000");
+        awaitRound();
+
+        setGroupConfigs(there, "shop", "set:{'" + timeout + "':'55000'}");
+
+        assertHoldsUpAPromotion(timeout + "=50000 here and 55000 at the source");
+        assertThat(config("groups:['shop']", timeout)).isEqualTo("50000");
+    }
+
+    private void setDuringASync(String name, String value) throws Exception {
         FutureTask<Void> change = new FutureTask<>(() -> {
-            setGroupConfigs(here, "shop", "set:{'" + STANDBYS + "':'2'}");
+            setGroupConfigs(here, "shop", "set:{'" + name + "':'" + value + "'}");
             return null;
         });
         beforeAnswer = change;
         change.get();
-
-        assertHoldsUpAPromotion(STANDBYS + "=2 here and 1 at the source");
-        assertThat(config("groups:['shop']", STANDBYS)).isEqualTo("2");
     }
 }

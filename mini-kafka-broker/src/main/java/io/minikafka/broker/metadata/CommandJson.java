@@ -14,6 +14,7 @@ import io.minikafka.common.api.ReplicaAssignment;
 import io.minikafka.common.rpc.JsonObject;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Commands as JSON, for the way from the broker that a client has asked to the controller. */
@@ -37,7 +38,8 @@ public final class CommandJson {
             return new AlterConfigs(
                     in.string("alterConfigs"),
                     TopicJson.readConfigs(in.object("set")),
-                    Set.copyOf(in.strings("unset")));
+                    Set.copyOf(in.strings("unset")),
+                    readExpected(in));
         }
         if (in.has("alterBrokerConfigs")) {
             return new AlterBrokerConfigs(
@@ -49,7 +51,8 @@ public final class CommandJson {
             return new AlterGroupConfigs(
                     in.string("alterGroupConfigs"),
                     TopicJson.readConfigs(in.object("set")),
-                    Set.copyOf(in.strings("unset")));
+                    Set.copyOf(in.strings("unset")),
+                    readExpected(in));
         }
         if (in.has("deleteTopic")) {
             return new DeleteTopic(in.string("deleteTopic"), in.string("topicId", ""));
@@ -83,12 +86,14 @@ public final class CommandJson {
         } else if (command instanceof AlterConfigs alter) {
             out.writeStringField("alterConfigs", alter.name());
             writeEdits(out, alter.set(), alter.unset());
+            writeExpected(out, alter.expected());
         } else if (command instanceof AlterBrokerConfigs alter) {
             out.writeNumberField("alterBrokerConfigs", alter.broker());
             writeEdits(out, alter.set(), alter.unset());
         } else if (command instanceof AlterGroupConfigs alter) {
             out.writeStringField("alterGroupConfigs", alter.group());
             writeEdits(out, alter.set(), alter.unset());
+            writeExpected(out, alter.expected());
         } else if (command instanceof DeleteTopic delete) {
             out.writeStringField("deleteTopic", delete.name());
             out.writeStringField("topicId", delete.topicId());
@@ -107,6 +112,16 @@ public final class CommandJson {
             throw new IllegalArgumentException("only a single broker has " + command);
         }
         out.writeEndObject();
+    }
+
+    private static Optional<Map<String, String>> readExpected(JsonObject in) {
+        return in.has("expected") ? Optional.of(TopicJson.readConfigs(in.object("expected"))) : Optional.empty();
+    }
+
+    private static void writeExpected(JsonGenerator out, Optional<Map<String, String>> expected) throws IOException {
+        if (expected.isPresent()) {
+            TopicJson.writeConfigs(out, "expected", expected.get());
+        }
     }
 
     private static void writeEdits(JsonGenerator out, Map<String, String> set, Set<String> unset) throws IOException {

@@ -54,6 +54,20 @@ public sealed interface MetadataCommand
         return configs;
     }
 
+    /** Refuses to change a config that has lost its expected value. It may have the new value already, so a repeated command passes. */
+    private static void requireExpected(
+            Map<String, String> expected, Map<String, String> before, Map<String, String> after) {
+        Set<String> names = new TreeSet<>(before.keySet());
+        names.addAll(after.keySet());
+        for (String name : names) {
+            String current = before.get(name);
+            if (!Objects.equals(current, after.get(name)) && !Objects.equals(current, expected.get(name))) {
+                throw BrokerException.ofElement(
+                        ErrorCode.INVALID_UPDATE_VERSION, name + " was changed by another request at the same time");
+            }
+        }
+    }
+
     private static BrokerException followsSource(TopicImage topic, String what) {
         String mirror = topic.mirror().orElseThrow().mirror();
         return BrokerException.ofElement(
@@ -198,17 +212,28 @@ public sealed interface MetadataCommand
         }
     }
 
-    /** Sets and unsets configs of a topic. The caller has checked them. */
-    record AlterConfigs(String name, Map<String, String> set, Set<String> unset) implements MetadataCommand {
+    /**
+     * Sets and unsets configs of a topic. The caller has checked them.
+     *
+     * @param expected the configs as the caller has read them. If present, the command is refused with INVALID_UPDATE_VERSION rather
+     *     than overwrite a config that now has another value, or none
+     */
+    record AlterConfigs(String name, Map<String, String> set, Set<String> unset, Optional<Map<String, String>> expected)
+            implements MetadataCommand {
+        public AlterConfigs(String name, Map<String, String> set, Set<String> unset) {
+            this(name, set, unset, Optional.empty());
+        }
+
         @Override
         public int format() {
-            return MetadataFormat.ofConfigs(set);
+            return expected.isPresent() ? MetadataFormat.EXPECTED_CONFIGS : MetadataFormat.ofConfigs(set);
         }
 
         @Override
         public MetadataImage applyTo(MetadataImage image) {
             TopicImage topic = image.existing(name);
             Map<String, String> configs = edited(topic.configs(), set, unset);
+            expected.ifPresent(read -> requireExpected(read, topic.configs(), configs));
             if (topic.mirror().isPresent()) {
                 for (String followed : new TreeSet<>(TopicMirror.FOLLOWED_CONFIGS)) {
                     if (!Objects.equals(configs.get(followed), topic.configs().get(followed))) {
@@ -276,10 +301,23 @@ public sealed interface MetadataCommand
         }
     }
 
-    /** Sets and unsets configs of a group. The caller has checked names and values. */
-    record AlterGroupConfigs(String group, Map<String, String> set, Set<String> unset) implements MetadataCommand {
+    /**
+     * Sets and unsets configs of a group. The caller has checked names and values.
+     *
+     * @param expected as in {@link AlterConfigs}
+     */
+    record AlterGroupConfigs(
+            String group, Map<String, String> set, Set<String> unset, Optional<Map<String, String>> expected)
+            implements MetadataCommand {
+        public AlterGroupConfigs(String group, Map<String, String> set, Set<String> unset) {
+            this(group, set, unset, Optional.empty());
+        }
+
         @Override
         public int format() {
+            if (expected.isPresent()) {
+                return MetadataFormat.EXPECTED_CONFIGS;
+            }
             if (set.containsKey(GroupConfigs.ACCEPTED_GROWN_TOPICS)) {
                 return MetadataFormat.GROWN_TOPICS;
             }
@@ -323,6 +361,8 @@ public sealed interface MetadataCommand
                 stored.remove(GroupConfigs.DEAD_LETTER_USER);
             }
             GroupConfigs after = image.groupConfigs().with(Map.of(group, stored));
+            expected.ifPresent(
+                    read -> requireExpected(read, image.groupConfigs().of(group), after.of(group)));
             if (after.byGroup().size() > GroupConfigs.MAX_GROUPS) {
                 throw BrokerException.ofElement(
                         ErrorCode.POLICY_VIOLATION,

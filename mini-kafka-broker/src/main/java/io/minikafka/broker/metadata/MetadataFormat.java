@@ -77,6 +77,9 @@ public final class MetadataFormat {
     /** A topic can have {@link TopicImage#initialPartitions}, and a group {@link GroupConfigs#ACCEPTED_GROWN_TOPICS}. */
     public static final int GROWN_TOPICS = 9;
 
+    /** The controller checks the configs that a command {@linkplain MetadataCommand.AlterConfigs#expected expects}. */
+    static final int EXPECTED_CONFIGS = 9;
+
     public static final int NEWEST = STORED_FORMAT;
 
     /** For each format of a data folder, from 1 on: the format that a broker needs for whatever such a folder may have. */

@@ -17,6 +17,7 @@ import io.minikafka.common.error.ErrorCode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -50,8 +51,6 @@ public final class GroupChanges {
     public CompletableFuture<?> alterConfigs(
             Access access, String group, Map<String, String> set, Set<String> unset, Mode mode) {
         access.require(AclOperation.ALTER_CONFIGS, ResourceType.GROUP, group);
-        GroupConfigs.checkId(group);
-        set.forEach((name, value) -> requireShort(group, name, value));
         AlterGroupConfigs command = new AlterGroupConfigs(group, set, unset);
         check(command, metadata.image());
         command.deadLetterTopic().ifPresent(topic -> access.require(AclOperation.WRITE, ResourceType.TOPIC, topic));
@@ -70,6 +69,17 @@ public final class GroupChanges {
         });
     }
 
+    /**
+     * As {@link #alterConfigs}, for the broker itself. It overwrites no config that differs from the {@code expected} ones. A dead-letter
+     * topic that a user has named remains subject to that user's permissions.
+     */
+    public CompletableFuture<?> alterIfUnchanged(
+            String group, Map<String, String> expected, Map<String, String> set, Set<String> unset) {
+        AlterGroupConfigs command = new AlterGroupConfigs(group, set, unset, Optional.of(expected));
+        check(command, metadata.image());
+        return metadata.submit(command.deadLetterTopic().isPresent() ? withUser(Access.BROKER, command) : command);
+    }
+
     /** The group may begin to read other topics later. So the user is stored, and is checked again before each dead letter. */
     static AlterGroupConfigs withUser(Access access, AlterGroupConfigs command) {
         if (!decidesDeadLetters(command) || command.unset().contains(GroupConfigs.DEAD_LETTER_TOPIC)) {
@@ -82,7 +92,7 @@ public final class GroupChanges {
         } else {
             set.put(GroupConfigs.DEAD_LETTER_USER, access.user());
         }
-        return new AlterGroupConfigs(command.group(), set, unset);
+        return new AlterGroupConfigs(command.group(), set, unset, command.expected());
     }
 
     private static boolean decidesDeadLetters(AlterGroupConfigs command) {
@@ -137,6 +147,8 @@ public final class GroupChanges {
     }
 
     private void check(AlterGroupConfigs command, MetadataImage image) {
+        GroupConfigs.checkId(command.group());
+        command.set().forEach((name, value) -> requireShort(command.group(), name, value));
         try {
             Map<String, String> unset = command.unset().stream().collect(Collectors.toMap(name -> name, name -> ""));
             for (String problem : Settings.unknown(GroupConfigKeys.ALL, unset).values()) {

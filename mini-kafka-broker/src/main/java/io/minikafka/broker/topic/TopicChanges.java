@@ -1,6 +1,7 @@
 package io.minikafka.broker.topic;
 
 import io.minikafka.broker.metadata.MetadataCommand;
+import io.minikafka.broker.metadata.MetadataCommand.AlterConfigs;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.MirrorCommand;
@@ -15,6 +16,7 @@ import io.minikafka.common.error.ErrorCode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -148,19 +150,29 @@ public final class TopicChanges {
      */
     public CompletableFuture<Void> alterConfigs(
             Access access, String name, Map<String, String> set, Set<String> unset, Mode mode) {
+        AlterConfigs command = new AlterConfigs(name, set, unset);
         try {
             access.require(AclOperation.ALTER_CONFIGS, ResourceType.TOPIC, name);
             if (mode == Mode.VALIDATE) {
-                altered(metadata.image(), name, set, unset);
+                checked(metadata.image(), command);
                 return CompletableFuture.completedFuture(null);
             }
         } catch (BrokerException e) {
             return CompletableFuture.failedFuture(e);
         }
-        return metadata.decide(image -> altered(image, name, set, unset)).thenApply(image -> null);
+        return metadata.decide(image -> checked(image, command)).thenApply(image -> null);
     }
 
-    private MetadataCommand altered(MetadataImage image, String name, Map<String, String> set, Set<String> unset) {
+    /** As {@link #alterConfigs}, for the broker itself. It overwrites no config that differs from the {@code expected} ones. */
+    public CompletableFuture<?> alterIfUnchanged(
+            String name, Map<String, String> expected, Map<String, String> set, Set<String> unset) {
+        return metadata.decide(image -> checked(image, new AlterConfigs(name, set, unset, Optional.of(expected))));
+    }
+
+    private MetadataCommand checked(MetadataImage image, AlterConfigs command) {
+        String name = command.name();
+        Map<String, String> set = command.set();
+        Set<String> unset = command.unset();
         TopicImage topic = image.existing(name);
         internal.check(topic, set.keySet());
         internal.check(topic, unset);
@@ -174,7 +186,6 @@ public final class TopicChanges {
                 throw invalid(name, both + " is both set and unset; allowed: one of them");
             }
         }
-        MetadataCommand command = new MetadataCommand.AlterConfigs(name, set, unset);
         Map<String, String> all = new HashMap<>(internal.base(topic));
         all.putAll(command.applyTo(image).existing(name).configs());
         Map<String, String> current = defaults.with(image.brokerConfigs());

@@ -10,6 +10,8 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -38,6 +40,19 @@ final class MetadataJsonTest {
 
         assertThat(CommandJson.read(json(Json.text(out -> CommandJson.write(out, command)))))
                 .isEqualTo(command);
+    }
+
+    @Example
+    void theExpectedConfigsReachTheController() {
+        for (Optional<Map<String, String>> expected : List.<Optional<Map<String, String>>>of(
+                Optional.empty(), Optional.of(Map.of()), Optional.of(Map.of("a", "")))) {
+            for (MetadataCommand command : List.of(
+                    new MetadataCommand.AlterConfigs("orders", Map.of("a", "1"), Set.of("b"), expected),
+                    new MetadataCommand.AlterGroupConfigs("shop", Map.of("a", "1"), Set.of("b"), expected))) {
+                assertThat(CommandJson.read(json(Json.text(out -> CommandJson.write(out, command)))))
+                        .isEqualTo(command);
+            }
+        }
     }
 
     @Example

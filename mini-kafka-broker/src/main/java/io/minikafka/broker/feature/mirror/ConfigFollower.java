@@ -1,6 +1,8 @@
 package io.minikafka.broker.feature.mirror;
 
 import io.minikafka.broker.metadata.GroupConfigs;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -21,18 +23,18 @@ import java.util.stream.Collectors;
  * promotion. On the mirror thread.
  */
 final class ConfigFollower {
-    /** Sets and unsets configs of a group or topic here, all or none. May throw. */
+    /** Sets and unsets configs of a group or topic here, all or none, unless one of them is not as {@code expected}. May throw. */
     interface Alteration {
-        CompletableFuture<?> apply(String name, Map<String, String> set, Set<String> unset);
+        CompletableFuture<?> apply(
+                String name, Map<String, String> expected, Map<String, String> set, Set<String> unset);
     }
 
     private final String noun;
-    private final Function<String, Map<String, String>> here;
     private final Alteration alteration;
     private final Fingerprints fingerprints;
     private final SyncProblems problems;
-    /** By name, the fingerprint of the configs as the mirror has left them. */
-    private final Map<String, Long> followed = new HashMap<>();
+    /** By name, the configs as the mirror has left them. */
+    private final Map<String, Map<String, String>> followed = new HashMap<>();
 
     /**
      * @param noun "group" or "topic"
@@ -47,14 +49,13 @@ final class ConfigFollower {
             Fingerprints fingerprints,
             SyncProblems problems) {
         this.noun = noun;
-        this.here = here;
         this.alteration = alteration;
         this.fingerprints = fingerprints;
         this.problems = problems;
         Set<Long> stored = fingerprints.stored();
         if (!stored.isEmpty()) {
-            names.forEach(name -> followed.put(name, fingerprint(name, here.apply(name))));
-            followed.values().retainAll(stored);
+            names.forEach(name -> followed.put(name, here.apply(name)));
+            followed.entrySet().removeIf(one -> !stored.contains(fingerprint(one.getKey(), one.getValue())));
         }
     }
 
@@ -63,13 +64,17 @@ final class ConfigFollower {
         return Collections.unmodifiableSet(followed.keySet());
     }
 
-    CompletableFuture<Void> follow(String name, Map<String, String> wanted) {
-        Map<String, String> ours = here.apply(name);
-        long now = fingerprint(name, ours);
+    /** Whether {@code ours} are the configs as the mirror has left them. An operator may also change them during this sync. */
+    boolean isFollowed(String name, Map<String, String> ours) {
+        return ours.equals(followed.get(name));
+    }
+
+    /** @param ours the configs here from which {@code wanted} was derived. An operator may have changed them since */
+    CompletableFuture<Void> follow(String name, Map<String, String> ours, Map<String, String> wanted) {
         if (wanted.entrySet().containsAll(ours.entrySet())) {
-            followed.put(name, now);
-        } else if (followed.getOrDefault(name, now) != now) {
-            followed.remove(name); // an operator has changed them during this sync
+            followed.put(name, ours);
+        } else if (!isFollowed(name, ours)) {
+            followed.remove(name);
         }
         Map<String, String> set = new TreeMap<>(wanted);
         set.entrySet().removeAll(ours.entrySet());
@@ -88,7 +93,13 @@ final class ConfigFollower {
         }
         return set.isEmpty() && unset.isEmpty()
                 ? CompletableFuture.completedFuture(null)
-                : alter(name, set, unset).exceptionallyCompose(refused -> alterOneByOne(name, set, unset));
+                : problems.attempt(
+                        notCopied(name),
+                        alter(name, ours, set, unset)
+                                .exceptionallyCompose(refused ->
+                                        BrokerException.of(refused).code() == ErrorCode.INVALID_UPDATE_VERSION
+                                                ? CompletableFuture.failedFuture(refused)
+                                                : alterOneByOne(name, ours, set, unset)));
     }
 
     private static String atSource(String config, String value) {
@@ -99,22 +110,31 @@ final class ConfigFollower {
     }
 
     /** One config that is not valid here must not keep the others out. A session timeout has to come before its heartbeat interval. */
-    private CompletableFuture<Void> alterOneByOne(String name, Map<String, String> set, Set<String> unset) {
+    private CompletableFuture<Void> alterOneByOne(
+            String name, Map<String, String> ours, Map<String, String> set, Set<String> unset) {
         CompletableFuture<Void> done =
-                unset.isEmpty() ? CompletableFuture.completedFuture(null) : alter(name, Map.of(), unset);
+                unset.isEmpty() ? CompletableFuture.completedFuture(null) : alter(name, ours, Map.of(), unset);
         for (String config :
                 set.keySet().stream().sorted(Comparator.reverseOrder()).toList()) {
             done = done.thenCompose(before ->
-                    problems.attempt(notCopied(name), alter(name, Map.of(config, set.get(config)), Set.of())));
+                    problems.attempt(notCopied(name), alter(name, ours, Map.of(config, set.get(config)), Set.of())));
         }
         return done;
     }
 
-    private CompletableFuture<Void> alter(String name, Map<String, String> set, Set<String> unset) {
+    private CompletableFuture<Void> alter(
+            String name, Map<String, String> ours, Map<String, String> set, Set<String> unset) {
         return fingerprints
                 .cluster()
-                .onLoop(CompletableFuture.completedFuture(name).thenCompose(one -> alteration.apply(one, set, unset)))
-                .thenRun(() -> followed.replace(name, fingerprint(name, here.apply(name))));
+                .onLoop(CompletableFuture.completedFuture(name)
+                        .thenCompose(one -> alteration.apply(one, ours, set, unset)))
+                .thenRun(() -> followed.computeIfPresent(name, (same, before) -> {
+                    Map<String, String> after =
+                            new TreeMap<>(before); // the metadata may have an operator's change already
+                    after.keySet().removeAll(unset);
+                    after.putAll(set);
+                    return after;
+                }));
     }
 
     String notCopied(String name) {
@@ -123,9 +143,9 @@ final class ConfigFollower {
 
     /** Stores fingerprints of the configs that follow the source, so that the next sync can detect an operator's change. */
     CompletableFuture<?> finish() {
-        return fingerprints.store(followed.keySet().stream()
-                .filter(name -> !here.apply(name).isEmpty())
-                .map(followed::get)
+        return fingerprints.store(followed.entrySet().stream()
+                .filter(one -> !one.getValue().isEmpty())
+                .map(one -> fingerprint(one.getKey(), one.getValue()))
                 .collect(Collectors.toSet()));
     }
 

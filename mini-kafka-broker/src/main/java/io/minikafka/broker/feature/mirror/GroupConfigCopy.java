@@ -4,12 +4,10 @@ import io.minikafka.broker.feature.mirror.source.Source;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MirrorHistory;
 import io.minikafka.broker.metadata.MirrorImage;
-import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.GroupChanges;
 import io.minikafka.broker.topic.GroupSettings;
 import io.minikafka.broker.topic.QueueTopics;
 import io.minikafka.broker.topic.ShareSettings;
-import io.minikafka.broker.topic.TopicChanges;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.util.List;
@@ -35,7 +33,7 @@ record GroupConfigCopy(TargetCluster cluster, GroupChanges changes, GroupSetting
                 "group",
                 cluster.metadata().image().groupConfigs().byGroup().keySet(),
                 id -> cluster.metadata().image().groupConfigs().of(id),
-                (id, set, unset) -> changes.alterConfigs(Access.BROKER, id, set, unset, TopicChanges.Mode.APPLY),
+                changes::alterIfUnchanged,
                 new Fingerprints(cluster, mirror, MirrorHistory.Kind.GROUP_CONFIGS),
                 problems);
         Set<String> keepingRecords = cluster.metadata().image().topicsOf(mirror.name()).stream()
@@ -81,13 +79,13 @@ record GroupConfigCopy(TargetCluster cluster, GroupChanges changes, GroupSetting
                         topic -> image.topic(topic)
                                 .filter(found -> found.isCopiedBy(mirror.name()))
                                 .isPresent());
-        if (!follower.followed().contains(id) || wanted.keySet().containsAll(ours.keySet())) {
-            return follower.follow(id, wanted);
+        if (!follower.isFollowed(id, ours) || wanted.keySet().containsAll(ours.keySet())) {
+            return follower.follow(id, ours, wanted);
         }
         return new LocalGroups(cluster).isUsedHere(mirror, id).thenCompose(isUsed -> {
             Map<String, String> kept = new TreeMap<>(isUsed ? ours : Map.of());
             kept.putAll(wanted);
-            return follower.follow(id, kept);
+            return follower.follow(id, ours, kept);
         });
     }
 

@@ -11,7 +11,6 @@ import io.minikafka.broker.metadata.MirrorImage;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.metadata.TopicMirror;
 import io.minikafka.broker.metadata.TopicNames;
-import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.QueueTopics;
 import io.minikafka.broker.topic.TopicChanges;
 import io.minikafka.broker.topic.TopicConfig;
@@ -118,7 +117,7 @@ final class TopicCopy {
                 "topic",
                 names,
                 this::queueConfigs,
-                (name, set, unset) -> changes.alterConfigs(Access.BROKER, name, set, unset, TopicChanges.Mode.APPLY),
+                changes::alterIfUnchanged,
                 new Fingerprints(cluster, mirror, MirrorHistory.Kind.QUEUE_TOPICS),
                 problems);
         List<String> described = names.stream()
@@ -132,19 +131,24 @@ final class TopicCopy {
                             wanted.put(config, found.value());
                         }
                     });
-                    return follower.followed().contains(name)
-                            ? keepQueuesUsedHere(mirror, name, wanted, problems)
-                                    .thenCompose(kept -> follower.follow(name, wanted))
-                            : follower.follow(name, wanted);
+                    Map<String, String> ours = queueConfigs(name);
+                    return follower.isFollowed(name, ours)
+                            ? keepQueuesUsedHere(mirror, name, ours, wanted, problems)
+                                    .thenCompose(kept -> follower.follow(name, ours, wanted))
+                            : follower.follow(name, ours, wanted);
                 })
                 .thenCompose(done -> follower.finish());
     }
 
     /** Adds those queues to {@code wanted} that the source has stopped keeping records for, and that are used here. */
     private CompletableFuture<Void> keepQueuesUsedHere(
-            MirrorImage mirror, String topic, Map<String, String> wanted, SyncProblems problems) {
+            MirrorImage mirror,
+            String topic,
+            Map<String, String> ours,
+            Map<String, String> wanted,
+            SyncProblems problems) {
         List<String> theirs = QueueTopics.consumedBy(wanted);
-        List<String> dropped = QueueTopics.consumedBy(queueConfigs(topic)).stream()
+        List<String> dropped = QueueTopics.consumedBy(ours).stream()
                 .filter(queue -> !theirs.contains(queue))
                 .toList();
         Set<String> kept = new TreeSet<>();

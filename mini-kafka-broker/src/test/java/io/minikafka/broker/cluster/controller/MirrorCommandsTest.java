@@ -72,8 +72,8 @@ final class MirrorCommandsTest {
             applyOnce(command);
             MetadataImage first = image;
             applyOnce(command);
-            assertThat(List.of(image.mirrors(), image.topics(), image.nextProducerId()))
-                    .isEqualTo(List.of(first.mirrors(), first.topics(), first.nextProducerId()));
+            assertThat(List.of(image.mirrors(), image.topics(), image.groupConfigs(), image.nextProducerId()))
+                    .isEqualTo(List.of(first.mirrors(), first.topics(), first.groupConfigs(), first.nextProducerId()));
         }
     }
 
@@ -240,6 +240,30 @@ final class MirrorCommandsTest {
         assertThat(image.existing("ours").isCopiedBy("move")).isTrue();
         assertThat(image.existing("ours").isCopiedBy("other")).isFalse();
         assertThat(refusal(release)).contains("copies topic ours already");
+    }
+
+    @Test
+    void aConfigThatHasChangedSinceItWasReadIsNotOverwritten() {
+        apply(CREATE_OURS);
+        setIfAbsent("1").forEach(this::apply);
+
+        assertThat(setIfAbsent("2")).map(this::refusal).allMatch(why -> why.contains("was changed by another request"));
+    }
+
+    @Test
+    void expectedConfigsAreRefusedWhileAControllerCouldIgnoreThem() {
+        image = cluster(MetadataFormat.MIRRORS, 0);
+        apply(CREATE_OURS);
+
+        assertThat(setIfAbsent("1")).map(this::refusal).allMatch(why -> why.contains("have to be upgraded"));
+    }
+
+    private static List<MetadataCommand> setIfAbsent(String value) {
+        Optional<Map<String, String>> none = Optional.of(Map.of());
+        return List.of(
+                new AlterConfigs("ours", Map.of(TopicImage.CONSUMED_BY, value), Set.of(), none),
+                new MetadataCommand.AlterGroupConfigs(
+                        "shop", Map.of("streams.num.standby.replicas", value), Set.of(), none));
     }
 
     @Test
