@@ -54,7 +54,11 @@ public sealed interface MetadataCommand
         return configs;
     }
 
-    /** Refuses to change a config that has lost its expected value. It may have the new value already, so a repeated command passes. */
+    private static int formatOf(Optional<Map<String, String>> expected) {
+        return expected.isPresent() ? MetadataFormat.EXPECTED_CONFIGS : MetadataFormat.FIRST;
+    }
+
+    /** Refuses to change a config that no longer has its expected value. It may have the new value already, so a repeated command passes. */
     private static void requireExpected(
             Map<String, String> expected, Map<String, String> before, Map<String, String> after) {
         Set<String> names = new TreeSet<>(before.keySet());
@@ -215,8 +219,8 @@ public sealed interface MetadataCommand
     /**
      * Sets and unsets configs of a topic. The caller has checked them.
      *
-     * @param expected the configs as the caller has read them. If present, the command is refused with INVALID_UPDATE_VERSION rather
-     *     than overwrite a config that now has another value, or none
+     * @param expected the configs as the caller has read them. If present, the command fails with INVALID_UPDATE_VERSION if a
+     *     config that it would change differs from these
      */
     record AlterConfigs(String name, Map<String, String> set, Set<String> unset, Optional<Map<String, String>> expected)
             implements MetadataCommand {
@@ -226,7 +230,7 @@ public sealed interface MetadataCommand
 
         @Override
         public int format() {
-            return expected.isPresent() ? MetadataFormat.EXPECTED_CONFIGS : MetadataFormat.ofConfigs(set);
+            return Math.max(formatOf(expected), MetadataFormat.ofConfigs(set));
         }
 
         @Override
@@ -304,7 +308,8 @@ public sealed interface MetadataCommand
     /**
      * Sets and unsets configs of a group. The caller has checked names and values.
      *
-     * @param expected as in {@link AlterConfigs}
+     * @param expected as in {@link AlterConfigs}. Only the broker itself sets it, and then the {@link GroupConfigs#DEAD_LETTER_USER}
+     *     is removed if the dead-letter topic changes
      */
     record AlterGroupConfigs(
             String group, Map<String, String> set, Set<String> unset, Optional<Map<String, String>> expected)
@@ -315,9 +320,10 @@ public sealed interface MetadataCommand
 
         @Override
         public int format() {
-            if (expected.isPresent()) {
-                return MetadataFormat.EXPECTED_CONFIGS;
-            }
+            return Math.max(formatOf(expected), formatOfConfigs());
+        }
+
+        private int formatOfConfigs() {
             if (set.containsKey(GroupConfigs.ACCEPTED_GROWN_TOPICS)) {
                 return MetadataFormat.GROWN_TOPICS;
             }
@@ -357,7 +363,10 @@ public sealed interface MetadataCommand
             }
             Map<String, String> stored =
                     new TreeMap<>(applyTo(image.groupConfigs().stored(group)));
-            if (stored.getOrDefault(GroupConfigs.DEAD_LETTER_TOPIC, "").isBlank()) {
+            String deadLetters = stored.getOrDefault(GroupConfigs.DEAD_LETTER_TOPIC, "");
+            boolean isReplacedByBroker = expected.isPresent()
+                    && !deadLetters.equals(image.groupConfigs().of(group).get(GroupConfigs.DEAD_LETTER_TOPIC));
+            if (deadLetters.isBlank() || isReplacedByBroker) {
                 stored.remove(GroupConfigs.DEAD_LETTER_USER);
             }
             GroupConfigs after = image.groupConfigs().with(Map.of(group, stored));

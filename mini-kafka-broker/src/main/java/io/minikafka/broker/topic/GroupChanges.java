@@ -77,7 +77,7 @@ public final class GroupChanges {
             String group, Map<String, String> expected, Map<String, String> set, Set<String> unset) {
         AlterGroupConfigs command = new AlterGroupConfigs(group, set, unset, Optional.of(expected));
         check(command, metadata.image());
-        return metadata.submit(command.deadLetterTopic().isPresent() ? withUser(Access.BROKER, command) : command);
+        return metadata.submit(command);
     }
 
     /** The group may begin to read other topics later. So the user is stored, and is checked again before each dead letter. */
@@ -92,7 +92,7 @@ public final class GroupChanges {
         } else {
             set.put(GroupConfigs.DEAD_LETTER_USER, access.user());
         }
-        return new AlterGroupConfigs(command.group(), set, unset, command.expected());
+        return new AlterGroupConfigs(command.group(), set, unset);
     }
 
     private static boolean decidesDeadLetters(AlterGroupConfigs command) {

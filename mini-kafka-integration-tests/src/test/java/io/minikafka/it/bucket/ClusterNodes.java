@@ -115,7 +115,7 @@ final class ClusterNodes implements AutoCloseable {
 
     /**
      * Starts all brokers with broker 1 as the only controller, so that a test may stop all others. Broker 1 starts first, because the
-     * offsets topic is placed on the first brokers that are active, and a save needs its leaders.
+     * offsets topic is placed on the first brokers that are active, and a save needs that topic's leaders.
      */
     void startWithOneController() {
         setAll("cluster.brokers", null);

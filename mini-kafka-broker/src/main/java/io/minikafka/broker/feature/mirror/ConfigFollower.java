@@ -129,8 +129,8 @@ final class ConfigFollower {
                 .onLoop(CompletableFuture.completedFuture(name)
                         .thenCompose(one -> alteration.apply(one, ours, set, unset)))
                 .thenRun(() -> followed.computeIfPresent(name, (same, before) -> {
-                    Map<String, String> after =
-                            new TreeMap<>(before); // the metadata may have an operator's change already
+                    // Does not read the metadata again, because it may already contain an operator's change.
+                    Map<String, String> after = new TreeMap<>(before);
                     after.keySet().removeAll(unset);
                     after.putAll(set);
                     return after;

@@ -23,12 +23,16 @@ import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An operator's change is stored after the mirror has read the configs. Tasks run only in {@link #complete}, which fixes the order. */
 final class ConfigFollowerTest {
     private static final String NAME = "shop";
     private static final String ACCEPTED = GroupConfigs.ACCEPTED_GROWN_TOPICS;
     private static final String STANDBYS = "streams.num.standby.replicas";
+    private static final Map<String, String> NAMED_BY_USER =
+            Map.of(GroupConfigs.DEAD_LETTER_TOPIC, "ours", GroupConfigs.DEAD_LETTER_USER, "127.0.0.1 User:app");
 
     private final BrokerConfig config = BrokerConfig.of(Map.of("broker.id", "1"));
     private final EmbeddedChannel tasks = new EmbeddedChannel();
@@ -99,25 +103,39 @@ final class ConfigFollowerTest {
                 .contains("audit here and mailers at the source");
     }
 
-    @Test
-    void aDeadLetterTopicThatAUserHasNamedRemainsWithThatUser() {
-        for (String topic : List.of("ours", "theirs")) {
-            complete(metadata.submit(new MetadataCommand.CreateTopic(
-                    new TopicImage(topic, topic, 1, 1, Map.of(TopicImage.TAKES_DEAD_LETTERS, "true"), 0))));
-        }
+    @ParameterizedTest
+    @ValueSource(strings = {"ours", "theirs"})
+    void aDeadLetterTopicThatAUserHasNamedRemainsWithThatUser(String atSource) {
         String copyRecord = "errors.deadletterqueue.copy.record.enable";
-        Map<String, String> ours =
-                Map.of(GroupConfigs.DEAD_LETTER_TOPIC, "ours", GroupConfigs.DEAD_LETTER_USER, "127.0.0.1 User:app");
-        Map<String, String> theirs = Map.of(GroupConfigs.DEAD_LETTER_TOPIC, "theirs", copyRecord, "true");
+        Map<String, String> theirs = Map.of(GroupConfigs.DEAD_LETTER_TOPIC, atSource, copyRecord, "true");
 
-        CompletableFuture<?> change = metadata.submit(new MetadataCommand.AlterGroupConfigs(NAME, ours, Set.of()));
+        CompletableFuture<?> change = nameDeadLetterTopic();
         syncGroup(theirs);
         complete(change);
         syncGroup(theirs);
 
         assertThat(metadata.image().groupConfigs().stored(NAME))
-                .containsAllEntriesOf(ours)
+                .containsAllEntriesOf(NAMED_BY_USER)
                 .containsEntry(copyRecord, "true");
+    }
+
+    @Test
+    void aDeadLetterTopicThatTheMirrorNamesHasNoUser() {
+        complete(nameDeadLetterTopic());
+        syncGroup(ofGroup(NAME));
+        Map<String, String> theirs = Map.of(GroupConfigs.DEAD_LETTER_TOPIC, "theirs");
+
+        syncGroup(theirs);
+
+        assertThat(metadata.image().groupConfigs().stored(NAME)).isEqualTo(theirs);
+    }
+
+    private CompletableFuture<?> nameDeadLetterTopic() {
+        for (String topic : List.of("ours", "theirs")) {
+            complete(metadata.submit(new MetadataCommand.CreateTopic(
+                    new TopicImage(topic, topic, 1, 1, Map.of(TopicImage.TAKES_DEAD_LETTERS, "true"), 0))));
+        }
+        return metadata.submit(new MetadataCommand.AlterGroupConfigs(NAME, NAMED_BY_USER, Set.of()));
     }
 
     private CompletableFuture<?> setForGroup(String name, String value) {
