@@ -364,8 +364,9 @@ public sealed interface MetadataCommand
             Map<String, String> stored =
                     new TreeMap<>(applyTo(image.groupConfigs().stored(group)));
             String deadLetters = stored.getOrDefault(GroupConfigs.DEAD_LETTER_TOPIC, "");
-            boolean isReplacedByBroker = expected.isPresent()
-                    && !deadLetters.equals(image.groupConfigs().of(group).get(GroupConfigs.DEAD_LETTER_TOPIC));
+            String earlier = image.groupConfigs().of(group).getOrDefault(GroupConfigs.DEAD_LETTER_TOPIC, "");
+            boolean isReplacedByBroker =
+                    expected.isPresent() && !deadLetters.trim().equals(earlier.trim());
             if (deadLetters.isBlank() || isReplacedByBroker) {
                 stored.remove(GroupConfigs.DEAD_LETTER_USER);
             }

@@ -130,6 +130,18 @@ final class ConfigFollowerTest {
         assertThat(metadata.image().groupConfigs().stored(NAME)).isEqualTo(theirs);
     }
 
+    @Test
+    void spacesDoNotMakeItAnotherDeadLetterTopic() {
+        complete(nameDeadLetterTopic());
+        syncGroup(ofGroup(NAME));
+
+        syncGroup(Map.of(GroupConfigs.DEAD_LETTER_TOPIC, "ours "));
+
+        assertThat(metadata.image().groupConfigs().stored(NAME))
+                .containsEntry(GroupConfigs.DEAD_LETTER_TOPIC, "ours ")
+                .containsKey(GroupConfigs.DEAD_LETTER_USER);
+    }
+
     private CompletableFuture<?> nameDeadLetterTopic() {
         for (String topic : List.of("ours", "theirs")) {
             complete(metadata.submit(new MetadataCommand.CreateTopic(
