@@ -120,6 +120,8 @@ final class PermissionTableTest {
             - Choose a dead-letter topic that the user cannot read.
             - Set the same dead-letter topic again as an administrator.
 
+            A [mirror](mirrors.md#group-configs) keeps the stored user, unless it changes the dead-letter topic, which it does as an administrator.
+
             The check covers only that one user. Setting a dead-letter topic shares the group's dead letters with all readers of that topic.
 
             ## Schemas
