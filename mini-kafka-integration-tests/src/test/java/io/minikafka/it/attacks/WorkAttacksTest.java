@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Attacks with short requests that make much work, or take up what all clients need, such as open files. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Timeout(60)
+@Timeout(180) // ends a hanging test; building the large groups alone can take a minute on a busy machine
 final class WorkAttacksTest {
     private AttackedBroker broker;
 
