@@ -49,11 +49,16 @@ final class WorkAttacksTest {
             for (int i = 0; i < 600; i++) {
                 members.call(
                         "consumerGroupHeartbeat",
-                        "{groupId:'large',memberId:'member-" + i + "',memberEpoch:0,subscribedTopics:['many']}");
+                        "{groupId:'large',memberId:'member-" + i
+                                + "',memberEpoch:0,sessionTimeoutMs:180000,subscribedTopics:['many']}");
             }
         }
         byte[] describe = rpc("describeGroups", "{groups:['large']}");
         broker.assertOthersGoOn(4, repeated(1000, i -> describe), Answers.READ);
+        assertThat(broker.call("describeGroups", "{groups:['large']}")
+                        .at("/groups/0/members")
+                        .size())
+                .isEqualTo(600);
     }
 
     @Test
