@@ -50,7 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Attacks over Kafka's protocol, and with the like of it over the others. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Timeout(180) // ends a hanging test; building the large groups alone can take a minute on a busy machine
+@Timeout(60)
 final class ProtocolAttacksTest {
     private static final int GROUPS = 5000;
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Attacks with short requests that make much work, or take up what all clients need, such as open files. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Timeout(180) // ends a hanging test; building the large groups alone can take a minute on a busy machine
+@Timeout(60)
 final class WorkAttacksTest {
     private AttackedBroker broker;
 
@@ -44,14 +44,18 @@ final class WorkAttacksTest {
 
     @Test
     void descriptionsOfALargeGroup() throws Exception {
-        broker.call("createTopics", "{topics:[{name:'many',partitions:500}]}");
         try (RawClient members = new RawClient(broker.address())) {
-            for (int i = 0; i < 600; i++) {
-                members.call(
-                        "consumerGroupHeartbeat",
-                        "{groupId:'large',memberId:'member-" + i
-                                + "',memberEpoch:0,sessionTimeoutMs:180000,subscribedTopics:['many']}");
+            // The members join before the topic exists, so that its partitions are assigned once instead of 600 times.
+            int[] epochs = new int[600];
+            for (int i = 0; i < epochs.length; i++) {
+                epochs[i] = heartbeat(members, i, 0).get("memberEpoch").asInt();
             }
+            broker.call("createTopics", "{topics:[{name:'many',partitions:500}]}");
+            int owners = 0;
+            for (int i = 0; i < epochs.length; i++) {
+                owners += heartbeat(members, i, epochs[i]).path("assignment").size();
+            }
+            assertThat(owners).isEqualTo(500);
         }
         byte[] describe = rpc("describeGroups", "{groups:['large']}");
         broker.assertOthersGoOn(4, repeated(1000, i -> describe), Answers.READ);
@@ -59,6 +63,12 @@ final class WorkAttacksTest {
                         .at("/groups/0/members")
                         .size())
                 .isEqualTo(600);
+    }
+
+    private static JsonNode heartbeat(RawClient client, int member, int epoch) throws IOException {
+        String params = "{groupId:'large',memberId:'member-" + member + "',memberEpoch:" + epoch
+                + ",sessionTimeoutMs:180000,subscribedTopics:['many']}";
+        return client.call("consumerGroupHeartbeat", params).result();
     }
 
     @Test
