@@ -20,6 +20,7 @@ import io.minikafka.broker.health.Watchdog;
 import io.minikafka.broker.http.HttpServer;
 import io.minikafka.broker.http.stream.StreamRoute;
 import io.minikafka.broker.kafka.KafkaService;
+import io.minikafka.broker.log.OtherReplicas;
 import io.minikafka.broker.metadata.BrokerIdentity;
 import io.minikafka.broker.metadata.MetadataCommand.CreateTopic;
 import io.minikafka.broker.metadata.MetadataStore;
@@ -221,7 +222,7 @@ final class BrokerStart {
         if (cluster != null) {
             context.teardown.onClose("replicas", cluster::closeReplicas);
         }
-        logs.startCleaner(registry);
+        logs.startCleaner(registry, cluster == null ? OtherReplicas.NONE : cluster.compaction(logs));
         return registry;
     }
 

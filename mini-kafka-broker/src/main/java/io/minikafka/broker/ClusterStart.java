@@ -1,5 +1,6 @@
 package io.minikafka.broker;
 
+import io.minikafka.broker.cluster.ClusterCompaction;
 import io.minikafka.broker.cluster.ClusterConfig;
 import io.minikafka.broker.cluster.ClusterContext;
 import io.minikafka.broker.cluster.ClusterLag;
@@ -18,6 +19,7 @@ import io.minikafka.broker.feature.FeatureContext;
 import io.minikafka.broker.group.LeaderLag;
 import io.minikafka.broker.group.LeaderOffsets;
 import io.minikafka.broker.handler.ControllerHandlers;
+import io.minikafka.broker.log.OtherReplicas;
 import io.minikafka.broker.metadata.MetadataStore;
 import io.minikafka.broker.metadata.PartitionLeaders;
 import io.minikafka.broker.metadata.QuorumLog;
@@ -27,11 +29,14 @@ import io.minikafka.broker.records.FollowerFetches;
 import io.minikafka.broker.records.RecordHandlers;
 import io.minikafka.broker.request.Dispatcher;
 import io.minikafka.broker.request.Forwarding;
+import io.minikafka.broker.request.Handler;
 import io.minikafka.broker.request.HandlerSet;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.topic.Tier;
 import io.minikafka.broker.topic.TopicRegistry;
 import io.minikafka.broker.transaction.TransactionRouting;
+import io.minikafka.common.api.ApiMethod;
+import io.minikafka.common.api.CheckCompaction;
 import io.minikafka.common.client.ClientThread;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.EventExecutor;
@@ -179,6 +184,17 @@ final class ClusterStart {
                 .periodic()
                 .schedule("high watermarks", replicas::checkpoint, logs.storage(), HIGH_WATERMARKS, HIGH_WATERMARKS);
         return replicas;
+    }
+
+    /** Lets the replicas of a partition ask each other how far they have compacted. */
+    OtherReplicas compaction(LogsStart logs) {
+        ClusterCompaction compaction =
+                new ClusterCompaction(context.brokerId(), mode.metadata(), logs.logs(), mode.newPeers());
+        start.dispatcher.with(
+                ApiMethod.CHECK_COMPACTION,
+                Handler.<CheckCompaction.Request, CheckCompaction.Result>of((access, request) ->
+                        CompletableFuture.supplyAsync(() -> compaction.answer(request), logs::onCleaner)));
+        return compaction;
     }
 
     /** Has nothing copied to the logs any more, so that they can be closed. */

@@ -5,6 +5,7 @@ import io.minikafka.broker.log.EmptyLogGuard;
 import io.minikafka.broker.log.LogCleaner;
 import io.minikafka.broker.log.LogContext;
 import io.minikafka.broker.log.LogManager;
+import io.minikafka.broker.log.OtherReplicas;
 import io.minikafka.broker.log.PartitionLog;
 import io.minikafka.broker.metadata.LocalMetadata;
 import io.minikafka.broker.metadata.MetadataStore;
@@ -160,7 +161,7 @@ final class LogsStart {
     }
 
     /** Retention, compaction and the deletion of records share one thread, the only one that removes segments. */
-    void startCleaner(TopicRegistry registry) {
+    void startCleaner(TopicRegistry registry, OtherReplicas others) {
         EventExecutor owner = context.threads.start("mini-kafka-cleaner");
         cleaner.complete(owner);
         RetentionManager retention = new RetentionManager(registry, owner);
@@ -173,9 +174,7 @@ final class LogsStart {
                 partition -> registry.replica(partition)
                         .map(replica -> Math.min(replica.lastStableOffset(), tier.compactionLimit(replica)))
                         .orElse(0L),
-                partition -> registry.replica(partition)
-                        .filter(replica -> replica.role().areOthersInSync())
-                        .isPresent(),
+                others,
                 context.config.cleaner(),
                 context.clock,
                 owner);

@@ -293,6 +293,11 @@ final class PermissionRows {
                     "",
                     "CLUSTER_ACTION cluster",
                     "{" + PARTITION + ",topicId:'ID',producerId:1,producerEpoch:0,sinceMs:0}"),
+            json(
+                    "checkCompaction",
+                    "",
+                    "CLUSTER_ACTION cluster",
+                    "{" + PARTITION + ",topicId:'ID',partitionEpoch:0,offset:0}"),
             json("loadQueue", "", "CLUSTER_ACTION cluster", "{}"),
             json("writeQueue", "", "CLUSTER_ACTION cluster", "{}"),
             json("reserveWorker", "", "CLUSTER_ACTION cluster", "{}"),

@@ -5,6 +5,7 @@ import io.minikafka.common.record.RecordCursor;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * One compaction pass over one log. First it reads the dirty part and remembers the last offset of each key, until the
@@ -21,7 +22,7 @@ final class Compaction implements AutoCloseable {
     private final DirtyRange range;
     private final OffsetMap map;
     private final long nowMs;
-    private final boolean removesExpired;
+    private final BooleanSupplier removesExpired;
     private final LogView view;
     private final SegmentSource source = new SegmentSource();
     private final CleanedTransactions transactions = new CleanedTransactions();
@@ -35,9 +36,15 @@ final class Compaction implements AutoCloseable {
 
     /**
      * @param map is cleared first
-     * @param removesExpired whether tombstones and markers are removed after their delete horizon
+     * @param removesExpired whether tombstones and markers before the dirty part are removed after their delete horizon. Not
+     *     asked before the first step
      */
-    Compaction(PartitionLog log, CompactionConfig config, DirtyRange range, OffsetMap map, boolean removesExpired) {
+    Compaction(
+            PartitionLog log,
+            CompactionConfig config,
+            DirtyRange range,
+            OffsetMap map,
+            BooleanSupplier removesExpired) {
         this.removesExpired = removesExpired;
         this.log = log;
         this.config = config;
@@ -127,7 +134,7 @@ final class Compaction implements AutoCloseable {
                 transactions,
                 nowMs,
                 config.deleteRetentionMs(),
-                removesExpired);
+                removesExpired.getAsBoolean() ? range.firstOffset() : 0);
     }
 
     private void clean() throws IOException {
@@ -201,7 +208,9 @@ final class Compaction implements AutoCloseable {
     public String toString() {
         return "compacted from offset " + range.firstOffset() + " up to " + endOffset + ", " + map.size() + " keys, "
                 + source.bytesRead() + " bytes read, " + bytesWritten + " written"
-                + (removesExpired ? "" : "; tombstones and markers stay while a replica is out of sync");
+                + (removesExpired.getAsBoolean()
+                        ? ""
+                        : "; tombstones and markers stay until all replicas are in sync and have compacted as far");
     }
 
     /** Releases the log's segments and deletes unfinished files. */

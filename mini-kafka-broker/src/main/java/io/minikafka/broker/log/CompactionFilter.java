@@ -21,7 +21,7 @@ final class CompactionFilter implements AutoCloseable {
     private final Map<Long, LastWrite> lastWrites;
     private final CleanedTransactions transactions;
     private final long nowMs;
-    private final boolean removesExpired;
+    private final long expiryOffset;
     private final long horizonMs;
     private final BitSet kept = new BitSet();
     private final BatchRewriter rewriter = new BatchRewriter();
@@ -31,6 +31,7 @@ final class CompactionFilter implements AutoCloseable {
      * @param endOffset batches from this offset on are kept as they are
      * @param lastWrites the last batch of each producer is kept, empty if need be, because it has the producer's last
      *     sequence
+     * @param expiryOffset tombstones and markers from this offset on do not expire; see {@link OtherReplicas}
      */
     CompactionFilter(
             OffsetMap map,
@@ -39,8 +40,8 @@ final class CompactionFilter implements AutoCloseable {
             CleanedTransactions transactions,
             long nowMs,
             long deleteRetentionMs,
-            boolean removesExpired) {
-        this.removesExpired = removesExpired;
+            long expiryOffset) {
+        this.expiryOffset = expiryOffset;
         this.map = map;
         this.endOffset = endOffset;
         this.lastWrites = lastWrites;
@@ -125,7 +126,7 @@ final class CompactionFilter implements AutoCloseable {
 
     private boolean isExpired(RecordBatch batch) {
         OptionalLong horizon = batch.deleteHorizonMs();
-        return removesExpired && horizon.isPresent() && nowMs >= horizon.getAsLong();
+        return batch.lastOffset() < expiryOffset && horizon.isPresent() && nowMs >= horizon.getAsLong();
     }
 
     private boolean isLatest(RecordCursor record) {

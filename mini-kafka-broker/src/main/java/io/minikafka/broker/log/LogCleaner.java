@@ -13,8 +13,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +37,7 @@ public final class LogCleaner {
 
     private final LogManager logs;
     private final ToLongFunction<TopicPartition> lastStableOffset;
-    private final Predicate<TopicPartition> areOthersInSync;
+    private final OtherReplicas others;
     private final CleanerConfig config;
     private final BrokerClock clock;
     private final EventExecutor cleaner;
@@ -53,18 +53,17 @@ public final class LogCleaner {
 
     /**
      * @param lastStableOffset that of a partition, up to which it may be compacted; may throw a {@link BrokerException}
-     * @param areOthersInSync if not, tombstones and markers stay, because the replica that is behind would never get them
      */
     public LogCleaner(
             LogManager logs,
             ToLongFunction<TopicPartition> lastStableOffset,
-            Predicate<TopicPartition> areOthersInSync,
+            OtherReplicas others,
             CleanerConfig config,
             BrokerClock clock,
             EventExecutor cleaner) {
         this.logs = logs;
         this.lastStableOffset = lastStableOffset;
-        this.areOthersInSync = areOthersInSync;
+        this.others = others;
         this.config = config;
         this.clock = clock;
         this.cleaner = cleaner;
@@ -192,18 +191,27 @@ public final class LogCleaner {
                 && log.knowsAllProducers(); // because the last batch of each producer has to stay
     }
 
+    @SuppressWarnings("FutureReturnValueIgnored") // no exception gets there
     private void begin(Due due) {
         if (map == null) {
             map = new OffsetMap(config.dedupeBufferBytes());
         }
-        pass = new Compaction(
-                due.log(),
-                due.how(),
-                due.range(),
-                map,
-                areOthersInSync.test(due.log().partition()));
+        CompletableFuture<Boolean> removesExpired = others.haveCompacted(
+                        due.log().partition(), due.range().firstOffset())
+                .exceptionally(failure -> {
+                    LOG.debug(
+                            "{}: another replica does not say how far it has compacted",
+                            due.log().partition(),
+                            failure);
+                    return false;
+                });
+        pass = new Compaction(due.log(), due.how(), due.range(), map, removesExpired::join);
         running = due.log().partition();
-        step();
+        if (removesExpired.isDone()) {
+            step();
+        } else {
+            removesExpired.thenRun(() -> later(this::step, 0));
+        }
     }
 
     private void step() {

@@ -479,6 +479,14 @@ public final class LogManager {
         openLogs().forEach(PartitionLog::close);
     }
 
+    /** Whether the log is open, and its records before {@code offset} are compacted or deleted. May wait for the disk. */
+    public boolean isCompactedUpTo(TopicPartition partition, long offset) {
+        return log(partition)
+                .filter(log -> offset <= log.logEndOffset())
+                .filter(log -> offset <= Math.max(log.logStartOffset(), cleanerOffsets.cleanedUpTo(partition)))
+                .isPresent();
+    }
+
     CleanerOffsets cleanerOffsets() {
         return cleanerOffsets;
     }

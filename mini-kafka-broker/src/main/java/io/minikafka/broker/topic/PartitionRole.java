@@ -34,11 +34,6 @@ public interface PartitionRole {
         return false;
     }
 
-    /** Whether all other replicas of the partition are in sync, as far as this broker knows. */
-    default boolean areOthersInSync() {
-        return true;
-    }
-
     /** Records have got to the disk. */
     void synced();
 

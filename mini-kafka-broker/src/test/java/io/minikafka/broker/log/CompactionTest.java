@@ -516,7 +516,8 @@ final class CompactionTest {
             test.roll();
             CompactionConfig config = CONFIG.compaction().orElseThrow();
 
-            try (Compaction pass = new Compaction(test.log, config, test.dirtyRange(), new OffsetMap(1024), true)) {
+            try (Compaction pass =
+                    new Compaction(test.log, config, test.dirtyRange(), new OffsetMap(1024), () -> true)) {
                 test.log.close();
                 pass.step();
 

@@ -160,7 +160,8 @@ public final class DiskLog implements SimulatedLog {
         CompactionConfig compaction = config.compaction().orElseThrow();
         long safeOffset = log.transactions().lastStableOffset(log.storedRecoveryPoint());
         DirtyRange range = DirtyRange.of(log.view(), cleanedUpTo, safeOffset, compaction, clock.millis(), clock);
-        return new Compaction(log, compaction, range, new OffsetMap(KEY_TABLE_BYTES.get(random.nextInt(3))), true);
+        return new Compaction(
+                log, compaction, range, new OffsetMap(KEY_TABLE_BYTES.get(random.nextInt(3))), () -> true);
     }
 
     @Override

@@ -52,7 +52,7 @@ final class LogCleanerTest {
         logs = LogManager.open(folder, TestLogs.context(disk, clock, this::onStorageThread));
         CleanerConfig config = new CleanerConfig(64 << 10, ioBytesPerSecond, BACKOFF.toMillis());
         cleaner = new LogCleaner(
-                logs, this::highWatermark, partition -> true, config, clock, ImmediateEventExecutor.INSTANCE);
+                logs, this::highWatermark, OtherReplicas.NONE, config, clock, ImmediateEventExecutor.INSTANCE);
         cleaner.start();
     }
 
@@ -462,7 +462,7 @@ final class LogCleanerTest {
                 partition -> {
                     throw new BrokerException(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "being deleted");
                 },
-                partition -> true,
+                OtherReplicas.NONE,
                 new CleanerConfig(1024, 1000, 10),
                 clock,
                 ImmediateEventExecutor.INSTANCE);

@@ -155,7 +155,7 @@ public final class TestLog implements AutoCloseable {
     Compaction compact(int mapBytes) throws IOException {
         DirtyRange range = dirtyRange();
         CompactionConfig compaction = config.compaction().orElseThrow();
-        try (Compaction pass = new Compaction(log, compaction, range, new OffsetMap(mapBytes), true)) {
+        try (Compaction pass = new Compaction(log, compaction, range, new OffsetMap(mapBytes), () -> true)) {
             while (!pass.isEnded()) {
                 pass.step();
             }

@@ -27,26 +27,81 @@ final class MissedTombstoneTest {
     void leaderAndFollowerKeepATombstoneUntilAllReplicasAreInSync() {
         try (ClusterNodes nodes = new ClusterNodes(folder, 3)) {
             nodes.setAll("log.cleaner.backoff.ms", "50");
-            nodes.start(1, 2, 3);
-            nodes.createTopic(
-                    "prices",
-                    "1,2,3",
-                    "'cleanup.policy':'compact','segment.ms':'1','delete.retention.ms':'0','min.cleanable.dirty.ratio':'0'");
-            writeKey(nodes, "'old price'");
+            startWithAPrice(nodes);
             nodes.stop(3);
             eventually().until(() -> nodes.partition(1, "prices").get("isr").size() == 2);
             nodes.awaitMetadata();
             writeKey(nodes, "null");
 
-            for (int pass = 0; pass < 3; pass++) {
-                nodes.produce(1, "prices", "superseded");
-                compactUntilGone(nodes, "superseded", 1, 2);
-            }
+            compactThreeTimes(nodes, 1, 2);
 
             assertThat(segments(nodes, 1)).contains("deleted key").doesNotContain("old price");
             assertThat(segments(nodes, 2)).contains("deleted key").doesNotContain("old price");
             nodes.start(3);
             compactUntilGone(nodes, "deleted key", 1, 2, 3);
+        }
+    }
+
+    /** A new replica could otherwise copy the price from broker 1, and the rest of the log from the next leader. */
+    @Test
+    void followersKeepATombstoneWhileTheLeaderHasTheDeletedValue() {
+        try (ClusterNodes nodes = new ClusterNodes(folder, 3)) {
+            nodes.set(1, "log.cleaner.backoff.ms", "3600000");
+            nodes.set(2, "log.cleaner.backoff.ms", "50");
+            nodes.set(3, "log.cleaner.backoff.ms", "50");
+            startWithAPrice(nodes);
+            writeKey(nodes, "null");
+
+            compactThreeTimes(nodes, 2, 3);
+
+            assertThat(nodes.partition(1, "prices").get("isr")).hasSize(3);
+            assertThat(segments(nodes, 1)).contains("old price");
+            assertThat(segments(nodes, 2)).contains("deleted key").doesNotContain("old price");
+            assertThat(segments(nodes, 3)).contains("deleted key").doesNotContain("old price");
+            nodes.stop(1);
+            nodes.set(1, "log.cleaner.backoff.ms", "50");
+            nodes.start(1);
+            compactUntilGone(nodes, "deleted key", 1, 2, 3);
+        }
+    }
+
+    @Test
+    void aReplicaConfirmsItsCompactionOnlyForTheTopicAndTheReplicasThatItKnows() {
+        try (ClusterNodes nodes = new ClusterNodes(folder, 3)) {
+            nodes.start(1, 2, 3);
+            nodes.createTopic("prices", "1", "'cleanup.policy':'compact'");
+            nodes.produce(1, "prices", "not compacted");
+            String id = nodes.insist(1, "metadata", "{topics:['prices']}")
+                    .findPath("topicId")
+                    .asText();
+
+            assertThat(isCompacted(nodes, 1, id, 0, 0)).isTrue();
+            assertThat(isCompacted(nodes, 1, id, 0, 1)).isFalse();
+            assertThat(isCompacted(nodes, 1, id, 1, 0)).isFalse();
+            assertThat(isCompacted(nodes, 1, "other", 0, 0)).isFalse();
+            assertThat(isCompacted(nodes, 2, id, 0, 0)).isFalse();
+        }
+    }
+
+    private static boolean isCompacted(ClusterNodes nodes, int broker, String topicId, int epoch, long offset) {
+        String params = "{topic:'prices',partition:0,topicId:'" + topicId + "',partitionEpoch:" + epoch + ",offset:"
+                + offset + "}";
+        return nodes.insist(broker, "checkCompaction", params).get("compacted").asBoolean();
+    }
+
+    private static void startWithAPrice(ClusterNodes nodes) {
+        nodes.start(1, 2, 3);
+        nodes.createTopic(
+                "prices",
+                "1,2,3",
+                "'cleanup.policy':'compact','segment.ms':'1','delete.retention.ms':'0','min.cleanable.dirty.ratio':'0'");
+        writeKey(nodes, "'old price'");
+    }
+
+    private static void compactThreeTimes(ClusterNodes nodes, int... brokers) {
+        for (int pass = 0; pass < 3; pass++) {
+            nodes.produce(1, "prices", "superseded");
+            compactUntilGone(nodes, "superseded", brokers);
         }
     }
 

@@ -158,6 +158,7 @@ public final class Forwarder implements Forwarding {
                     WRITE_TXN_MARKERS,
                     DESCRIBE_LAG,
                     FIND_TRANSACTION,
+                    CHECK_COMPACTION,
                     DESCRIBE_USERS,
                     CREATE_USER,
                     CHANGE_PASSWORD,

@@ -38,7 +38,6 @@ final class FollowerRole implements PartitionRole {
     private CompletableFuture<Void> truncation = CompletableFuture.completedFuture(null); // the last one
     private volatile HighWatermark highWatermark; // written by whoever appends or truncates
     private volatile Optional<ReplicationThrottle> throttle = Optional.empty(); // written by the metadata thread
-    private volatile boolean areOthersInSync; // written by the metadata thread
     private volatile boolean isMoving; // written by the metadata thread
     private volatile boolean lacksCommitted; // the leader's log; written by the thread for slow work
 
@@ -69,8 +68,6 @@ final class FollowerRole implements PartitionRole {
      * @param named the throttle, if the topic names this replica
      */
     void apply(PartitionImage next, Optional<ReplicationThrottle> named) {
-        areOthersInSync = next.replicas().stream()
-                .allMatch(id -> id == context.brokerId() || next.isr().contains(id));
         isMoving = next.isMovingTo(context.brokerId());
         throttle = next.isr().contains(context.brokerId()) ? Optional.empty() : named;
     }
@@ -118,11 +115,6 @@ final class FollowerRole implements PartitionRole {
     @Override
     public boolean isOffline() {
         return lacksCommitted;
-    }
-
-    @Override
-    public boolean areOthersInSync() {
-        return areOthersInSync;
     }
 
     /** What an unclean election compares. The records of a tiered partition count even if all have left the disk. */

@@ -108,11 +108,6 @@ public final class LeaderRole implements PartitionRole {
         }
     }
 
-    @Override
-    public boolean areOthersInSync() {
-        return image.isr().containsAll(image.replicas());
-    }
-
     List<Integer> isr() {
         return image.isr();
     }
