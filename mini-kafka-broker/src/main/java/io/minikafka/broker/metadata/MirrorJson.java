@@ -144,7 +144,14 @@ final class MirrorJson {
         for (JsonObject one : in.listOrEmpty("progress", object -> object)) {
             progress.put(
                     one.int32("partition"),
-                    new TopicMirror.Progress(one.int32("sourceEpoch"), one.int64("missedOffsets")));
+                    new TopicMirror.Progress(
+                            one.int32("sourceEpoch"),
+                            one.int64("missedOffsets"),
+                            one.int32(
+                                    "sourceBroker",
+                                    TopicMirror.Progress.SEVERAL_BROKERS,
+                                    Integer.MAX_VALUE,
+                                    TopicMirror.Progress.NO_BROKER)));
         }
         return progress;
     }
@@ -158,6 +165,7 @@ final class MirrorJson {
                 out.writeNumberField("partition", one.getKey());
                 out.writeNumberField("sourceEpoch", one.getValue().sourceEpoch());
                 out.writeNumberField("missedOffsets", one.getValue().missedOffsets());
+                out.writeNumberField("sourceBroker", one.getValue().sourceBroker());
                 out.writeEndObject();
             }
             out.writeEndArray();

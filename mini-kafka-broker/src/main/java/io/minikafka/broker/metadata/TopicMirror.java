@@ -47,12 +47,25 @@ public record TopicMirror(
      *
      * @param sourceEpoch the source's leader epoch of the last copied batch; -1 unless the topic is compacted
      * @param missedOffsets how many offsets the source has deleted before they were copied
+     * @param sourceBroker the broker of the source from which all records of a compacted partition were copied
      */
-    public record Progress(int sourceEpoch, long missedOffsets) {
-        public static final Progress NONE = new Progress(-1, 0);
+    public record Progress(int sourceEpoch, long missedOffsets, int sourceBroker) {
+        public static final int NO_BROKER = -1;
+        public static final int SEVERAL_BROKERS = -2;
+        public static final Progress NONE = new Progress(-1, 0, NO_BROKER);
 
         public Progress max(Progress other) {
-            return new Progress(Math.max(sourceEpoch, other.sourceEpoch), Math.max(missedOffsets, other.missedOffsets));
+            return new Progress(
+                    Math.max(sourceEpoch, other.sourceEpoch),
+                    Math.max(missedOffsets, other.missedOffsets),
+                    sourceBrokerWith(other.sourceBroker));
+        }
+
+        private int sourceBrokerWith(int other) {
+            if (sourceBroker == NO_BROKER) {
+                return other;
+            }
+            return other == NO_BROKER || other == sourceBroker ? sourceBroker : SEVERAL_BROKERS;
         }
     }
 

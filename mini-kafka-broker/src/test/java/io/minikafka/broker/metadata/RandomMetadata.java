@@ -88,7 +88,9 @@ final class RandomMetadata {
     private Map<Integer, TopicMirror.Progress> progress() {
         return some(this::id)
                 .collect(Collectors.toMap(
-                        Function.identity(), id -> new TopicMirror.Progress(id() - 1, number()), (a, b) -> a));
+                        Function.identity(),
+                        id -> new TopicMirror.Progress(id() - 1, number(), id() - 2),
+                        (a, b) -> a));
     }
 
     private Map<Integer, String> stopped() {

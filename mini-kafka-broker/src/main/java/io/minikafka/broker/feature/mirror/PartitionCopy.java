@@ -113,7 +113,8 @@ final class PartitionCopy {
     Optional<TopicMirror.Progress> unstoredProgress() {
         TopicMirror.Progress stored = topic.progressOf(partition.id().partition());
         int epoch = compaction().isPresent() ? progress.sourceEpoch() : stored.sourceEpoch();
-        return Optional.of(stored.max(new TopicMirror.Progress(epoch, progress.missedOffsets())))
+        int broker = compaction().isPresent() && !isEmpty() ? progress.sourceBroker() : stored.sourceBroker();
+        return Optional.of(stored.max(new TopicMirror.Progress(epoch, progress.missedOffsets(), broker)))
                 .filter(next -> !next.equals(stored));
     }
 
@@ -150,7 +151,24 @@ final class PartitionCopy {
             loadRules();
             rules.doubt();
             leader = there.leaders().get(number);
+            readFrom(leader.id());
         }
+    }
+
+    private void readFrom(int broker) {
+        boolean isOnlyBroker = isEmpty() || broker == progress.sourceBroker();
+        if (!isOnlyBroker) {
+            tombstones.mayReadOtherReplica(
+                    rules.lastRecordMs() > System.currentTimeMillis() ? UNKNOWN : rules.lastRecordMs());
+        }
+        progress = new TopicMirror.Progress(
+                progress.sourceEpoch(),
+                progress.missedOffsets(),
+                isOnlyBroker ? broker : TopicMirror.Progress.SEVERAL_BROKERS);
+    }
+
+    private boolean isEmpty() {
+        return partition.log().logEndOffset() == partition.logStartOffset();
     }
 
     private void loadRules() {
@@ -200,7 +218,8 @@ final class PartitionCopy {
             long skipped = write.restartAt() - partition.log().logEndOffset();
             log.restartAt(write.restartAt());
             if (write.isLoss()) {
-                progress = new TopicMirror.Progress(progress.sourceEpoch(), progress.missedOffsets() + skipped);
+                progress = new TopicMirror.Progress(
+                        progress.sourceEpoch(), progress.missedOffsets() + skipped, progress.sourceBroker());
                 LOG.warn(
                         "{}: the source has deleted {} records before they were copied; the copy begins again at offset {}",
                         partition.id(),
@@ -219,7 +238,7 @@ final class PartitionCopy {
         rules = decided;
         sourceStart = part.startOffset();
         if (rules.sourceEpoch() > progress.sourceEpoch()) {
-            progress = new TopicMirror.Progress(rules.sourceEpoch(), progress.missedOffsets());
+            progress = new TopicMirror.Progress(rules.sourceEpoch(), progress.missedOffsets(), progress.sourceBroker());
         }
         tombstones.copied(partition.log().logEndOffset(), part.highWatermark(), askedMs);
         if (rules.isChecked() && part.startOffset() > partition.logStartOffset() && nowMs >= nextStartMoveMs) {
@@ -250,7 +269,7 @@ final class PartitionCopy {
     /** Throws if a queue here may still need records of this log, because a restart of the copy would delete them. */
     private void requireNoOpenJobs(long nowMs) {
         long end = partition.log().logEndOffset();
-        if (end == partition.logStartOffset()) {
+        if (isEmpty()) {
             return;
         }
         String reason;
@@ -297,7 +316,7 @@ final class PartitionCopy {
 
     private void checkTombstones(ByteBuffer batches, long askedMs) {
         long end = partition.log().logEndOffset();
-        if (end == partition.logStartOffset()) {
+        if (isEmpty()) {
             tombstones.wasEmpty(askedMs);
         } else {
             compaction()

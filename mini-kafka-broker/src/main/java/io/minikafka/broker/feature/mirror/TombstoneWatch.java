@@ -13,6 +13,8 @@ final class TombstoneWatch {
     private long currentMs; // no tombstone that the copy needs was written before this time
     private long goalOffset = -1; // the end of the source at goalMs; -1 while the copy has reached it
     private long goalMs;
+    private boolean isInitialCopy = true; // it has not been seen to reach an end of the source
+    private long otherReplicaMs = Long.MAX_VALUE; // as currentMs, for an initial copy from several replicas
 
     /** @param currentMs a time at which the copy was empty, or had all that the source had */
     TombstoneWatch(long currentMs) {
@@ -28,6 +30,21 @@ final class TombstoneWatch {
                             + ", so tombstones and markers of transactions may be gone. If that time is too short for a whole copy,"
                             + " raise it at the source" + CopyRules.REMEDY);
         }
+        if (isInitialCopy && nowMs - otherReplicaMs > deleteRetentionMs && hasGap(end, batches)) {
+            throw new CopyRules.StopException(
+                    "the partition's leader at the source may have changed during the initial copy, and the current leader has"
+                            + " compacted the records after offset " + end
+                            + ", so tombstones and transaction markers for records of the earlier leader may be gone"
+                            + CopyRules.REMEDY);
+        }
+    }
+
+    /**
+     * Each replica of the source compacts on its own. So the next one may have removed, even before the copy began, a tombstone for a
+     * record that an earlier one still had. It has the tombstones of the last {@code delete.retention.ms}.
+     */
+    void mayReadOtherReplica(long lastRecordMs) {
+        otherReplicaMs = lastRecordMs;
     }
 
     private static boolean hasGap(long end, ByteBuffer batches) {
@@ -44,12 +61,15 @@ final class TombstoneWatch {
 
     /** The copy had no records when a fetch was sent, so it needs no earlier tombstone. */
     void wasEmpty(long askedMs) {
+        isInitialCopy = true;
+        otherReplicaMs = Long.MAX_VALUE;
         currentMs = askedMs;
         goalOffset = -1;
     }
 
     /** The copy ends at {@code end} after a fetch that was sent at {@code askedMs}. */
     void copied(long end, long sourceEnd, long askedMs) {
+        isInitialCopy &= end < sourceEnd && (goalOffset < 0 || end < goalOffset);
         if (end >= sourceEnd) {
             currentMs = askedMs;
             goalOffset = -1;

@@ -312,13 +312,13 @@ final class MirrorCommandsTest {
 
         apply(
                 new MirrorCommand.Remember("move", MirrorHistory.Kind.ACLS, Set.of(7L)),
-                new MirrorCommand.Advance("move", "orders", "orders-id", Map.of(0, new TopicMirror.Progress(4, 1))),
-                new MirrorCommand.Advance("move", "orders", "orders-id", Map.of(0, new TopicMirror.Progress(3, 9))));
+                new MirrorCommand.Advance("move", "orders", "orders-id", Map.of(0, new TopicMirror.Progress(4, 1, 7))),
+                new MirrorCommand.Advance("move", "orders", "orders-id", Map.of(0, new TopicMirror.Progress(3, 9, 8))));
 
         assertThat(MetadataFeatures.of(image)).contains(FolderFeature.MIRROR_HISTORY);
         assertThat(image.format()).isEqualTo(MetadataFormat.MIRROR_HISTORY);
         assertThat(image.existing("orders").mirror().orElseThrow().progressOf(0))
-                .isEqualTo(new TopicMirror.Progress(4, 9));
+                .isEqualTo(new TopicMirror.Progress(4, 9, TopicMirror.Progress.SEVERAL_BROKERS));
 
         apply(new MirrorCommand.ChangeState(move(), MirrorState.SEALING, true, false, 5));
         apply(

@@ -2,10 +2,17 @@ package io.minikafka.broker.feature.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.feature.mirror.source.Source;
+import io.minikafka.broker.metadata.TopicMirror;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.RecordBatch;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What compaction at the source can hide from a copy. */
 final class CompactedCopyTest extends CopierTestBase {
@@ -28,13 +35,7 @@ final class CompactedCopyTest extends CopierTestBase {
     private void loseTheLastBatch(long epochEnd) throws InterruptedException {
         mirrorCompacted(-1, Long.MAX_VALUE);
         source.next().answer(Map.of(0, inEpoch(batch(0, "a", "b"))));
-        until(() -> metadata.image()
-                        .existing("orders")
-                        .mirror()
-                        .orElseThrow()
-                        .progressOf(0)
-                        .sourceEpoch()
-                == EPOCH);
+        until(() -> progress().sourceEpoch() == EPOCH);
         source.epochEnd = epochEnd;
         restartCopier();
         source.next().answer(Map.of(0, batch(5, "later")));
@@ -76,6 +77,53 @@ final class CompactedCopyTest extends CopierTestBase {
 
         assertThat(storedStop(0)).contains("delete.retention.ms of 0 ms", "after offset 5");
         assertThat(status(0).endOffset()).isEqualTo(5);
+    }
+
+    /** The record is older than the retention of tombstones, but the mirror is not. */
+    private void beginInitialCopy() throws InterruptedException {
+        createdMs = System.currentTimeMillis();
+        source.end = 100;
+        mirrorCompacted(-1, 3_600_000);
+        source.next().answer(Map.of(0, batch(0, "of 1970")));
+        until(() -> progress().sourceBroker() == 1);
+    }
+
+    private void answerWithAGap() throws InterruptedException {
+        source.next().answer(Map.of(0, join(batch(0, "of 1970"), batch(4, "after a gap"))));
+    }
+
+    private TopicMirror.Progress progress() {
+        return metadata.image().existing("orders").mirror().orElseThrow().progressOf(0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aGapAtAnotherLeaderStopsTheInitialCopy(boolean restarts) throws Exception {
+        beginInitialCopy();
+        FakeSource.Fetch last = source.next();
+        source.leaders = List.of(new Source.Leader(2, 1));
+        if (restarts) {
+            restartCopier();
+        } else {
+            last.result.completeExceptionally(new BrokerException(ErrorCode.NETWORK_EXCEPTION, "broker 1 is down"));
+        }
+
+        answerWithAGap();
+
+        assertThat(storedStop(0)).contains("changed during the initial copy", "after offset 1");
+        assertThat(status(0).endOffset()).isEqualTo(1);
+    }
+
+    @Test
+    void theInitialCopyGoesOnAtTheSameLeaderAfterBothSidesHaveRestarted() throws Exception {
+        beginInitialCopy();
+        source.leaders = List.of(new Source.Leader(1, 2));
+        restartCopier();
+
+        answerWithAGap();
+
+        until(() -> status(0).endOffset() == 5);
+        assertThat(stops()).isEmpty();
     }
 
     @Test

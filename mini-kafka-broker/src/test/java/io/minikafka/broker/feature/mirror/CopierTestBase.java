@@ -71,6 +71,7 @@ abstract class CopierTestBase {
     LocalMetadata metadata;
     volatile Copier copier;
     volatile CompletableFuture<Long> firstOpenJob = CompletableFuture.completedFuture(Long.MAX_VALUE);
+    long createdMs; // of the topic
 
     @BeforeEach
     void open() {
@@ -141,7 +142,7 @@ abstract class CopierTestBase {
                 1,
                 MirrorHistory.EMPTY);
         metadata.submit(new MirrorCommand.Create(mirror, 1L << 40)).join();
-        TopicImage topic = new TopicImage("orders", TopicIds.text(new UUID(1, 1)), partitions, 1, configs, 0)
+        TopicImage topic = new TopicImage("orders", TopicIds.text(new UUID(1, 1)), partitions, 1, configs, createdMs)
                 .withMirror(Optional.of(new TopicMirror("move", "first", true, Map.of())));
         metadata.submit(new MetadataCommand.CreateTopic(topic)).join();
     }

@@ -43,6 +43,20 @@ final class TombstoneWatchTest {
     }
 
     @Test
+    void anotherReplicaStopsOnlyAnInitialCopyOfOldRecordsAtAGap() {
+        watch.wasEmpty(1_000);
+        watch.copied(5, 50, 1_000);
+        watch.mayReadOtherReplica(950);
+        assertGoesOn(5, at(9, "a"), 1_050);
+        assertGoesOn(5, at(5, "a"), 1_051);
+        assertStops(5, at(9, "a"), 1_051);
+
+        watch.copied(50, 70, 1_051);
+        watch.mayReadOtherReplica(0);
+        assertGoesOn(50, at(60, "a"), 1_052);
+    }
+
+    @Test
     void aCopyThatFallsFurtherBehindStops() {
         watch.copied(10, 10, 50);
         watch.copied(11, 500, 60);
