@@ -120,7 +120,8 @@ final class PermissionTableTest {
             - Choose a dead-letter topic that the user cannot read.
             - Set the same dead-letter topic again as an administrator.
 
-            A [mirror](mirrors.md#group-configs) keeps the stored user, unless it changes the dead-letter topic, which it does as an administrator.
+            A [mirror](mirrors.md#group-configs) copies the stored user like a config, and the destination checks that user against its own ACLs.
+            DescribeConfigs returns the user's host and principal only if the request names `errors.deadletterqueue.user`.
 
             The check covers only that one user. Setting a dead-letter topic shares the group's dead letters with all readers of that topic.
 

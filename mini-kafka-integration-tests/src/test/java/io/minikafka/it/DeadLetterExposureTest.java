@@ -34,11 +34,15 @@ final class DeadLetterExposureTest {
 
     @BeforeEach
     void startWithAUserWhoOwnsTheDeadLetterTopic() throws IOException {
-        start();
+        start(folder);
         call(
                 "admin",
                 "createTopics",
                 "{topics:[{name:'dead',configs:{'errors.deadletterqueue.group.enable':'true'}}]}");
+        createAnn();
+    }
+
+    private void createAnn() throws IOException {
         call("admin", "createUser", "{name:'ann',password:'" + PASSWORD + "'}");
         allowAnn("GROUP", "mailers", "ALTER_CONFIGS");
         allowAnn("TOPIC", "dead", "ALL");
@@ -54,7 +58,32 @@ final class DeadLetterExposureTest {
         call("ann", "alterConfigs", NAMING);
         assertThat(folder.resolve("meta.json")).content().contains("\"formatVersion\" : 4,");
         stop();
-        start();
+        start(folder);
+
+        rejectASecret();
+
+        assertThat(awaitRefusal()).contains("User:ann", "secrets");
+        assertThat(deadLetters()).isEmpty();
+        allowAnn("TOPIC", "secrets", "READ");
+        awaitTheDeadLetter();
+    }
+
+    @Test
+    void theUserIsStillCheckedAfterAMoveWithAMirror(@TempDir Path destination) throws IOException {
+        call("ann", "alterConfigs", NAMING);
+        try (Broker source = broker) {
+            start(destination);
+            createAnn();
+            call("admin", "createMirror", """
+                    {name:'move',source:'%s',sourceConfig:{'security.protocol':'SASL_PLAINTEXT','sasl.mechanism':'SCRAM-SHA-256',
+                    'sasl.jaas.config':'org.apache.kafka.common.security.scram.ScramLoginModule required username="admin" password="%s";'}}
+                    """.formatted(TestBroker.addressOf(source), PASSWORD));
+            call("admin", "alterMirror", "{name:'move',action:'promote'}");
+            await().atMost(Duration.ofSeconds(40))
+                    .untilAsserted(() -> assertThat(
+                                    call("admin", "describeMirrors", "{}").toString())
+                            .contains("PROMOTED"));
+        }
 
         rejectASecret();
 
@@ -143,11 +172,11 @@ final class DeadLetterExposureTest {
                 "{acls:[{type:'%s',name:'%s',principal:'User:ann',operation:'%s'}]}".formatted(type, name, operation));
     }
 
-    private void start() throws IOException {
+    private void start(Path data) throws IOException {
         broker = TestBroker.start(
                 FileSystem.local(),
                 BrokerClock.system(),
-                folder,
+                data,
                 "authentication=required",
                 "authorization=acl",
                 "admin.password=" + PASSWORD);

@@ -2,6 +2,7 @@ package io.minikafka.broker.kafka;
 
 import io.minikafka.broker.connection.Cost;
 import io.minikafka.broker.handler.LogLevels;
+import io.minikafka.broker.metadata.GroupConfigs;
 import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.network.Encryption;
 import io.minikafka.broker.request.BrokerAddresses;
@@ -94,16 +95,16 @@ final class DescribeConfigsApi {
         Access access = client.access();
         if (resource.resourceType == ConfigCodes.TOPIC) {
             String topic = TopicName.check(resource.resourceName);
-            // Only on request, because some programs send all described configs back with AlterConfigs.
-            boolean withGrowth = resource.configurationKeys != null
-                    && resource.configurationKeys.contains(TopicImage.INITIAL_PARTITIONS);
+            boolean withGrowth = isNamed(resource, TopicImage.INITIAL_PARTITIONS);
             return Stream.concat(
                             configs.topic(access, AclOperation.DESCRIBE_CONFIGS, topic).stream(),
                             withGrowth ? configs.initialPartitions(access, topic).stream() : Stream.empty())
                     .toList();
         }
         if (resource.resourceType == ConfigCodes.GROUP) {
-            return configs.group(access, AclOperation.DESCRIBE_CONFIGS, resource.resourceName);
+            return isNamed(resource, GroupConfigs.DEAD_LETTER_USER)
+                    ? configs.groupWithDeadLetterUser(access, resource.resourceName)
+                    : configs.group(access, AclOperation.DESCRIBE_CONFIGS, resource.resourceName);
         }
         access.requireCluster(AclOperation.DESCRIBE_CONFIGS);
         if (resource.resourceType == ConfigCodes.BROKER && resource.resourceName.equals(brokerId)) {
@@ -165,6 +166,11 @@ final class DescribeConfigsApi {
         return ConfigView.of(
                 new DescribeConfigs.Entry(name, value, "", ConfigSource.BROKER.wireName(), true, "list", doc),
                 ConfigSource.BROKER);
+    }
+
+    /** What no client may set is described only on request, because some programs send all described configs back with AlterConfigs. */
+    private static boolean isNamed(DescribeConfigsResource resource, String name) {
+        return resource.configurationKeys != null && resource.configurationKeys.contains(name);
     }
 
     private static boolean isAsked(DescribeConfigsResource resource, String name) {

@@ -16,12 +16,16 @@ public final class GroupConfigs {
     public static final int MAX_GROUPS = 10_000;
 
     public static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
+    public static final String COPY_RECORD = "errors.deadletterqueue.copy.record.enable";
 
     /**
-     * Stored like a config, but never shown or set by a client: the host and the principal of the user who has last named the dead-letter
-     * topic or decided what is copied to it. Absent if that user may read everything.
+     * The host and the principal of the user who has last named the dead-letter topic or decided what is copied to it. Absent if that
+     * user may read everything. It is stored and mirrored like a config, but no client sets it, and it is described only on request.
      */
     public static final String DEAD_LETTER_USER = "errors.deadletterqueue.user";
+
+    /** These must be read together and written together, or the user's choices could pass for an administrator's. */
+    public static final List<String> DEAD_LETTER_CONFIGS = List.of(DEAD_LETTER_TOPIC, COPY_RECORD, DEAD_LETTER_USER);
 
     public static final String ACCEPTED_GROWN_TOPICS = "streams.accepted.grown.topics";
 

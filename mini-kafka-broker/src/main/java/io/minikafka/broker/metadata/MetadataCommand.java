@@ -308,8 +308,7 @@ public sealed interface MetadataCommand
     /**
      * Sets and unsets configs of a group. The caller has checked names and values.
      *
-     * @param expected as in {@link AlterConfigs}. Only the broker itself sets it, and then the {@link GroupConfigs#DEAD_LETTER_USER}
-     *     is removed if the dead-letter topic changes
+     * @param expected as in {@link AlterConfigs}
      */
     record AlterGroupConfigs(
             String group, Map<String, String> set, Set<String> unset, Optional<Map<String, String>> expected)
@@ -363,16 +362,12 @@ public sealed interface MetadataCommand
             }
             Map<String, String> stored =
                     new TreeMap<>(applyTo(image.groupConfigs().stored(group)));
-            String deadLetters = stored.getOrDefault(GroupConfigs.DEAD_LETTER_TOPIC, "");
-            String earlier = image.groupConfigs().of(group).getOrDefault(GroupConfigs.DEAD_LETTER_TOPIC, "");
-            boolean isReplacedByBroker =
-                    expected.isPresent() && !deadLetters.trim().equals(earlier.trim());
-            if (deadLetters.isBlank() || isReplacedByBroker) {
+            if (stored.getOrDefault(GroupConfigs.DEAD_LETTER_TOPIC, "").isBlank()) {
                 stored.remove(GroupConfigs.DEAD_LETTER_USER);
             }
             GroupConfigs after = image.groupConfigs().with(Map.of(group, stored));
             expected.ifPresent(
-                    read -> requireExpected(read, image.groupConfigs().of(group), after.of(group)));
+                    read -> requireExpected(read, image.groupConfigs().stored(group), stored));
             if (after.byGroup().size() > GroupConfigs.MAX_GROUPS) {
                 throw BrokerException.ofElement(
                         ErrorCode.POLICY_VIOLATION,

@@ -192,10 +192,33 @@ public final class ConfigViews {
      * @throws BrokerException {@link ErrorCode#GROUP_AUTHORIZATION_FAILED}; see {@link GroupConfigs#checkId}
      */
     public List<ConfigView> group(Access access, AclOperation operation, String group) {
+        return groupViews(stored(access, operation, group)).toList();
+    }
+
+    /** As {@link #group}, and the {@link GroupConfigs#DEAD_LETTER_USER} of the same moment, if there is one. */
+    public List<ConfigView> groupWithDeadLetterUser(Access access, String group) {
+        Map<String, String> stored = stored(access, AclOperation.DESCRIBE_CONFIGS, group);
+        Stream<ConfigView> user = Stream.ofNullable(stored.get(GroupConfigs.DEAD_LETTER_USER))
+                .map(value -> new Entry(
+                        GroupConfigs.DEAD_LETTER_USER,
+                        value,
+                        "",
+                        ConfigSource.GROUP.wireName(),
+                        true,
+                        "string",
+                        "Host and principal of the user who has set the dead-letter topic"))
+                .map(entry -> ConfigView.of(entry, ConfigSource.GROUP));
+        return Stream.concat(groupViews(stored), user).toList();
+    }
+
+    private Map<String, String> stored(Access access, AclOperation operation, String group) {
         access.require(operation, ResourceType.GROUP, group);
         GroupConfigs.checkId(group);
-        Map<String, String> own = metadata.image().groupConfigs().of(group);
-        return GroupConfigKeys.ALL.stream().map(key -> view(key, own)).toList();
+        return metadata.image().groupConfigs().stored(group);
+    }
+
+    private Stream<ConfigView> groupViews(Map<String, String> stored) {
+        return GroupConfigKeys.ALL.stream().map(key -> view(key, stored));
     }
 
     /** The groups that have configs. The client needs DESCRIBE_CONFIGS on the cluster. */

@@ -70,14 +70,27 @@ public final class GroupChanges {
     }
 
     /**
-     * As {@link #alterConfigs}, for the broker itself. It overwrites no config that differs from the {@code expected} ones. A dead-letter
-     * topic that a user has named remains subject to that user's permissions.
+     * As {@link #alterConfigs}, for the broker itself. It overwrites no config that differs from the {@code expected} ones. The
+     * {@link GroupConfigs#DEAD_LETTER_USER} counts as a config.
      */
     public CompletableFuture<?> alterIfUnchanged(
             String group, Map<String, String> expected, Map<String, String> set, Set<String> unset) {
-        AlterGroupConfigs command = new AlterGroupConfigs(group, set, unset, Optional.of(expected));
-        check(command, metadata.image());
-        return metadata.submit(command);
+        Map<String, String> otherSet = new TreeMap<>(set);
+        Set<String> otherUnset = new TreeSet<>(unset);
+        Optional.ofNullable(otherSet.remove(GroupConfigs.DEAD_LETTER_USER)).ifPresent(user -> checkUser(group, user));
+        otherUnset.remove(GroupConfigs.DEAD_LETTER_USER);
+        check(new AlterGroupConfigs(group, otherSet, otherUnset), metadata.image());
+        return metadata.submit(new AlterGroupConfigs(group, set, unset, Optional.of(expected)));
+    }
+
+    private static void checkUser(String group, String user) {
+        requireShort(group, GroupConfigs.DEAD_LETTER_USER, user);
+        if (!user.contains(" ")) {
+            throw BrokerException.ofElement(
+                    ErrorCode.INVALID_CONFIG,
+                    "group " + group + ": " + GroupConfigs.DEAD_LETTER_USER + " is " + user
+                            + "; allowed: a host and a principal, separated by a space");
+        }
     }
 
     /** The group may begin to read other topics later. So the user is stored, and is checked again before each dead letter. */

@@ -67,7 +67,7 @@ public final class GroupConfigKeys {
                     + " The topic needs errors.deadletterqueue.group.enable=true, and the user who sets this config needs WRITE"
                     + " on it");
     static final Key<Boolean> COPY_RECORD = new Key<>(
-            "errors.deadletterqueue.copy.record.enable",
+            GroupConfigs.COPY_RECORD,
             "true",
             Parser.bool(),
             "Whether a dead letter contains the key, value and headers of the original record. With false, it contains"

@@ -87,7 +87,9 @@ final class ConfigFollower {
                     problems.obstacle(
                             noun + " " + name + " has " + config + "=" + ours.get(config) + " here and "
                                     + atSource(config, wanted.get(config)),
-                            "give it the same value on both sides");
+                            config.equals(GroupConfigs.DEAD_LETTER_USER)
+                                    ? "set the dead-letter topic again as an administrator, on one side"
+                                    : "give it the same value on both sides");
                 }
             }
         }
@@ -112,12 +114,24 @@ final class ConfigFollower {
     /** One config that is not valid here must not keep the others out. A session timeout has to come before its heartbeat interval. */
     private CompletableFuture<Void> alterOneByOne(
             String name, Map<String, String> ours, Map<String, String> set, Set<String> unset) {
-        CompletableFuture<Void> done =
-                unset.isEmpty() ? CompletableFuture.completedFuture(null) : alter(name, ours, Map.of(), unset);
-        for (String config :
-                set.keySet().stream().sorted(Comparator.reverseOrder()).toList()) {
-            done = done.thenCompose(before ->
-                    problems.attempt(notCopied(name), alter(name, ours, Map.of(config, set.get(config)), Set.of())));
+        Set<String> deadLetters = Set.copyOf(GroupConfigs.DEAD_LETTER_CONFIGS);
+        List<Set<String>> steps = new ArrayList<>();
+        steps.add(unset.stream().filter(config -> !deadLetters.contains(config)).collect(Collectors.toSet()));
+        set.keySet().stream()
+                .filter(config -> !deadLetters.contains(config))
+                .sorted(Comparator.reverseOrder())
+                .forEach(config -> steps.add(Set.of(config)));
+        steps.add(deadLetters);
+        CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
+        for (Set<String> step : steps) {
+            Map<String, String> setNow = new TreeMap<>(set);
+            Set<String> unsetNow = new TreeSet<>(unset);
+            setNow.keySet().retainAll(step);
+            unsetNow.retainAll(step);
+            if (!setNow.isEmpty() || !unsetNow.isEmpty()) {
+                done = done.thenCompose(
+                        before -> problems.attempt(notCopied(name), alter(name, ours, setNow, unsetNow)));
+            }
         }
         return done;
     }

@@ -32,7 +32,7 @@ record GroupConfigCopy(TargetCluster cluster, GroupChanges changes, GroupSetting
         ConfigFollower follower = new ConfigFollower(
                 "group",
                 cluster.metadata().image().groupConfigs().byGroup().keySet(),
-                id -> cluster.metadata().image().groupConfigs().of(id),
+                id -> cluster.metadata().image().groupConfigs().stored(id),
                 changes::alterIfUnchanged,
                 new Fingerprints(cluster, mirror, MirrorHistory.Kind.GROUP_CONFIGS),
                 problems);
@@ -71,7 +71,7 @@ record GroupConfigCopy(TargetCluster cluster, GroupChanges changes, GroupSetting
     private CompletableFuture<Void> follow(
             MirrorImage mirror, ConfigFollower follower, String id, Map<String, String> theirs) {
         MetadataImage image = cluster.metadata().image();
-        Map<String, String> ours = image.groupConfigs().of(id);
+        Map<String, String> ours = image.groupConfigs().stored(id);
         Map<String, String> wanted = image.groupConfigs()
                 .copyOf(
                         id,

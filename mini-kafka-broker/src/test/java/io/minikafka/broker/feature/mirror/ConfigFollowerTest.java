@@ -15,6 +15,7 @@ import io.minikafka.broker.topic.TopicChanges;
 import io.minikafka.broker.topic.TopicDefaults;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -114,39 +115,76 @@ final class ConfigFollowerTest {
         complete(change);
         syncGroup(theirs);
 
-        assertThat(metadata.image().groupConfigs().stored(NAME))
-                .containsAllEntriesOf(NAMED_BY_USER)
-                .containsEntry(copyRecord, "true");
+        assertThat(ofGroup(NAME)).containsAllEntriesOf(NAMED_BY_USER).containsEntry(copyRecord, "true");
     }
 
     @Test
-    void aDeadLetterTopicThatTheMirrorNamesHasNoUser() {
+    void theUserGoesWhenAnAdministratorNamesTheDeadLetterTopicAtTheSource() {
         complete(nameDeadLetterTopic());
         syncGroup(ofGroup(NAME));
         Map<String, String> theirs = Map.of(GroupConfigs.DEAD_LETTER_TOPIC, "theirs");
 
         syncGroup(theirs);
 
-        assertThat(metadata.image().groupConfigs().stored(NAME)).isEqualTo(theirs);
+        assertThat(ofGroup(NAME)).isEqualTo(theirs);
     }
 
     @Test
-    void spacesDoNotMakeItAnotherDeadLetterTopic() {
+    void spacesDoNotRemoveAUserWhoHasNamedTheDeadLetterTopicHere() {
         complete(nameDeadLetterTopic());
-        syncGroup(ofGroup(NAME));
+        syncGroup(Map.of(GroupConfigs.DEAD_LETTER_TOPIC, "ours"));
 
         syncGroup(Map.of(GroupConfigs.DEAD_LETTER_TOPIC, "ours "));
 
-        assertThat(metadata.image().groupConfigs().stored(NAME))
-                .containsEntry(GroupConfigs.DEAD_LETTER_TOPIC, "ours ")
-                .containsKey(GroupConfigs.DEAD_LETTER_USER);
+        assertThat(ofGroup(NAME)).isEqualTo(NAMED_BY_USER);
     }
 
-    private CompletableFuture<?> nameDeadLetterTopic() {
+    @Test
+    void theUserStaysIfTheNextDeadLetterTopicIsRefused() {
+        complete(nameDeadLetterTopic());
+        syncGroup(NAMED_BY_USER);
+
+        syncGroup(Map.of(GroupConfigs.DEAD_LETTER_TOPIC, "missing", STANDBYS, "1"));
+
+        assertThat(ofGroup(NAME)).containsAllEntriesOf(NAMED_BY_USER).containsEntry(STANDBYS, "1");
+    }
+
+    @Test
+    void aDeadLetterTopicIsNeverCopiedWithoutItsUser() {
+        createDeadLetterTopics();
+        Map<String, String> theirs = new HashMap<>(NAMED_BY_USER);
+        theirs.put(STANDBYS, "invalid");
+
+        syncGroup(Map.of(GroupConfigs.DEAD_LETTER_TOPIC, "ours", GroupConfigs.DEAD_LETTER_USER, "invalid"));
+        assertThat(ofGroup(NAME)).isEmpty();
+
+        syncGroup(theirs);
+        assertThat(ofGroup(NAME)).isEqualTo(NAMED_BY_USER);
+    }
+
+    @Test
+    void differentUsersAreAnObstacle() {
+        complete(nameDeadLetterTopic());
+
+        SyncProblems problems = syncGroup(
+                Map.of(GroupConfigs.DEAD_LETTER_TOPIC, "ours", GroupConfigs.DEAD_LETTER_USER, "127.0.0.1 User:other"));
+
+        assertThat(problems.obstacleTexts())
+                .singleElement()
+                .asString()
+                .contains("User:app here", "User:other at the source");
+        assertThat(ofGroup(NAME)).isEqualTo(NAMED_BY_USER);
+    }
+
+    private void createDeadLetterTopics() {
         for (String topic : List.of("ours", "theirs")) {
             complete(metadata.submit(new MetadataCommand.CreateTopic(
                     new TopicImage(topic, topic, 1, 1, Map.of(TopicImage.TAKES_DEAD_LETTERS, "true"), 0))));
         }
+    }
+
+    private CompletableFuture<?> nameDeadLetterTopic() {
+        createDeadLetterTopics();
         return metadata.submit(new MetadataCommand.AlterGroupConfigs(NAME, NAMED_BY_USER, Set.of()));
     }
 
@@ -155,7 +193,7 @@ final class ConfigFollowerTest {
     }
 
     private Map<String, String> ofGroup(String id) {
-        return metadata.image().groupConfigs().of(id);
+        return metadata.image().groupConfigs().stored(id);
     }
 
     private Map<String, String> ofTopic(String name) {

@@ -1,7 +1,9 @@
 package io.minikafka.broker.feature.mirror.source;
 
 import io.minikafka.broker.feature.mirror.source.SourceConnection.Reply;
+import io.minikafka.broker.metadata.GroupConfigs;
 import io.minikafka.broker.metadata.TopicIds;
+import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
@@ -288,12 +290,14 @@ final class KafkaSource implements Source {
 
     @Override
     public CompletableFuture<Map<String, Configs>> configsWithGrowth(Collection<String> topics) {
-        return SourceSettings.configsWithGrowth(brokers, List.copyOf(topics));
+        return SourceSettings.configsWith(
+                brokers, SourceSettings.Resource.TOPIC, List.copyOf(topics), List.of(TopicImage.INITIAL_PARTITIONS));
     }
 
     @Override
     public CompletableFuture<Map<String, Configs>> groupConfigs(Collection<String> groups) {
-        return SourceSettings.configs(brokers, SourceSettings.Resource.GROUP, List.copyOf(groups));
+        return SourceSettings.configsWith(
+                brokers, SourceSettings.Resource.GROUP, List.copyOf(groups), GroupConfigs.DEAD_LETTER_CONFIGS);
     }
 
     @Override

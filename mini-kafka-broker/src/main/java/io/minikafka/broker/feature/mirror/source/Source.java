@@ -147,8 +147,8 @@ public interface Source extends AutoCloseable {
     /** All configs of a topic or group that have a value; none after an error. */
     record Configs(Map<String, Config> values, Optional<BrokerException> error) {
         Configs with(Configs more) {
-            Map<String, Config> all = new HashMap<>(more.values);
-            all.putAll(values);
+            Map<String, Config> all = new HashMap<>(values);
+            all.putAll(more.values);
             return new Configs(all, error.or(more::error));
         }
 

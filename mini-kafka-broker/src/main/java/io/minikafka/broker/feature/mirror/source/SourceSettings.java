@@ -6,7 +6,6 @@ import io.minikafka.broker.feature.mirror.source.Source.Configs;
 import io.minikafka.broker.feature.mirror.source.Source.Configured;
 import io.minikafka.broker.feature.mirror.source.Source.Listing;
 import io.minikafka.broker.feature.mirror.source.Source.Origin;
-import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.AclPermission;
@@ -63,14 +62,14 @@ final class SourceSettings {
         return configs(brokers, type, names, null);
     }
 
-    /** Takes a second request, because the initial partitions are only described when they are asked for by name. */
-    static CompletableFuture<Map<String, Configs>> configsWithGrowth(SourceBrokers brokers, List<String> topics) {
-        return configs(brokers, Resource.TOPIC, topics)
-                .thenCompose(all -> configs(brokers, Resource.TOPIC, topics, List.of(TopicImage.INITIAL_PARTITIONS))
-                        .thenApply(growth -> {
-                            all.replaceAll((topic, usual) -> usual.with(growth.get(topic)));
-                            return all;
-                        }));
+    /** Asks for {@code keys} in a second request, because some configs are only described when they are asked for by name. */
+    static CompletableFuture<Map<String, Configs>> configsWith(
+            SourceBrokers brokers, Resource type, List<String> names, List<String> keys) {
+        return configs(brokers, type, names)
+                .thenCompose(all -> configs(brokers, type, names, keys).thenApply(named -> {
+                    all.replaceAll((name, usual) -> usual.with(named.get(name)));
+                    return all;
+                }));
     }
 
     /** @param keys null for all */
