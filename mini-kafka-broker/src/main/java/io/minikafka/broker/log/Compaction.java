@@ -134,7 +134,8 @@ final class Compaction implements AutoCloseable {
                 transactions,
                 nowMs,
                 config.deleteRetentionMs(),
-                removesExpired.getAsBoolean() ? range.firstOffset() : 0);
+                range.firstOffset(),
+                removesExpired.getAsBoolean());
     }
 
     private void clean() throws IOException {
@@ -207,10 +208,7 @@ final class Compaction implements AutoCloseable {
     @Override
     public String toString() {
         return "compacted from offset " + range.firstOffset() + " up to " + endOffset + ", " + map.size() + " keys, "
-                + source.bytesRead() + " bytes read, " + bytesWritten + " written"
-                + (removesExpired.getAsBoolean()
-                        ? ""
-                        : "; tombstones and markers stay until all replicas are in sync and have compacted as far");
+                + source.bytesRead() + " bytes read, " + bytesWritten + " written";
     }
 
     /** Releases the log's segments and deletes unfinished files. */

@@ -21,7 +21,8 @@ final class CompactionFilter implements AutoCloseable {
     private final Map<Long, LastWrite> lastWrites;
     private final CleanedTransactions transactions;
     private final long nowMs;
-    private final long expiryOffset;
+    private final long firstDirtyOffset;
+    private final boolean removesExpired;
     private final long horizonMs;
     private final BitSet kept = new BitSet();
     private final BatchRewriter rewriter = new BatchRewriter();
@@ -31,7 +32,7 @@ final class CompactionFilter implements AutoCloseable {
      * @param endOffset batches from this offset on are kept as they are
      * @param lastWrites the last batch of each producer is kept, empty if need be, because it has the producer's last
      *     sequence
-     * @param expiryOffset tombstones and markers from this offset on do not expire; see {@link OtherReplicas}
+     * @param removesExpired see {@link OtherReplicas}
      */
     CompactionFilter(
             OffsetMap map,
@@ -40,8 +41,10 @@ final class CompactionFilter implements AutoCloseable {
             CleanedTransactions transactions,
             long nowMs,
             long deleteRetentionMs,
-            long expiryOffset) {
-        this.expiryOffset = expiryOffset;
+            long firstDirtyOffset,
+            boolean removesExpired) {
+        this.firstDirtyOffset = firstDirtyOffset;
+        this.removesExpired = removesExpired;
         this.map = map;
         this.endOffset = endOffset;
         this.lastWrites = lastWrites;
@@ -71,11 +74,10 @@ final class CompactionFilter implements AutoCloseable {
         if (transactions.hasBatches(marker) || isLastOfProducer(marker) || ProducerStates.isReset(marker)) {
             return Optional.of(marker);
         }
-        OptionalLong horizon = marker.deleteHorizonMs();
         if (marker.recordCount() == 0 || isExpired(marker)) {
             return Optional.empty();
         }
-        if (horizon.isPresent()) {
+        if (hasOwnHorizon(marker)) {
             return Optional.of(marker);
         }
         kept.clear();
@@ -96,7 +98,7 @@ final class CompactionFilter implements AutoCloseable {
             return withoutRecords(batch);
         }
         OptionalLong horizon = batch.deleteHorizonMs();
-        if (horizon.isEmpty() && anyTombstone && batch.lastOffset() < endOffset) {
+        if (!hasOwnHorizon(batch) && anyTombstone && batch.lastOffset() < endOffset) {
             horizon = OptionalLong.of(horizonMs);
         }
         boolean unchanged = kept.cardinality() == batch.recordCount() && horizon.equals(batch.deleteHorizonMs());
@@ -124,9 +126,15 @@ final class CompactionFilter implements AutoCloseable {
         return anyTombstone;
     }
 
+    /** A horizon in the dirty part was copied from another log, and the readers of this one have not had their time yet. */
+    private boolean hasOwnHorizon(RecordBatch batch) {
+        return batch.lastOffset() < firstDirtyOffset && batch.deleteHorizonMs().isPresent();
+    }
+
     private boolean isExpired(RecordBatch batch) {
-        OptionalLong horizon = batch.deleteHorizonMs();
-        return batch.lastOffset() < expiryOffset && horizon.isPresent() && nowMs >= horizon.getAsLong();
+        return removesExpired
+                && hasOwnHorizon(batch)
+                && nowMs >= batch.deleteHorizonMs().getAsLong();
     }
 
     private boolean isLatest(RecordCursor record) {

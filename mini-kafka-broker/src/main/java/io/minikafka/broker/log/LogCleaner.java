@@ -196,15 +196,8 @@ public final class LogCleaner {
         if (map == null) {
             map = new OffsetMap(config.dedupeBufferBytes());
         }
-        CompletableFuture<Boolean> removesExpired = others.haveCompacted(
-                        due.log().partition(), due.range().firstOffset())
-                .exceptionally(failure -> {
-                    LOG.debug(
-                            "{}: another replica does not say how far it has compacted",
-                            due.log().partition(),
-                            failure);
-                    return false;
-                });
+        CompletableFuture<Boolean> removesExpired =
+                others.haveCompacted(due.log().partition(), due.range().firstOffset());
         pass = new Compaction(due.log(), due.how(), due.range(), map, removesExpired::join);
         running = due.log().partition();
         if (removesExpired.isDone()) {

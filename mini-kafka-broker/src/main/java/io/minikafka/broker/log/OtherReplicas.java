@@ -11,6 +11,6 @@ public interface OtherReplicas {
     /** For a broker without a cluster. */
     OtherReplicas NONE = (partition, offset) -> CompletableFuture.completedFuture(true);
 
-    /** Whether all other replicas are in sync, and have compacted their records before {@code offset}. Fails if one does not answer. */
+    /** Whether all other replicas are in sync, and have compacted their records before {@code offset}. The future never fails. */
     CompletableFuture<Boolean> haveCompacted(TopicPartition partition, long offset);
 }

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,6 +40,7 @@ final class LogCleanerTest {
     private final FaultyDisk disk = new FaultyDisk();
     private final Map<TopicPartition, Long> highWatermarks = new HashMap<>();
     private long ioBytesPerSecond = Long.MAX_VALUE;
+    private CompletableFuture<Boolean> othersHaveCompacted = CompletableFuture.completedFuture(true);
     private boolean storageThreadRuns = true;
     private DataFolder folder;
     private LogManager logs;
@@ -52,7 +54,12 @@ final class LogCleanerTest {
         logs = LogManager.open(folder, TestLogs.context(disk, clock, this::onStorageThread));
         CleanerConfig config = new CleanerConfig(64 << 10, ioBytesPerSecond, BACKOFF.toMillis());
         cleaner = new LogCleaner(
-                logs, this::highWatermark, OtherReplicas.NONE, config, clock, ImmediateEventExecutor.INSTANCE);
+                logs,
+                this::highWatermark,
+                (partition, offset) -> othersHaveCompacted,
+                config,
+                clock,
+                ImmediateEventExecutor.INSTANCE);
         cleaner.start();
     }
 
@@ -109,6 +116,30 @@ final class LogCleanerTest {
                         new CompactionStatus(ORDERS, 20, 0, 0, Optional.empty()),
                         new CompactionStatus(EVENTS, 0, 0, 0, Optional.empty()));
         assertThat(cleaner.running()).isEmpty();
+    }
+
+    private void compactMore(PartitionLog log) {
+        fill(log, 10);
+        logs.checkpoint();
+        clock.advance(BACKOFF.multipliedBy(2));
+    }
+
+    @Test
+    void anExpiredTombstoneWaitsForTheOtherReplicas() {
+        PartitionLog log = open(ORDERS, COMPACTED);
+        log.append(Keyed.batch(0, "deleted"), 0);
+        compactMore(log);
+        othersHaveCompacted = CompletableFuture.completedFuture(false);
+        compactMore(log);
+        assertThat(Keyed.texts(log)).hasSize(3).first().asString().contains("deleted");
+
+        othersHaveCompacted = new CompletableFuture<>();
+        compactMore(log);
+        assertThat(Keyed.texts(log)).hasSize(23);
+        othersHaveCompacted.complete(true);
+        clock.advance(BACKOFF);
+
+        assertThat(Keyed.texts(log)).hasSize(2).first().isEqualTo("59:a=9");
     }
 
     @Test
