@@ -6,10 +6,12 @@ import static io.minikafka.it.BrokerTestBase.produceJson;
 import static io.minikafka.it.BrokerTestBase.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.metadata.GroupConfigs;
 import io.minikafka.doubles.RawClient;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,6 +69,28 @@ final class MirroredQueuesTest extends MirrorTestBase {
         for (String withoutAWorkerSoFar : List.of("idle", "never")) {
             assertThat(QueueCalls.receive(here, withoutAWorkerSoFar, 4)).containsOnlyKeys("a", "b", "c", "d");
         }
+    }
+
+    @Test
+    void aQueueThatIsUsedHereLosesItsDeadLetterUserWithTheSource() throws IOException {
+        source.state()
+                .groupChanges()
+                .alterIfUnchanged(
+                        "mail",
+                        Map.of(GroupConfigs.DEAD_LETTER_TOPIC, "dlq.jobs"),
+                        Map.of(GroupConfigs.DEAD_LETTER_USER, "127.0.0.1 User:ann"),
+                        Set.of())
+                .join();
+        create();
+        awaitStart("mail", 2);
+        awaitRound();
+        QueueCalls.accept(here, "mail", QueueCalls.receive(here, "mail", 2).get("c"));
+        assertThat(folder.resolve("target/topics.json")).content().contains("User:ann");
+
+        setGroupConfigs(there, "mail", "set:{'errors.deadletterqueue.topic.name':'dlq.jobs'}");
+
+        eventually(
+                () -> assertThat(folder.resolve("target/topics.json")).content().doesNotContain("User:ann"));
     }
 
     @Test

@@ -168,7 +168,7 @@ final class DescribeConfigsApi {
                 ConfigSource.BROKER);
     }
 
-    /** What no client may set is described only on request, because some programs send all described configs back with AlterConfigs. */
+    /** Configs that clients cannot set are described only on request, because some programs send all described configs back with AlterConfigs. */
     private static boolean isNamed(DescribeConfigsResource resource, String name) {
         return resource.configurationKeys != null && resource.configurationKeys.contains(name);
     }

@@ -63,9 +63,12 @@ public sealed interface MetadataCommand
             Map<String, String> expected, Map<String, String> before, Map<String, String> after) {
         Set<String> names = new TreeSet<>(before.keySet());
         names.addAll(after.keySet());
+        names.removeIf(name -> Objects.equals(before.get(name), after.get(name)));
+        if (GroupConfigs.DEAD_LETTER_CONFIGS.stream().anyMatch(names::contains)) {
+            names.addAll(GroupConfigs.DEAD_LETTER_CONFIGS);
+        }
         for (String name : names) {
-            String current = before.get(name);
-            if (!Objects.equals(current, after.get(name)) && !Objects.equals(current, expected.get(name))) {
+            if (!Objects.equals(before.get(name), expected.get(name))) {
                 throw BrokerException.ofElement(
                         ErrorCode.INVALID_UPDATE_VERSION, name + " was changed by another request at the same time");
             }

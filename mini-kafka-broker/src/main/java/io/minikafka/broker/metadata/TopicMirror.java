@@ -43,7 +43,7 @@ public record TopicMirror(
             "segment.ms");
 
     /**
-     * What the next leader of a partition cannot read from its log. Both numbers only grow.
+     * What the next leader of a partition cannot read from its log. The epoch and the count only grow.
      *
      * @param sourceEpoch the source's leader epoch of the last copied batch; -1 unless the topic is compacted
      * @param missedOffsets how many offsets the source has deleted before they were copied

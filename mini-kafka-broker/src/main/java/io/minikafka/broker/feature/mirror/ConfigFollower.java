@@ -82,6 +82,9 @@ final class ConfigFollower {
         if (followed.containsKey(name)) {
             ours.keySet().stream().filter(config -> !wanted.containsKey(config)).forEach(unset::add);
         } else {
+            if (set.containsKey(GroupConfigs.DEAD_LETTER_TOPIC) && ours.containsKey(GroupConfigs.DEAD_LETTER_TOPIC)) {
+                set.remove(GroupConfigs.DEAD_LETTER_USER); // who has not named the topic that stays here
+            }
             for (String config : ours.keySet()) {
                 if (set.remove(config) != null) {
                     problems.obstacle(

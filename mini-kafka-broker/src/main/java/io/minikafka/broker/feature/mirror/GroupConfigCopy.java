@@ -1,6 +1,7 @@
 package io.minikafka.broker.feature.mirror;
 
 import io.minikafka.broker.feature.mirror.source.Source;
+import io.minikafka.broker.metadata.GroupConfigs;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.MirrorHistory;
 import io.minikafka.broker.metadata.MirrorImage;
@@ -84,6 +85,9 @@ record GroupConfigCopy(TargetCluster cluster, GroupChanges changes, GroupSetting
         }
         return new LocalGroups(cluster).isUsedHere(mirror, id).thenCompose(isUsed -> {
             Map<String, String> kept = new TreeMap<>(isUsed ? ours : Map.of());
+            if (wanted.containsKey(GroupConfigs.DEAD_LETTER_TOPIC)) {
+                kept.remove(GroupConfigs.DEAD_LETTER_USER); // the source says who has named that topic
+            }
             kept.putAll(wanted);
             return follower.follow(id, ours, kept);
         });

@@ -151,12 +151,14 @@ final class PartitionCopy {
             loadRules();
             rules.doubt();
             leader = there.leaders().get(number);
-            readFrom(leader.id());
+            noteSourceBroker();
         }
     }
 
-    private void readFrom(int broker) {
-        boolean isOnlyBroker = isEmpty() || broker == progress.sourceBroker();
+    private void noteSourceBroker() {
+        int broker = leader.id();
+        boolean isFirstLeader = leader.epoch() == 0 && progress.sourceBroker() == TopicMirror.Progress.NO_BROKER;
+        boolean isOnlyBroker = isEmpty() || isFirstLeader || broker == progress.sourceBroker();
         if (!isOnlyBroker) {
             tombstones.mayReadOtherReplica(
                     rules.lastRecordMs() > System.currentTimeMillis() ? UNKNOWN : rules.lastRecordMs());

@@ -14,7 +14,7 @@ final class TombstoneWatch {
     private long goalOffset = -1; // the end of the source at goalMs; -1 while the copy has reached it
     private long goalMs;
     private boolean isInitialCopy = true; // it has not been seen to reach an end of the source
-    private long otherReplicaMs = Long.MAX_VALUE; // as currentMs, for an initial copy from several replicas
+    private long otherReplicaMs = Long.MAX_VALUE; // timestamp of the last record before a leader change
 
     /** @param currentMs a time at which the copy was empty, or had all that the source had */
     TombstoneWatch(long currentMs) {

@@ -130,7 +130,7 @@ final class ConfigFollowerTest {
     }
 
     @Test
-    void spacesDoNotRemoveAUserWhoHasNamedTheDeadLetterTopicHere() {
+    void theSameTopicAtTheSourceDoesNotRemoveAUserWhoHasNamedItHere() {
         complete(nameDeadLetterTopic());
         syncGroup(Map.of(GroupConfigs.DEAD_LETTER_TOPIC, "ours"));
 
@@ -160,6 +160,30 @@ final class ConfigFollowerTest {
 
         syncGroup(theirs);
         assertThat(ofGroup(NAME)).isEqualTo(NAMED_BY_USER);
+    }
+
+    @Test
+    void aUserWhoNamesAnotherTopicDuringTheSyncIsNotRemoved() {
+        complete(nameDeadLetterTopic());
+        syncGroup(NAMED_BY_USER);
+
+        CompletableFuture<?> change = setForGroup(GroupConfigs.DEAD_LETTER_TOPIC, "theirs");
+        syncGroup(Map.of(GroupConfigs.DEAD_LETTER_TOPIC, "ours"));
+        complete(change);
+
+        assertThat(ofGroup(NAME))
+                .containsEntry(GroupConfigs.DEAD_LETTER_TOPIC, "theirs")
+                .containsKey(GroupConfigs.DEAD_LETTER_USER);
+    }
+
+    @Test
+    void theUserIsNotAddedToAnotherTopic() {
+        createDeadLetterTopics();
+        complete(setForGroup(GroupConfigs.DEAD_LETTER_TOPIC, "theirs"));
+
+        assertThat(syncGroup(NAMED_BY_USER).obstacleTexts()).hasSize(1);
+
+        assertThat(ofGroup(NAME)).isEqualTo(Map.of(GroupConfigs.DEAD_LETTER_TOPIC, "theirs"));
     }
 
     @Test
