@@ -72,17 +72,20 @@ final class CompactionFilter implements AutoCloseable {
      */
     private Optional<RecordBatch> filterMarker(RecordBatch marker) {
         if (transactions.hasBatches(marker) || isLastOfProducer(marker) || ProducerStates.isReset(marker)) {
-            return Optional.of(marker);
+            boolean hasEarlyHorizon =
+                    marker.recordCount() > 0 && marker.deleteHorizonMs().isPresent();
+            return Optional.of(hasEarlyHorizon ? withHorizon(marker, OptionalLong.empty()) : marker);
         }
         if (marker.recordCount() == 0 || isExpired(marker)) {
             return Optional.empty();
         }
-        if (hasOwnHorizon(marker)) {
-            return Optional.of(marker);
-        }
+        return Optional.of(hasOwnHorizon(marker) ? marker : withHorizon(marker, OptionalLong.of(horizonMs)));
+    }
+
+    private RecordBatch withHorizon(RecordBatch marker, OptionalLong horizon) {
         kept.clear();
         kept.set(0);
-        return Optional.of(RecordBatch.at(rewriter.keeping(marker, kept, OptionalLong.of(horizonMs)), 0));
+        return RecordBatch.at(rewriter.keeping(marker, kept, horizon), 0);
     }
 
     private Optional<RecordBatch> withoutRecords(RecordBatch batch) {
@@ -126,7 +129,7 @@ final class CompactionFilter implements AutoCloseable {
         return anyTombstone;
     }
 
-    /** A horizon in the dirty part was copied from another log, and the readers of this one have not had their time yet. */
+    /** A horizon in the dirty part may be copied from another log. It must not shorten the time for the readers of this one. */
     private boolean hasOwnHorizon(RecordBatch batch) {
         return batch.lastOffset() < firstDirtyOffset && batch.deleteHorizonMs().isPresent();
     }

@@ -11,6 +11,8 @@ import org.junit.jupiter.api.Test;
 final class CopiedHorizonTest {
     private static final long RETENTION_MS = 100;
 
+    private final CleanedTransactions transactions = new CleanedTransactions();
+
     @Test
     void theReadersOfEachReplicaGetTheWholeRetentionTime() {
         RecordBatch tombstone = RecordBatch.at(Keyed.batch(7, "deleted"), 0);
@@ -24,11 +26,21 @@ final class CopiedHorizonTest {
         assertThat(filter(atFollower, 1, 5_100)).isEmpty();
     }
 
-    private static Optional<RecordBatch> filter(RecordBatch batch, long firstDirtyOffset, long nowMs) {
+    @Test
+    void theTimeOfAMarkerBeginsWhenThisReplicaHasNoBatchOfItsTransaction() {
+        RecordBatch marker = RecordBatch.at(SourceBatches.marker(0, 7, 0, false), 0);
+        RecordBatch atLeader = filter(marker, 0, 1_000).orElseThrow();
+        transactions.stays(marker); // stands for any transactional batch of its producer
+        RecordBatch withBatch = filter(atLeader, 0, 5_000).orElseThrow();
+
+        assertThat(filter(withBatch, 1, 6_000).orElseThrow().deleteHorizonMs()).hasValue(6_100);
+    }
+
+    private Optional<RecordBatch> filter(RecordBatch batch, long firstDirtyOffset, long nowMs) {
         OffsetMap map = new OffsetMap(1024);
         map.clear();
-        try (CompactionFilter filter = new CompactionFilter(
-                map, 1, Map.of(), new CleanedTransactions(), nowMs, RETENTION_MS, firstDirtyOffset, true)) {
+        try (CompactionFilter filter =
+                new CompactionFilter(map, 1, Map.of(), transactions, nowMs, RETENTION_MS, firstDirtyOffset, true)) {
             return filter.filter(batch);
         }
     }
