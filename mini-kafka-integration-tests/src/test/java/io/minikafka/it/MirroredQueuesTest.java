@@ -94,6 +94,26 @@ final class MirroredQueuesTest extends MirrorTestBase {
     }
 
     @Test
+    void aDeadLetterTopicThatStaysOnlyHereDoesNotBeginToGetWholeRecords() throws IOException {
+        setGroupConfigs(there, "mail", "set:{'" + GroupConfigs.COPY_RECORD + "':'false'}");
+        create();
+        awaitStart("mail", 2);
+        awaitRound();
+        QueueCalls.accept(here, "mail", QueueCalls.receive(here, "mail", 2).get("c"));
+
+        setGroupConfigs(
+                there,
+                "mail",
+                "unset:['%s'],set:{'%s':'true','share.delay.enable':'false'}"
+                        .formatted(GroupConfigs.DEAD_LETTER_TOPIC, GroupConfigs.COPY_RECORD));
+
+        eventually(() ->
+                assertThat(config("groups:['mail']", "share.delay.enable")).isEqualTo("false"));
+        assertThat(config("groups:['mail']", GroupConfigs.DEAD_LETTER_TOPIC)).isEqualTo("dlq.jobs");
+        assertThat(config("groups:['mail']", GroupConfigs.COPY_RECORD)).isEqualTo("false");
+    }
+
+    @Test
     void aPromotionSaysHowManyFinishedJobsComeAgain() throws IOException {
         QueueCalls.accept(there, "mail", QueueCalls.receive(there, "mail", 2).get("d"));
         create();

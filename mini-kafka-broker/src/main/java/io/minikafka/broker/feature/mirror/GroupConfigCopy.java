@@ -85,10 +85,14 @@ record GroupConfigCopy(TargetCluster cluster, GroupChanges changes, GroupSetting
         }
         return new LocalGroups(cluster).isUsedHere(mirror, id).thenCompose(isUsed -> {
             Map<String, String> kept = new TreeMap<>(isUsed ? ours : Map.of());
+            Map<String, String> copied = new TreeMap<>(wanted);
             if (wanted.containsKey(GroupConfigs.DEAD_LETTER_TOPIC)) {
                 kept.remove(GroupConfigs.DEAD_LETTER_USER); // the source says who has named that topic
+            } else if (kept.containsKey(GroupConfigs.DEAD_LETTER_TOPIC)) {
+                // Without a dead-letter topic, the source checks nobody who turns this on.
+                copied.remove(GroupConfigs.COPY_RECORD);
             }
-            kept.putAll(wanted);
+            kept.putAll(copied);
             return follower.follow(id, ours, kept);
         });
     }

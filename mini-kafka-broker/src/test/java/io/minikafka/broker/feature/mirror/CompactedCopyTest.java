@@ -114,6 +114,25 @@ final class CompactedCopyTest extends CopierTestBase {
         assertThat(status(0).endOffset()).isEqualTo(1);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 0, 1})
+    void recordsOfAnUnknownBrokerAreTrustedOnlyIfTheSourceHasHadOneLeader(int epoch) throws Exception {
+        createdMs = System.currentTimeMillis();
+        source.end = 100;
+        mirrorCompacted(-1, 3_600_000);
+        source.next();
+        copier.close();
+        loop.submit(() -> {}).sync();
+        partition(0).mirror().append(batch(0, "of 1970"));
+        source.leaders = List.of(new Source.Leader(1, epoch));
+        restartCopier();
+
+        answerWithAGap();
+
+        until(() -> status(0).endOffset() == 5 || !stops().isEmpty());
+        assertThat(status(0).endOffset()).isEqualTo(epoch == 0 ? 5 : 1);
+    }
+
     @Test
     void theInitialCopyGoesOnAtTheSameLeaderAfterBothSidesHaveRestarted() throws Exception {
         beginInitialCopy();
