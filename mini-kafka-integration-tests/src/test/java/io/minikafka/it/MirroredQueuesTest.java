@@ -15,6 +15,8 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Queues survive a move and a failover. */
 @Tag("slow")
@@ -93,9 +95,10 @@ final class MirroredQueuesTest extends MirrorTestBase {
                 () -> assertThat(folder.resolve("target/topics.json")).content().doesNotContain("User:ann"));
     }
 
-    @Test
-    void aDeadLetterTopicThatStaysOnlyHereDoesNotBeginToGetWholeRecords() throws IOException {
-        setGroupConfigs(there, "mail", "set:{'" + GroupConfigs.COPY_RECORD + "':'false'}");
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void wholeRecordsAreOnlyTurnedOffForADeadLetterTopicThatStaysOnlyHere(boolean before) throws IOException {
+        setGroupConfigs(there, "mail", "set:{'" + GroupConfigs.COPY_RECORD + "':'" + before + "'}");
         create();
         awaitStart("mail", 2);
         awaitRound();
@@ -104,8 +107,8 @@ final class MirroredQueuesTest extends MirrorTestBase {
         setGroupConfigs(
                 there,
                 "mail",
-                "unset:['%s'],set:{'%s':'true','share.delay.enable':'false'}"
-                        .formatted(GroupConfigs.DEAD_LETTER_TOPIC, GroupConfigs.COPY_RECORD));
+                "unset:['%s'],set:{'%s':'%s','share.delay.enable':'false'}"
+                        .formatted(GroupConfigs.DEAD_LETTER_TOPIC, GroupConfigs.COPY_RECORD, !before));
 
         eventually(() ->
                 assertThat(config("groups:['mail']", "share.delay.enable")).isEqualTo("false"));

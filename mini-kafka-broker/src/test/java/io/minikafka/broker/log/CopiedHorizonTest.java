@@ -33,6 +33,7 @@ final class CopiedHorizonTest {
         transactions.stays(marker); // stands for any transactional batch of its producer
         RecordBatch withBatch = filter(atLeader, 0, 5_000).orElseThrow();
 
+        assertThat(withBatch.crc()).as("which a mirror compares").isEqualTo(marker.crc());
         assertThat(filter(withBatch, 1, 6_000).orElseThrow().deleteHorizonMs()).hasValue(6_100);
     }
 

@@ -82,8 +82,14 @@ final class ConfigFollower {
         if (followed.containsKey(name)) {
             ours.keySet().stream().filter(config -> !wanted.containsKey(config)).forEach(unset::add);
         } else {
-            if (set.containsKey(GroupConfigs.DEAD_LETTER_TOPIC) && ours.containsKey(GroupConfigs.DEAD_LETTER_TOPIC)) {
-                set.remove(GroupConfigs.DEAD_LETTER_USER); // who has not named the topic that stays here
+            if (set.containsKey(GroupConfigs.DEAD_LETTER_TOPIC)) {
+                if (ours.containsKey(GroupConfigs.DEAD_LETTER_TOPIC)) {
+                    set.remove(GroupConfigs.DEAD_LETTER_USER); // who has not named the topic that stays here
+                } else if (set.containsKey(GroupConfigs.COPY_RECORD) && ours.containsKey(GroupConfigs.COPY_RECORD)) {
+                    // The topic may not be meant for whole records, so it waits until that obstacle is resolved.
+                    set.remove(GroupConfigs.DEAD_LETTER_TOPIC);
+                    set.remove(GroupConfigs.DEAD_LETTER_USER);
+                }
             }
             for (String config : ours.keySet()) {
                 if (set.remove(config) != null) {

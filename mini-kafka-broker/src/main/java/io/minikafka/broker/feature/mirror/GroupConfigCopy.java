@@ -88,7 +88,8 @@ record GroupConfigCopy(TargetCluster cluster, GroupChanges changes, GroupSetting
             Map<String, String> copied = new TreeMap<>(wanted);
             if (wanted.containsKey(GroupConfigs.DEAD_LETTER_TOPIC)) {
                 kept.remove(GroupConfigs.DEAD_LETTER_USER); // the source says who has named that topic
-            } else if (kept.containsKey(GroupConfigs.DEAD_LETTER_TOPIC)) {
+            } else if (kept.containsKey(GroupConfigs.DEAD_LETTER_TOPIC)
+                    && !wanted.getOrDefault(GroupConfigs.COPY_RECORD, "").trim().equalsIgnoreCase("false")) {
                 // Without a dead-letter topic, the source checks nobody who turns this on.
                 copied.remove(GroupConfigs.COPY_RECORD);
             }

@@ -187,6 +187,21 @@ final class ConfigFollowerTest {
     }
 
     @Test
+    void aDeadLetterTopicWaitsUntilBothSidesAgreeOnWhatItGets() {
+        createDeadLetterTopics();
+        complete(setForGroup(GroupConfigs.COPY_RECORD, "true"));
+        Map<String, String> theirs =
+                Map.of(GroupConfigs.DEAD_LETTER_TOPIC, "theirs", GroupConfigs.COPY_RECORD, "false");
+
+        assertThat(syncGroup(theirs).obstacleTexts()).hasSize(1);
+        assertThat(ofGroup(NAME)).doesNotContainKey(GroupConfigs.DEAD_LETTER_TOPIC);
+
+        complete(setForGroup(GroupConfigs.COPY_RECORD, "false"));
+        syncGroup(theirs);
+        assertThat(ofGroup(NAME)).isEqualTo(theirs);
+    }
+
+    @Test
     void differentUsersAreAnObstacle() {
         complete(nameDeadLetterTopic());
 
