@@ -49,6 +49,11 @@ public final class GroupConfigs {
         }
     }
 
+    /** Whether these configs of a group keep the key, value and headers of a record out of its dead letter. */
+    public static boolean omitsDeadRecords(Map<String, String> configs) {
+        return configs.getOrDefault(COPY_RECORD, "").trim().equalsIgnoreCase("false");
+    }
+
     /** All that is {@linkplain #stored stored}, sorted by group id; none of the maps is empty. */
     public Map<String, Map<String, String>> byGroup() {
         return byGroup;

@@ -82,16 +82,15 @@ final class ConfigFollower {
         if (followed.containsKey(name)) {
             ours.keySet().stream().filter(config -> !wanted.containsKey(config)).forEach(unset::add);
         } else {
+            Set<String> kept = new TreeSet<>(ours.keySet());
             if (set.containsKey(GroupConfigs.DEAD_LETTER_TOPIC)) {
                 if (ours.containsKey(GroupConfigs.DEAD_LETTER_TOPIC)) {
                     set.remove(GroupConfigs.DEAD_LETTER_USER); // who has not named the topic that stays here
-                } else if (set.containsKey(GroupConfigs.COPY_RECORD) && ours.containsKey(GroupConfigs.COPY_RECORD)) {
-                    // The topic may not be meant for whole records, so it waits until that obstacle is resolved.
-                    set.remove(GroupConfigs.DEAD_LETTER_TOPIC);
-                    set.remove(GroupConfigs.DEAD_LETTER_USER);
+                } else if (GroupConfigs.omitsDeadRecords(wanted)) {
+                    kept.remove(GroupConfigs.COPY_RECORD); // the new topic is not meant for whole records
                 }
             }
-            for (String config : ours.keySet()) {
+            for (String config : kept) {
                 if (set.remove(config) != null) {
                     problems.obstacle(
                             noun + " " + name + " has " + config + "=" + ours.get(config) + " here and "

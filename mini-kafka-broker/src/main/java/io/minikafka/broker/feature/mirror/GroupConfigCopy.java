@@ -88,8 +88,7 @@ record GroupConfigCopy(TargetCluster cluster, GroupChanges changes, GroupSetting
             Map<String, String> copied = new TreeMap<>(wanted);
             if (wanted.containsKey(GroupConfigs.DEAD_LETTER_TOPIC)) {
                 kept.remove(GroupConfigs.DEAD_LETTER_USER); // the source says who has named that topic
-            } else if (kept.containsKey(GroupConfigs.DEAD_LETTER_TOPIC)
-                    && !wanted.getOrDefault(GroupConfigs.COPY_RECORD, "").trim().equalsIgnoreCase("false")) {
+            } else if (kept.containsKey(GroupConfigs.DEAD_LETTER_TOPIC) && !GroupConfigs.omitsDeadRecords(wanted)) {
                 // Without a dead-letter topic, the source checks nobody who turns this on.
                 copied.remove(GroupConfigs.COPY_RECORD);
             }
@@ -133,7 +132,7 @@ record GroupConfigCopy(TargetCluster cluster, GroupChanges changes, GroupSetting
     }
 
     /** Returns the group's own configs at the source, and the source's defaults that differ from the {@code decisive} ones here. */
-    private Map<String, String> wanted(Source.Configs theirs, Map<String, Integer> decisive) {
+    static Map<String, String> wanted(Source.Configs theirs, Map<String, Integer> decisive) {
         theirs.error().filter(error -> !isWithoutConfigs(error)).ifPresent(error -> {
             throw error;
         });
@@ -145,6 +144,12 @@ record GroupConfigCopy(TargetCluster cluster, GroupChanges changes, GroupSetting
                 wanted.put(name, config.value());
             }
         });
+        Source.Config copyRecord = theirs.values().get(GroupConfigs.COPY_RECORD);
+        if (wanted.containsKey(GroupConfigs.DEAD_LETTER_TOPIC)
+                && copyRecord != null
+                && copyRecord.value().equals("false")) {
+            wanted.put(GroupConfigs.COPY_RECORD, "false"); // the default of KIP-1191, but not ours
+        }
         return wanted;
     }
 

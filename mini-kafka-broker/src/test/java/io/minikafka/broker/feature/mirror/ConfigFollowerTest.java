@@ -3,6 +3,7 @@ package io.minikafka.broker.feature.mirror;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.config.BrokerConfig;
+import io.minikafka.broker.feature.mirror.source.Source;
 import io.minikafka.broker.metadata.GroupConfigs;
 import io.minikafka.broker.metadata.LocalMetadata;
 import io.minikafka.broker.metadata.MetadataCommand;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -186,19 +188,31 @@ final class ConfigFollowerTest {
         assertThat(ofGroup(NAME)).isEqualTo(Map.of(GroupConfigs.DEAD_LETTER_TOPIC, "theirs"));
     }
 
-    @Test
-    void aDeadLetterTopicWaitsUntilBothSidesAgreeOnWhatItGets() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anAddedDeadLetterTopicGetsWholeRecordsOnlyIfBothSidesWantThem(boolean here) {
         createDeadLetterTopics();
-        complete(setForGroup(GroupConfigs.COPY_RECORD, "true"));
-        Map<String, String> theirs =
-                Map.of(GroupConfigs.DEAD_LETTER_TOPIC, "theirs", GroupConfigs.COPY_RECORD, "false");
+        complete(setForGroup(GroupConfigs.COPY_RECORD, Boolean.toString(here)));
 
-        assertThat(syncGroup(theirs).obstacleTexts()).hasSize(1);
-        assertThat(ofGroup(NAME)).doesNotContainKey(GroupConfigs.DEAD_LETTER_TOPIC);
+        SyncProblems problems = syncGroup(
+                Map.of(GroupConfigs.DEAD_LETTER_TOPIC, "theirs", GroupConfigs.COPY_RECORD, Boolean.toString(!here)));
 
-        complete(setForGroup(GroupConfigs.COPY_RECORD, "false"));
-        syncGroup(theirs);
-        assertThat(ofGroup(NAME)).isEqualTo(theirs);
+        assertThat(ofGroup(NAME))
+                .isEqualTo(Map.of(GroupConfigs.DEAD_LETTER_TOPIC, "theirs", GroupConfigs.COPY_RECORD, "false"));
+        assertThat(problems.obstacleTexts()).hasSize(here ? 0 : 1);
+    }
+
+    @Test
+    void aSourcesDefaultAgainstWholeRecordsIsCopiedWithItsDeadLetterTopic() {
+        Map<String, Source.Config> values = new HashMap<>();
+        values.put(GroupConfigs.COPY_RECORD, new Source.Config("false", Source.Origin.DEFAULT));
+        assertThat(GroupConfigCopy.wanted(new Source.Configs(values, Optional.empty()), Map.of()))
+                .isEmpty();
+
+        values.put(GroupConfigs.DEAD_LETTER_TOPIC, new Source.Config("theirs", Source.Origin.OWN));
+
+        assertThat(GroupConfigCopy.wanted(new Source.Configs(values, Optional.empty()), Map.of()))
+                .containsEntry(GroupConfigs.COPY_RECORD, "false");
     }
 
     @Test
