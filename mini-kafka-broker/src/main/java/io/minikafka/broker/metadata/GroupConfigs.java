@@ -49,6 +49,10 @@ public final class GroupConfigs {
         }
     }
 
+    public static boolean namesDeadLetterTopic(Map<String, String> configs) {
+        return !configs.getOrDefault(DEAD_LETTER_TOPIC, "").isBlank();
+    }
+
     /** Whether these configs of a group keep the key, value and headers of a record out of its dead letter. */
     public static boolean omitsDeadRecords(Map<String, String> configs) {
         return configs.getOrDefault(COPY_RECORD, "").trim().equalsIgnoreCase("false");

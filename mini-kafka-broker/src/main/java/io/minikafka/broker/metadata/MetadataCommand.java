@@ -365,7 +365,7 @@ public sealed interface MetadataCommand
             }
             Map<String, String> stored =
                     new TreeMap<>(applyTo(image.groupConfigs().stored(group)));
-            if (stored.getOrDefault(GroupConfigs.DEAD_LETTER_TOPIC, "").isBlank()) {
+            if (!GroupConfigs.namesDeadLetterTopic(stored)) {
                 stored.remove(GroupConfigs.DEAD_LETTER_USER);
             }
             GroupConfigs after = image.groupConfigs().with(Map.of(group, stored));

@@ -85,8 +85,12 @@ final class ConfigFollower {
             Set<String> kept = new TreeSet<>(ours.keySet());
             if (set.containsKey(GroupConfigs.DEAD_LETTER_TOPIC)) {
                 if (ours.containsKey(GroupConfigs.DEAD_LETTER_TOPIC)) {
-                    set.remove(GroupConfigs.DEAD_LETTER_USER); // who has not named the topic that stays here
-                } else if (GroupConfigs.omitsDeadRecords(wanted)) {
+                    // The topic here stays, and gets neither the user nor the restriction of the source's topic.
+                    set.remove(GroupConfigs.DEAD_LETTER_USER);
+                    if (GroupConfigs.omitsDeadRecords(set)) {
+                        set.remove(GroupConfigs.COPY_RECORD);
+                    }
+                } else if (GroupConfigs.namesDeadLetterTopic(set) && GroupConfigs.omitsDeadRecords(wanted)) {
                     kept.remove(GroupConfigs.COPY_RECORD); // the new topic is not meant for whole records
                 }
             }

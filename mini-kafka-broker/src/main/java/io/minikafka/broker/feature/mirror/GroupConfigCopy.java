@@ -145,7 +145,7 @@ record GroupConfigCopy(TargetCluster cluster, GroupChanges changes, GroupSetting
             }
         });
         Source.Config copyRecord = theirs.values().get(GroupConfigs.COPY_RECORD);
-        if (wanted.containsKey(GroupConfigs.DEAD_LETTER_TOPIC)
+        if (GroupConfigs.namesDeadLetterTopic(wanted)
                 && copyRecord != null
                 && copyRecord.value().equals("false")) {
             wanted.put(GroupConfigs.COPY_RECORD, "false"); // the default of KIP-1191, but not ours

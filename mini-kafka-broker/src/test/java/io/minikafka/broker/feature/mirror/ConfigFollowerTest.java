@@ -179,11 +179,13 @@ final class ConfigFollowerTest {
     }
 
     @Test
-    void theUserIsNotAddedToAnotherTopic() {
+    void anotherTopicGetsNeitherTheUserNorTheRestriction() {
+        Map<String, String> restricted = new HashMap<>(NAMED_BY_USER);
+        restricted.put(GroupConfigs.COPY_RECORD, "false");
         createDeadLetterTopics();
         complete(setForGroup(GroupConfigs.DEAD_LETTER_TOPIC, "theirs"));
 
-        assertThat(syncGroup(NAMED_BY_USER).obstacleTexts()).hasSize(1);
+        assertThat(syncGroup(restricted).obstacleTexts()).hasSize(1);
 
         assertThat(ofGroup(NAME)).isEqualTo(Map.of(GroupConfigs.DEAD_LETTER_TOPIC, "theirs"));
     }
@@ -213,6 +215,18 @@ final class ConfigFollowerTest {
 
         assertThat(GroupConfigCopy.wanted(new Source.Configs(values, Optional.empty()), Map.of()))
                 .containsEntry(GroupConfigs.COPY_RECORD, "false");
+        values.put(GroupConfigs.COPY_RECORD, new Source.Config("true", Source.Origin.DEFAULT));
+        assertThat(GroupConfigCopy.wanted(new Source.Configs(values, Optional.empty()), Map.of()))
+                .containsOnlyKeys(GroupConfigs.DEAD_LETTER_TOPIC);
+    }
+
+    @Test
+    void anEmptyDeadLetterTopicOverridesNothing() {
+        complete(setForGroup(GroupConfigs.COPY_RECORD, "true"));
+
+        syncGroup(Map.of(GroupConfigs.DEAD_LETTER_TOPIC, "", GroupConfigs.COPY_RECORD, "false"));
+
+        assertThat(ofGroup(NAME)).containsEntry(GroupConfigs.COPY_RECORD, "true");
     }
 
     @Test
