@@ -89,6 +89,9 @@ final class ConfigFollower {
                     set.remove(GroupConfigs.DEAD_LETTER_USER);
                     if (GroupConfigs.omitsDeadRecords(set)) {
                         set.remove(GroupConfigs.COPY_RECORD);
+                        problems.obstacle(
+                                noun + " " + name + " has " + GroupConfigs.COPY_RECORD + "=false only at the source",
+                                "set it here before you name the source's dead-letter topic, or set it to true there");
                     }
                 } else if (GroupConfigs.namesDeadLetterTopic(set) && GroupConfigs.omitsDeadRecords(wanted)) {
                     kept.remove(GroupConfigs.COPY_RECORD); // the new topic is not meant for whole records

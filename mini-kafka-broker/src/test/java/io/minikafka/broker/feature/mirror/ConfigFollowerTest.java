@@ -185,7 +185,9 @@ final class ConfigFollowerTest {
         createDeadLetterTopics();
         complete(setForGroup(GroupConfigs.DEAD_LETTER_TOPIC, "theirs"));
 
-        assertThat(syncGroup(restricted).obstacleTexts()).hasSize(1);
+        assertThat(syncGroup(restricted).obstacleTexts())
+                .hasSize(2)
+                .anyMatch(text -> text.contains("=false only at the source"));
 
         assertThat(ofGroup(NAME)).isEqualTo(Map.of(GroupConfigs.DEAD_LETTER_TOPIC, "theirs"));
     }
@@ -211,6 +213,9 @@ final class ConfigFollowerTest {
         assertThat(GroupConfigCopy.wanted(new Source.Configs(values, Optional.empty()), Map.of()))
                 .isEmpty();
 
+        values.put(GroupConfigs.DEAD_LETTER_TOPIC, new Source.Config("", Source.Origin.OWN));
+        assertThat(GroupConfigCopy.wanted(new Source.Configs(values, Optional.empty()), Map.of()))
+                .containsOnlyKeys(GroupConfigs.DEAD_LETTER_TOPIC);
         values.put(GroupConfigs.DEAD_LETTER_TOPIC, new Source.Config("theirs", Source.Origin.OWN));
 
         assertThat(GroupConfigCopy.wanted(new Source.Configs(values, Optional.empty()), Map.of()))
