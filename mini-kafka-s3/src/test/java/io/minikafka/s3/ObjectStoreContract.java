@@ -61,13 +61,17 @@ abstract class ObjectStoreContract {
         assertThat(store.get("a/b_c/0-1.log").orElseThrow()).isEqualTo(content);
     }
 
+    int racingWriters() {
+        return WRITERS;
+    }
+
     @Test
     void ofRacingWritersExactlyOneWins() throws Exception {
         for (int round = 0; round < 10; round++) {
             String key = "points/" + round;
-            CyclicBarrier start = new CyclicBarrier(WRITERS);
+            CyclicBarrier start = new CyclicBarrier(racingWriters());
 
-            List<Boolean> won = inParallel(IntStream.range(0, WRITERS)
+            List<Boolean> won = inParallel(IntStream.range(0, racingWriters())
                     .<Callable<Boolean>>mapToObj(writer -> () -> {
                         start.await();
                         return store.putIfAbsent(key, new byte[] {(byte) writer});

@@ -52,6 +52,15 @@ final class S3StoreContractTest extends ObjectStoreContract {
                 Duration.ofSeconds(30));
     }
 
+    /**
+     * In SeaweedFS 4.18, the writers of one key retry its lock together, after growing pauses, and often only one gets
+     * it. The fourth then waits about 7 s, but the eighth more than 30 s.
+     */
+    @Override
+    int racingWriters() {
+        return 4;
+    }
+
     @Override
     ObjectStore openMissingBucket() {
         return open("missing", "");
