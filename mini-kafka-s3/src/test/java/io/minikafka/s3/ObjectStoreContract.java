@@ -10,9 +10,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionService;
 import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -31,6 +35,7 @@ abstract class ObjectStoreContract {
     private static final int KEYS_PER_PAGE = 1000;
 
     private final ExecutorService threads = Executors.newFixedThreadPool(WRITERS);
+    private final ExecutorService racers = Executors.newCachedThreadPool();
     private ObjectStore store;
 
     /** Opens a store below a prefix that only the current test uses. */
@@ -46,6 +51,7 @@ abstract class ObjectStoreContract {
     @AfterEach
     void closeStore() {
         threads.shutdownNow();
+        racers.shutdownNow();
         store.close();
     }
 
@@ -61,26 +67,38 @@ abstract class ObjectStoreContract {
         assertThat(store.get("a/b_c/0-1.log").orElseThrow()).isEqualTo(content);
     }
 
-    int racingWriters() {
-        return WRITERS;
-    }
-
+    /** A round begins when the one before has its first answer, so that the waits of the losers do not add up. */
     @Test
     void ofRacingWritersExactlyOneWins() throws Exception {
+        Map<String, List<Future<Boolean>>> rounds = new TreeMap<>();
         for (int round = 0; round < 10; round++) {
-            String key = "points/" + round;
-            CyclicBarrier start = new CyclicBarrier(racingWriters());
-
-            List<Boolean> won = inParallel(IntStream.range(0, racingWriters())
-                    .<Callable<Boolean>>mapToObj(writer -> () -> {
-                        start.await();
-                        return store.putIfAbsent(key, new byte[] {(byte) writer});
-                    })
-                    .toList());
-
-            assertThat(won).containsOnlyOnce(true);
-            assertThat(store.get(key).orElseThrow()).containsExactly(won.indexOf(true));
+            rounds.put("points/" + round, race("points/" + round));
         }
+
+        for (Map.Entry<String, List<Future<Boolean>>> round : rounds.entrySet()) {
+            List<Boolean> won = results(round.getValue());
+
+            assertThat(won).hasSize(WRITERS).containsOnlyOnce(true);
+            assertThat(store.get(round.getKey()).orElseThrow()).containsExactly(won.indexOf(true));
+        }
+    }
+
+    /** Returns when one of the writers has its answer. */
+    private List<Future<Boolean>> race(String key) throws Exception {
+        CompletionService<Boolean> answers = new ExecutorCompletionService<>(racers);
+        CyclicBarrier start = new CyclicBarrier(WRITERS);
+        List<Future<Boolean>> writers = IntStream.range(0, WRITERS)
+                .mapToObj(writer -> answers.submit(() -> {
+                    start.await();
+                    return putInRace(store, key, new byte[] {(byte) writer});
+                }))
+                .toList();
+        answers.take().get();
+        return writers;
+    }
+
+    boolean putInRace(ObjectStore target, String key, byte[] content) throws IOException {
+        return target.putIfAbsent(key, content);
     }
 
     @Test
@@ -170,8 +188,12 @@ abstract class ObjectStoreContract {
     }
 
     private List<Boolean> inParallel(List<Callable<Boolean>> tasks) throws Exception {
+        return results(threads.invokeAll(tasks));
+    }
+
+    private static List<Boolean> results(List<Future<Boolean>> futures) throws Exception {
         List<Boolean> results = new ArrayList<>();
-        for (Future<Boolean> result : threads.invokeAll(tasks)) {
+        for (Future<Boolean> result : futures) {
             results.add(result.get());
         }
         return results;

@@ -1,5 +1,6 @@
 package io.minikafka.s3;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.feature.bucket.store.ObjectStore;
@@ -54,11 +55,17 @@ final class S3StoreContractTest extends ObjectStoreContract {
 
     /**
      * In SeaweedFS 4.18, the writers of one key retry its lock together, after growing pauses, and often only one gets
-     * it. The fourth then waits about 7 s, but the eighth more than 30 s.
+     * it. The eighth then waits about 35 s, and times out. It repeats its request, as a broker does, and must learn that it has lost.
      */
     @Override
-    int racingWriters() {
-        return 4;
+    boolean putInRace(ObjectStore target, String key, byte[] content) throws IOException {
+        try {
+            return target.putIfAbsent(key, content);
+        } catch (IOException e) {
+            assertThat(e).hasMessageContaining("has made no progress");
+            assertThat(target.putIfAbsent(key, content)).isFalse();
+            return false;
+        }
     }
 
     @Override
