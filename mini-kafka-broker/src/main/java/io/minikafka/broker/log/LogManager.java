@@ -1,32 +1,26 @@
 package io.minikafka.broker.log;
 
-import io.minikafka.broker.health.FailureLog;
 import io.minikafka.broker.log.LogLoader.LastStop;
 import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.PartitionFolders;
-import io.minikafka.broker.storage.RecoveryPoints;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Opens, flushes, checkpoints and deletes the logs of a data folder.
  *
- * <p>Threads: any. {@code lock} guards the tables and is never held during file access. Methods that wait for the disk,
+ * <p>Threads: any. Methods that wait for the disk,
  * such as {@link #checkpoint}, belong on the storage thread, or on the thread that starts or stops the broker.
  */
 public final class LogManager {
@@ -36,13 +30,8 @@ public final class LogManager {
     private final LogContext context;
     private final LogFolders folders;
     private final AtomicBoolean storePending = new AtomicBoolean();
-    private final ReentrantLock lock = new ReentrantLock(); // guards logs and recoveryPoints
     private final LoggedFlushes flushes = new LoggedFlushes();
-    private final ReentrantLock checkpointLock = new ReentrantLock(); // guards the next two; held during file access
-    private final FailureLog stores = new FailureLog();
-    private volatile Map<TopicPartition, Long> stored;
-    private final Map<TopicPartition, PartitionLog> logs = new HashMap<>();
-    private final Map<TopicPartition, Long> recoveryPoints;
+    private final OpenLogs logs;
     private final Set<TopicPartition> truncated = ConcurrentHashMap.newKeySet(); // since the start
     private final Set<TopicPartition> prepared = new HashSet<>(); // only for the thread that creates logs
     private final CleanerOffsets cleanerOffsets;
@@ -57,8 +46,7 @@ public final class LogManager {
         this.cleanerOffsets = CleanerOffsets.load(folder);
         this.context = context.with(this::storeSoon, cleanerOffsets);
         this.folders = new LogFolders(folder, context.storage());
-        this.recoveryPoints = new HashMap<>(RecoveryPoints.load(folder));
-        this.stored = new HashMap<>(recoveryPoints);
+        this.logs = new OpenLogs(folder);
     }
 
     /** Opens no log yet. Folders that an earlier broker had to delete are deleted on the storage thread. */
@@ -95,12 +83,7 @@ public final class LogManager {
     }
 
     public Optional<PartitionLog> log(TopicPartition partition) {
-        lock.lock();
-        try {
-            return Optional.ofNullable(logs.get(partition));
-        } finally {
-            lock.unlock();
-        }
+        return logs.find(partition);
     }
 
     /**
@@ -149,7 +132,7 @@ public final class LogManager {
         boolean claimed = folders.exists(partition) && isClaimed(partition, spec.topicId());
         folders.create(partition);
         folders.adopt(partition);
-        long recoveryPoint = recoveryPoint(partition);
+        long recoveryPoint = logs.recoveryPoint(partition);
         boolean isAsStopped = folder.stoppedCleanly() && !truncated.contains(partition);
         LastStop lastStop = isAsStopped ? LastStop.CLEAN : LastStop.UNCLEAN;
         PartitionLog log = open(partition, spec.config(), lastStop, recoveryPoint, spec.replicated());
@@ -188,12 +171,7 @@ public final class LogManager {
         if (mayChange && log.recoveryPoint() < recoveryPoint) {
             lowerRecoveryPoint(log);
         }
-        lock.lock();
-        try {
-            logs.put(partition, log);
-        } finally {
-            lock.unlock();
-        }
+        logs.add(log);
         if (mayChange && log.logEndOffset() < cleanerOffsets.cleanedUpTo(partition)) {
             cleanerOffsets.put(partition, log.logEndOffset());
         }
@@ -202,13 +180,8 @@ public final class LogManager {
 
     /** The next start must not trust what is appended in the place of lost records. */
     private void lowerRecoveryPoint(PartitionLog log) {
-        lock.lock();
-        try {
-            recoveryPoints.put(log.partition(), log.recoveryPoint());
-        } finally {
-            lock.unlock();
-        }
-        if (!storeNow()) {
+        logs.withdraw(log.partition(), log.recoveryPoint());
+        if (!logs.storeRecoveryPoints()) {
             log.close();
             throw PartitionLog.storageError("opening " + log.partition() + " in " + log.folder(), notStored());
         }
@@ -260,16 +233,11 @@ public final class LogManager {
 
     private PartitionLog change(PartitionLog log, long recoveryPoint, Change change) {
         TopicPartition partition = log.partition();
-        lock.lock();
-        try {
-            logs.remove(partition);
-            recoveryPoints.put(partition, recoveryPoint);
-        } finally {
-            lock.unlock();
-        }
+        logs.withdraw(partition, recoveryPoint);
         truncated.add(partition);
         try {
-            if (!storeNow()) { // a start must not trust what will be appended in the place of removed records
+            if (!logs.storeRecoveryPoints()) { // a start must not trust what will be appended in the place of removed
+                // records
                 throw notStored();
             }
             long unchangedUpTo = change.run(new LogCut(log));
@@ -284,26 +252,8 @@ public final class LogManager {
 
     /** Removes the recovery point of a deleted log with the same name: it does not apply to the new one. */
     private void forgetEarlierLog(TopicPartition partition) {
-        if (stored.containsKey(partition) && recoveryPoint(partition) == 0) {
-            storeNow();
-        }
-    }
-
-    private boolean storeNow() {
-        checkpointLock.lock();
-        try {
-            return storeRecoveryPoints();
-        } finally {
-            checkpointLock.unlock();
-        }
-    }
-
-    private long recoveryPoint(TopicPartition partition) {
-        lock.lock();
-        try {
-            return recoveryPoints.getOrDefault(partition, 0L);
-        } finally {
-            lock.unlock();
+        if (logs.hasStoredRecoveryPoint(partition) && logs.recoveryPoint(partition) == 0) {
+            logs.storeRecoveryPoints();
         }
     }
 
@@ -322,12 +272,12 @@ public final class LogManager {
 
     private PartitionLog openAtStart(TopicPartition partition, LogSpec spec) {
         try {
-            if (!folder.isInCluster() && !folders.exists(partition) && recoveryPoint(partition) == 0) {
+            if (!folder.isInCluster() && !folders.exists(partition) && logs.recoveryPoint(partition) == 0) {
                 folders.create(partition);
                 reportLoss(partition, "its folder was missing, so it begins at offset 0; records that it had are lost");
             }
             Optional<String> refusal =
-                    guard.flatMap(it -> it.check(partition, spec, recoveryPoint(partition), folders));
+                    guard.flatMap(it -> it.check(partition, spec, logs.recoveryPoint(partition), folders));
             return refusal.isPresent() ? outOfService(partition, spec, refusal.get()) : openLog(partition, spec);
         } catch (BrokerException e) {
             return outOfService(partition, spec, e.getMessage() + "; repair that");
@@ -338,7 +288,7 @@ public final class LogManager {
     }
 
     private PartitionLog outOfService(TopicPartition partition, LogSpec spec, String failure) {
-        long recoveryPoint = recoveryPoint(partition);
+        long recoveryPoint = logs.recoveryPoint(partition);
         LogCheckpoints known = LogCheckpoints.failed(recoveryPoint, failure);
         return opened(
                 PartitionLog.open(partition, folders.of(partition), spec.config(), context, LastStop.UNCLEAN, known),
@@ -354,7 +304,7 @@ public final class LogManager {
             if (assigned.contains(partition)) {
                 continue;
             }
-            if (wasInCluster && stored.containsKey(partition)) {
+            if (wasInCluster && logs.hasStoredRecoveryPoint(partition)) {
                 LOG.info("{} was deleted, or has moved to other brokers, while this one did not run", partition);
                 folders.adopt(partition);
                 deleteQuietly(partition);
@@ -387,19 +337,10 @@ public final class LogManager {
     }
 
     private void forget(TopicPartition partition) {
-        PartitionLog log;
-        lock.lock();
-        try {
-            log = logs.remove(partition);
-            recoveryPoints.remove(partition);
-        } finally {
-            lock.unlock();
-        }
+        Optional<PartitionLog> log = logs.remove(partition);
         truncated.remove(partition);
         losses.remove(partition);
-        if (log != null) {
-            log.close();
-        }
+        log.ifPresent(PartitionLog::close);
     }
 
     /**
@@ -412,7 +353,7 @@ public final class LogManager {
         folders.deleteAgain();
         ProducerSweep.run(openLogs(), context.producerBudget());
         boolean complete = flushes.flushChanged(openLogs()); // without the lock: a truncation does not wait for that
-        return storeNow() && complete;
+        return logs.storeRecoveryPoints() && complete;
     }
 
     /** Writes the checkpoint file after the flushes that are queued already, once for all of them. */
@@ -421,36 +362,11 @@ public final class LogManager {
             try {
                 context.storage().execute(() -> {
                     storePending.set(false);
-                    storeNow();
+                    logs.storeRecoveryPoints();
                 });
             } catch (RejectedExecutionException e) {
                 LOG.debug("the last checkpoint writes the recovery points of {}", folder.path(), e);
             }
-        }
-    }
-
-    private boolean storeRecoveryPoints() {
-        assert checkpointLock.isHeldByCurrentThread();
-        Map<TopicPartition, Long> now;
-        lock.lock();
-        try {
-            logs.forEach((partition, log) -> recoveryPoints.put(partition, log.recoveryPoint()));
-            now = recoveryPoints.equals(stored) ? stored : new HashMap<>(recoveryPoints);
-        } finally {
-            lock.unlock();
-        }
-        try {
-            if (!now.equals(stored)) {
-                RecoveryPoints.store(folder, new TreeMap<>(now));
-                stored = now;
-                openLogs().forEach(log -> log.recoveryPointStored(now.getOrDefault(log.partition(), 0L)));
-            }
-            stores.succeeded(() -> LOG.info("the recovery points in {} are written again", folder.path()));
-            return true;
-        } catch (IOException e) {
-            stores.failed(
-                    () -> LOG.warn("the recovery points in {} could not be written: {}", folder.path(), e.toString()));
-            return false;
         }
     }
 
@@ -461,7 +377,7 @@ public final class LogManager {
     public void closeCleanly() {
         folders.deleteAgain();
         boolean complete = flushes.flushAll(openLogs());
-        complete &= storeNow();
+        complete &= logs.storeRecoveryPoints();
         closeAll();
         // A log that could not be opened after a truncation is not flushed.
         complete &= truncated.stream().allMatch(partition -> log(partition).isPresent());
@@ -492,12 +408,7 @@ public final class LogManager {
     }
 
     List<PartitionLog> openLogs() {
-        lock.lock();
-        try {
-            return new ArrayList<>(logs.values());
-        } finally {
-            lock.unlock();
-        }
+        return logs.all();
     }
 
     /** See {@link io.minikafka.broker.storage.FileSystem#isRoomScarce}. */

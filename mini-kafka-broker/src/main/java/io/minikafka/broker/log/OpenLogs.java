@@ -1,0 +1,137 @@
+package io.minikafka.broker.log;
+
+import io.minikafka.broker.health.FailureLog;
+import io.minikafka.broker.storage.DataFolder;
+import io.minikafka.broker.storage.RecoveryPoints;
+import io.minikafka.common.TopicPartition;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.locks.ReentrantLock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The open logs of a data folder, and the recovery points of all its logs, open or not.
+ *
+ * <p>Threads: any. {@code lock} guards the two tables and is never held during file access.
+ */
+final class OpenLogs {
+    private static final Logger LOG = LoggerFactory.getLogger(LogManager.class);
+
+    private final DataFolder folder;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Map<TopicPartition, PartitionLog> logs = new HashMap<>();
+    private final Map<TopicPartition, Long> recoveryPoints;
+    private final ReentrantLock checkpointLock = new ReentrantLock(); // guards the next two; held during file access
+    private final FailureLog stores = new FailureLog();
+    private volatile Map<TopicPartition, Long> stored;
+
+    /** Reads the recovery points. */
+    OpenLogs(DataFolder folder) {
+        this.folder = folder;
+        this.recoveryPoints = new HashMap<>(RecoveryPoints.load(folder));
+        this.stored = new HashMap<>(recoveryPoints);
+    }
+
+    Optional<PartitionLog> find(TopicPartition partition) {
+        lock.lock();
+        try {
+            return Optional.ofNullable(logs.get(partition));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    List<PartitionLog> all() {
+        lock.lock();
+        try {
+            return new ArrayList<>(logs.values());
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    void add(PartitionLog log) {
+        lock.lock();
+        try {
+            logs.put(log.partition(), log);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Until the next {@link #add}, the partition has no open log, and this recovery point. */
+    void withdraw(TopicPartition partition, long recoveryPoint) {
+        lock.lock();
+        try {
+            logs.remove(partition);
+            recoveryPoints.put(partition, recoveryPoint);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Also removes the recovery point. The caller closes the log. */
+    Optional<PartitionLog> remove(TopicPartition partition) {
+        lock.lock();
+        try {
+            recoveryPoints.remove(partition);
+            return Optional.ofNullable(logs.remove(partition));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    long recoveryPoint(TopicPartition partition) {
+        lock.lock();
+        try {
+            return recoveryPoints.getOrDefault(partition, 0L);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    boolean hasStoredRecoveryPoint(TopicPartition partition) {
+        return stored.containsKey(partition);
+    }
+
+    /** Writes the checkpoint file if it is outdated. Returns false, and logs why, if that fails. */
+    boolean storeRecoveryPoints() {
+        checkpointLock.lock();
+        try {
+            return store();
+        } finally {
+            checkpointLock.unlock();
+        }
+    }
+
+    private boolean store() {
+        assert checkpointLock.isHeldByCurrentThread();
+        Map<TopicPartition, Long> now;
+        lock.lock();
+        try {
+            logs.forEach((partition, log) -> recoveryPoints.put(partition, log.recoveryPoint()));
+            now = recoveryPoints.equals(stored) ? stored : new HashMap<>(recoveryPoints);
+        } finally {
+            lock.unlock();
+        }
+        try {
+            if (!now.equals(stored)) {
+                RecoveryPoints.store(folder, new TreeMap<>(now));
+                stored = now;
+                all().forEach(log -> log.recoveryPointStored(now.getOrDefault(log.partition(), 0L)));
+            }
+            stores.succeeded(() -> LOG.info("the recovery points in {} are written again", folder.path()));
+            return true;
+        } catch (IOException e) {
+            stores.failed(
+                    () -> LOG.warn("the recovery points in {} could not be written: {}", folder.path(), e.toString()));
+            return false;
+        }
+    }
+}
