@@ -19,15 +19,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 final class CompactionTest {
-    private static final long DELETE_RETENTION_MS = 500_000;
-    private static final LogConfig CONFIG = new LogConfig(8192, 60_000, 512, 1 << 20, TimestampType.CREATE_TIME)
+    static final long DELETE_RETENTION_MS = 500_000;
+    static final LogConfig CONFIG = new LogConfig(8192, 60_000, 512, 1 << 20, TimestampType.CREATE_TIME)
             .with(new CompactionConfig(DELETE_RETENTION_MS, 0, 0, Long.MAX_VALUE));
 
     @TempDir
@@ -94,7 +93,7 @@ final class CompactionTest {
         }
     }
 
-    private static ByteBuffer bytesOf(PartitionLog log, long offset) {
+    static ByteBuffer bytesOf(PartitionLog log, long offset) {
         try (LogRegion region = log.read(offset, 1, log.logEndOffset())) {
             return region.readFully();
         }
@@ -121,80 +120,6 @@ final class CompactionTest {
             assertThat(disk.changes()).isEqualTo(changes);
             assertThat(texts(test.log)).hasSize(6);
         }
-    }
-
-    @Test
-    void aRecordWithoutValueStaysAsLongAsReadersMayNeedToHearOfIt() throws IOException {
-        try (TestLog test = TestLog.opened(data, CONFIG)) {
-            test.log.append(batch(100, "a=1", "b=1"), 0);
-            test.log.append(batch(200, "a", "c=1"), 0);
-            test.roll();
-            test.compact();
-            long horizon = test.clock.millis() + DELETE_RETENTION_MS;
-            assertThat(texts(test.log)).containsExactly("1:b=1", "2:a", "3:c=1");
-            assertThat(horizonOf(test.log, 2)).hasValue(horizon);
-            assertThat(horizonOf(test.log, 1)).isEmpty();
-
-            test.clock.advanceMs(horizon - 1 - test.clock.millis());
-            test.compact();
-            test.reopenAfterCrash();
-            assertThat(texts(test.log)).containsExactly("1:b=1", "2:a", "3:c=1");
-            assertThat(horizonOf(test.log, 2)).hasValue(horizon);
-
-            test.clock.advanceMs(horizon - test.clock.millis());
-            test.compact();
-            assertThat(texts(test.log)).containsExactly("1:b=1", "3:c=1");
-        }
-    }
-
-    @Test
-    void aRecordWithoutValueThatIsItselfReplacedGoesAtOnce() throws IOException {
-        try (TestLog test = TestLog.opened(data, CONFIG)) {
-            test.log.append(batch(100, "a", "b=1"), 0);
-            test.log.append(batch(200, "a=2"), 0);
-            test.roll();
-
-            test.compact();
-
-            assertThat(texts(test.log)).containsExactly("1:b=1", "2:a=2");
-            assertThat(horizonOf(test.log, 1)).isEmpty();
-        }
-    }
-
-    /** Else it could go in the very pass that first removes what it deletes. */
-    @Test
-    void aBatchThatWasNotGoneThroughToItsEndGetsNoDeleteHorizon() throws IOException {
-        try (TestLog test = TestLog.opened(data, CONFIG)) {
-            test.log.append(batch(100, "a=1", "b=1", "c"), 0);
-            test.roll();
-
-            Compaction twoKeys = test.compact(3 * OffsetMap.SLOT_BYTES);
-            OptionalLong afterTwoKeys = horizonOf(test.log, 0);
-            test.compact();
-
-            assertThat(twoKeys.endOffset()).isEqualTo(2);
-            assertThat(afterTwoKeys).isEmpty();
-            assertThat(horizonOf(test.log, 0)).hasValue(test.clock.millis() + DELETE_RETENTION_MS);
-        }
-    }
-
-    @Test
-    void aDeleteRetentionWithoutEndKeepsThem() throws IOException {
-        LogConfig forever = CONFIG.with(new CompactionConfig(Long.MAX_VALUE, 0, 0, Long.MAX_VALUE));
-        try (TestLog test = TestLog.opened(data, forever)) {
-            test.log.append(batch(100, "a=1", "a"), 0);
-            test.roll();
-
-            test.compact();
-            test.compact();
-
-            assertThat(Keyed.readAll(test.log)).containsExactly(new Keyed.Read(1, 101, "a"));
-            assertThat(horizonOf(test.log, 1)).hasValue(Long.MAX_VALUE);
-        }
-    }
-
-    private static OptionalLong horizonOf(PartitionLog log, long offset) {
-        return RecordBatch.at(bytesOf(log, offset), 0).deleteHorizonMs();
     }
 
     @ParameterizedTest

@@ -1,105 +1,19 @@
 package io.minikafka.broker.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.minikafka.broker.clock.TestClock;
-import io.minikafka.broker.disk.FaultyDisk;
-import io.minikafka.broker.storage.DataFolder;
-import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
-import io.minikafka.common.record.TimestampType;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-final class LogCleanerTest {
-    private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
-    private static final TopicPartition EVENTS = new TopicPartition("events", 3);
-    private static final LogConfig PLAIN = new LogConfig(4 << 20, 60_000, 4096, 10 << 20, TimestampType.CREATE_TIME);
-    private static final LogConfig COMPACTED = PLAIN.with(new CompactionConfig(1000, 0.5, 0, Long.MAX_VALUE));
-    private static final String TOPIC_ID = "WrwUkTc9SXSd0ELmEDmc1A";
-    private static final Duration BACKOFF = Duration.ofSeconds(15);
-
-    @TempDir
-    private Path data;
-
-    private final FaultyDisk disk = new FaultyDisk();
-    private final Map<TopicPartition, Long> highWatermarks = new HashMap<>();
-    private long ioBytesPerSecond = Long.MAX_VALUE;
-    private CompletableFuture<Boolean> othersHaveCompacted = CompletableFuture.completedFuture(true);
-    private boolean storageThreadRuns = true;
-    private DataFolder folder;
-    private LogManager logs;
-    private TestClock clock;
-    private LogCleaner cleaner;
-
-    @BeforeEach
-    void start() {
-        clock = TestClock.standing();
-        folder = DataFolder.open(data, 1, disk);
-        logs = LogManager.open(folder, TestLogs.context(disk, clock, this::onStorageThread));
-        CleanerConfig config = new CleanerConfig(64 << 10, ioBytesPerSecond, BACKOFF.toMillis());
-        cleaner = new LogCleaner(
-                logs,
-                this::highWatermark,
-                (partition, offset) -> othersHaveCompacted,
-                config,
-                clock,
-                ImmediateEventExecutor.INSTANCE);
-        cleaner.start();
-    }
-
-    @AfterEach
-    void crash() {
-        logs.closeAll();
-        folder.close();
-    }
-
-    private void onStorageThread(Runnable task) {
-        if (storageThreadRuns) {
-            task.run();
-        }
-    }
-
-    private long highWatermark(TopicPartition partition) {
-        return highWatermarks.getOrDefault(partition, Long.MAX_VALUE);
-    }
-
-    private PartitionLog open(TopicPartition partition, LogConfig config) {
-        return logs.openLog(partition, TestLogs.unreplicated(TOPIC_ID, config));
-    }
-
-    /** Appends batches of two keys, and ends the segment. */
-    private void fill(PartitionLog log, int batches) {
-        for (int i = 0; i < batches; i++) {
-            log.append(Keyed.batch(i, "a=" + i, "b=" + "v".repeat(200)), 0);
-        }
-        roll(log);
-    }
-
-    private void roll(PartitionLog log) {
-        clock.moveWallClock(Duration.ofMillis(60_001));
-        log.applyRetention(log.logEndOffset());
-    }
-
-    private String checkpoint() throws IOException {
-        return Files.readString(data.resolve("cleaner-offset-checkpoint"));
-    }
-
+final class LogCleanerTest extends LogCleanerTestBase {
     @Test
     void aLogThatIsDueIsCompactedAndTheCheckpointSaysUpToWhere() throws IOException {
         PartitionLog log = open(ORDERS, COMPACTED);
@@ -280,135 +194,6 @@ final class LogCleanerTest {
         assertThat(during).isEqualTo(64 << 10);
         assertThat(cleaner.bufferBytes()).isZero();
         assertThat(Keyed.readAll(log)).hasSize(2);
-    }
-
-    @Test
-    void aDamagedLogIsSaidOnceAndTheOthersGoOn() throws IOException {
-        PartitionLog damaged = open(ORDERS, COMPACTED);
-        PartitionLog whole = open(EVENTS, COMPACTED);
-        fill(damaged, 10);
-        fill(whole, 10);
-        logs.checkpoint();
-        Path file = data.resolve("orders-0").resolve("00000000000000000000.log");
-        byte[] content = Files.readAllBytes(file);
-        content[content.length / 2 + 100] ^= 1;
-        Files.write(file, content);
-
-        try (CapturedLog said = new CapturedLog()) {
-            clock.advance(BACKOFF.multipliedBy(4));
-
-            assertThat(said.warnings()).containsExactly("orders-0 is not compacted again before the broker restarts");
-        }
-
-        assertThat(Keyed.readAll(whole)).hasSize(2);
-        assertThat(Files.readAllBytes(file)).isEqualTo(content);
-        assertThat(cleaner.statuses())
-                .filteredOn(CompactionStatus::partition, ORDERS)
-                .singleElement()
-                .satisfies(status -> assertThat(status.uncleanable())
-                        .hasValueSatisfying(
-                                why -> assertThat(why).contains("wrong CRC").contains(file.toString())));
-    }
-
-    @Test
-    void afterAnErrorInOneLogTheOthersAreStillCompacted() {
-        fill(open(ORDERS, COMPACTED), 10);
-        logs.checkpoint();
-        disk.onForce(path -> {
-            throw new StackOverflowError();
-        });
-        clock.advance(BACKOFF.multipliedBy(2));
-        disk.onForce(path -> {});
-
-        PartitionLog events = open(EVENTS, COMPACTED);
-        fill(events, 10);
-        logs.checkpoint();
-        clock.advance(BACKOFF.multipliedBy(2));
-
-        assertThat(Keyed.texts(events)).hasSize(2);
-        assertThat(cleaner.statuses())
-                .filteredOn(status -> status.partition().equals(ORDERS))
-                .singleElement()
-                .satisfies(status -> assertThat(status.uncleanable()).contains("java.lang.StackOverflowError"));
-    }
-
-    @Test
-    void aFullDiskIsSaidOnceAndTriedAgainUntilThereIsRoom() {
-        PartitionLog log = open(ORDERS, COMPACTED);
-        fill(log, 10);
-        logs.checkpoint();
-        disk.leaveRoomFor(0);
-
-        try (CapturedLog said = new CapturedLog()) {
-            clock.advance(BACKOFF.multipliedBy(4));
-            assertThat(said.warnings())
-                    .containsExactly(
-                            "orders-0 cannot be compacted now and is tried again: java.io.IOException: No space"
-                                    + " left on device");
-        }
-        assertThat(Keyed.readAll(log)).hasSize(20);
-
-        disk.makeRoom();
-        clock.advance(BACKOFF.multipliedBy(2));
-        assertThat(Keyed.readAll(log)).hasSize(2);
-    }
-
-    @Test
-    void aSwapThatFailsInTheMiddleIsFinishedAtTheNextStart() throws IOException {
-        PartitionLog log = open(ORDERS, COMPACTED);
-        fill(log, 10);
-        logs.checkpoint();
-        disk.failRename(path -> path.toString().endsWith(".log.cleaned"));
-
-        try (CapturedLog said = new CapturedLog()) {
-            clock.advance(BACKOFF.multipliedBy(4));
-            assertThat(said.warnings()).containsExactly("orders-0 is not compacted again before the broker restarts");
-        }
-        disk.failRename(path -> false);
-        assertThat(Keyed.readAll(log)).as("what readers see").hasSize(20);
-        log.append(Keyed.batch(1, "c=1"), 0);
-        clock.advance(BACKOFF.multipliedBy(4));
-        logs.checkpoint();
-        crash();
-        start();
-
-        assertThat(Keyed.texts(open(ORDERS, COMPACTED))).hasSize(3).last().isEqualTo("20:c=1");
-    }
-
-    @Test
-    void aFolderThatCannotBeSyncedTakesThePartitionOutOfServiceWhicheverSyncItIs() throws IOException {
-        int failures = 0;
-        while (compactsWithFailingSync(failures)) {
-            failures++;
-        }
-        assertThat(failures).as("syncs of the folder in one pass").isGreaterThan(2);
-    }
-
-    /** False where the pass asks for no more than {@code before} syncs of the folder. */
-    private boolean compactsWithFailingSync(int before) throws IOException {
-        TopicPartition partition = new TopicPartition("orders", before);
-        PartitionLog log = open(partition, COMPACTED);
-        fill(log, 10);
-        logs.checkpoint();
-        AtomicInteger syncs = new AtomicInteger();
-        disk.failForce(path -> path.equals(log.folder()) && syncs.getAndIncrement() == before);
-        try (CapturedLog said = new CapturedLog()) {
-            clock.advance(BACKOFF.multipliedBy(4));
-            if (syncs.get() <= before) {
-                return false;
-            }
-            assertThat(said.warnings()).singleElement().asString().contains(partition + " is out of service");
-        }
-        int syncsUntilThen = syncs.get();
-        clock.advance(BACKOFF.multipliedBy(4));
-        assertThat(syncs).as("it is left alone").hasValue(syncsUntilThen);
-        assertThatThrownBy(() -> log.append(Keyed.batch(1, "c=1"), 0))
-                .isInstanceOfSatisfying(
-                        BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR));
-        crash();
-        start();
-        assertThat(Keyed.texts(open(partition, COMPACTED))).contains("18:a=9").hasSizeBetween(2, 20);
-        return true;
     }
 
     @Test
