@@ -77,6 +77,9 @@ public final class MetadataFormat {
     /** A topic can have {@link TopicImage#initialPartitions}, and a group {@link GroupConfigs#ACCEPTED_GROWN_TOPICS}. */
     public static final int GROWN_TOPICS = 9;
 
+    /** A replica removes tombstones and markers only after the other replicas have compacted. */
+    public static final int AGREED_COMPACTION = 9;
+
     /** The controller checks the configs that a command {@linkplain MetadataCommand.AlterConfigs#expected expects}. */
     static final int EXPECTED_CONFIGS = 9;
 

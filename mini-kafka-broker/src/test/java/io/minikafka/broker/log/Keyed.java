@@ -13,7 +13,7 @@ import java.util.List;
  * Batches of records with keys, and what a log made of them. A record is written as {@code key=value}; without the value
  * as {@code key}, without the key as {@code =value}.
  */
-final class Keyed {
+public final class Keyed {
     /** A record as it is read back. */
     record Read(long offset, long timestamp, String record) {
         String key() {
@@ -32,7 +32,7 @@ final class Keyed {
     private Keyed() {}
 
     /** One batch; the first record has {@code timestamp}, the next ones a millisecond more each. */
-    static ByteBuffer batch(long timestamp, String... records) {
+    public static ByteBuffer batch(long timestamp, String... records) {
         return batch(Compression.NONE, timestamp, records);
     }
 
@@ -113,7 +113,7 @@ final class Keyed {
     }
 
     /** All records of the log, as {@code offset:key=value}. */
-    static List<String> texts(PartitionLog log) {
+    public static List<String> texts(PartitionLog log) {
         return readAll(log).stream()
                 .map(record -> record.offset() + ":" + record.record())
                 .toList();

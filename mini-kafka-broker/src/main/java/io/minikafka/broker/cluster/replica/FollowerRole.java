@@ -4,6 +4,7 @@ import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.log.LogManager;
 import io.minikafka.broker.log.LogSpec;
 import io.minikafka.broker.log.PartitionLog;
+import io.minikafka.broker.log.RemovedRecords;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.PartitionRole;
@@ -17,6 +18,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * This broker follows the leader of a partition in one leader epoch.
@@ -26,10 +29,14 @@ import java.util.function.Supplier;
  * It is not held during a truncation, because nobody should wait for the disk.
  */
 final class FollowerRole implements PartitionRole {
+    private static final Logger LOG = LoggerFactory.getLogger(FollowerRole.class);
+
     private final Partition partition;
     private final LogManager logs;
     private final ReplicaContext context;
+    private final InSyncOffsets inSync;
     private final int leader;
+    private final int leaderEpoch;
     private final Supplier<BrokerException> refusal; // of what only the leader does
     private volatile Optional<ReplicaFetcher> fetcher = Optional.empty(); // written by the metadata thread
     private final ReentrantLock lock = new ReentrantLock();
@@ -39,6 +46,8 @@ final class FollowerRole implements PartitionRole {
     private volatile HighWatermark highWatermark; // written by whoever appends or truncates
     private volatile Optional<ReplicationThrottle> throttle = Optional.empty(); // written by the metadata thread
     private volatile boolean isMoving; // written by the metadata thread
+    private volatile boolean isElectable; // written by the metadata thread
+    private volatile boolean hasOnlyLeadersRecords; // written by whoever appends
     private volatile boolean lacksCommitted; // the leader's log; written by the thread for slow work
 
     /**
@@ -52,12 +61,15 @@ final class FollowerRole implements PartitionRole {
             Supplier<BrokerException> refusal,
             FollowerState state,
             LogManager logs,
+            InSyncOffsets inSync,
             ReplicaContext context) {
         this.partition = partition;
         this.leader = image.leader();
+        this.leaderEpoch = image.leaderEpoch();
         this.refusal = refusal;
         this.state = state;
         this.logs = logs;
+        this.inSync = inSync;
         this.context = context;
         this.highWatermark = state.highWatermark();
     }
@@ -68,6 +80,7 @@ final class FollowerRole implements PartitionRole {
      * @param named the throttle, if the topic names this replica
      */
     void apply(PartitionImage next, Optional<ReplicationThrottle> named) {
+        isElectable = next.isr().contains(context.brokerId()) || next.elr().contains(context.brokerId());
         isMoving = next.isMovingTo(context.brokerId());
         throttle = next.isr().contains(context.brokerId()) ? Optional.empty() : named;
     }
@@ -156,9 +169,13 @@ final class FollowerRole implements PartitionRole {
         try {
             if (!ended) {
                 PartitionLog log = partition.log();
+                if (!log.isClosed() && log.logStartOffset() == log.logEndOffset()) {
+                    hasOnlyLeadersRecords = true;
+                }
                 if (batches.hasRemaining()
                         && (log.isClosed()
                                 || mustRestartFor(batches)
+                                || mayMissTombstones(batches, leadersHighWatermark)
                                 || !log.replica().tryAppend(batches))) {
                     return false;
                 }
@@ -175,6 +192,10 @@ final class FollowerRole implements PartitionRole {
         change(() -> {
             if (partition.log().isClosed()) {
                 reopen(); // it may end before these batches, which have to be fetched again then
+                return;
+            }
+            if (mayMissTombstones(batches, leadersHighWatermark)) {
+                discard();
                 return;
             }
             long start = partition.log().logStartOffset();
@@ -206,10 +227,41 @@ final class FollowerRole implements PartitionRole {
                 || first.partitionLeaderEpoch() < log.epochs().latest();
     }
 
-    /** Deletes the records that the leader does not have any more. On the cleaner's thread. */
+    /** Whether the batches have a gap that may hide the tombstone or marker for a record that came from another log. */
+    private boolean mayMissTombstones(ByteBuffer batches, long leadersHighWatermark) {
+        long end = partition.log().logEndOffset();
+        return !hasOnlyLeadersRecords
+                && isDispensable(end, batches, leadersHighWatermark)
+                && !inSync.covers(id(), end)
+                && RemovedRecords.hasGap(end, batches);
+    }
+
+    /**
+     * Whether no clean election can choose this replica, even if its image is outdated. Such a candidate has all records below the high
+     * watermark. A new leader may know too low a high watermark, but it adds nobody to the ISR who lacks records of earlier epochs.
+     */
+    private boolean isDispensable(long end, ByteBuffer batches, long leadersHighWatermark) {
+        return end < leadersHighWatermark
+                || (!isElectable && RecordBatch.at(batches, batches.position()).partitionLeaderEpoch() < leaderEpoch);
+    }
+
+    private void discard() {
+        LOG.warn(
+                "{} is copied again from its start, because broker {} may have removed tombstones or markers after offset {}",
+                id(),
+                leader,
+                partition.log().logEndOffset() - 1);
+        inSync.forget(id());
+        state.discard();
+        highWatermark = state.highWatermark();
+        use(logs.restartAt(id(), 0, RecordBatch.NO_LEADER_EPOCH));
+    }
+
+    /** Deletes the records that the leader does not have any more, unless the log has begun again meanwhile. On the cleaner's thread. */
     void deleteBefore(long offset) {
-        if (offset > partition.log().logStartOffset()) {
-            partition.log().deleteRecordsBefore(offset);
+        PartitionLog log = partition.log();
+        if (offset > log.logStartOffset() && offset <= log.logEndOffset()) {
+            log.deleteRecordsBefore(offset);
         }
     }
 

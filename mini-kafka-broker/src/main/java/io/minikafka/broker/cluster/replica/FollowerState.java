@@ -66,6 +66,12 @@ public final class FollowerState {
         return leadersStart;
     }
 
+    /** The replica, which is in neither the ISR nor the eligible leaders, deletes its log and begins again like a new one. */
+    void discard() {
+        restartedAt = -1;
+        highWatermark = HighWatermark.NONE;
+    }
+
     /** Nothing is lost before the log's start. A mirror may have moved that beyond the end of the next leader. */
     private void requireUncommitted(long offset) {
         if (Math.max(offset, log.startOffset()) < highWatermark.offset() && lossyEpoch <= highWatermark.leaderEpoch()) {

@@ -1,7 +1,6 @@
 package io.minikafka.broker.feature.mirror;
 
-import io.minikafka.common.record.RecordBatch;
-import io.minikafka.common.record.RecordBatches;
+import io.minikafka.broker.log.RemovedRecords;
 import java.nio.ByteBuffer;
 
 /**
@@ -23,14 +22,14 @@ final class TombstoneWatch {
 
     /** Throws a {@link CopyRules.StopException} if {@code batches} must not follow the records before {@code end}. */
     void check(long end, ByteBuffer batches, long deleteRetentionMs, long nowMs) {
-        if (nowMs - currentMs > deleteRetentionMs && hasGap(end, batches)) {
+        if (nowMs - currentMs > deleteRetentionMs && RemovedRecords.hasGap(end, batches)) {
             throw new CopyRules.StopException(
                     "the copy has fallen behind by more than the topic's delete.retention.ms of "
                             + deleteRetentionMs + " ms, and the source has compacted the records after offset " + end
                             + ", so tombstones and markers of transactions may be gone. If that time is too short for a whole copy,"
                             + " raise it at the source" + CopyRules.REMEDY);
         }
-        if (isInitialCopy && nowMs - otherReplicaMs > deleteRetentionMs && hasGap(end, batches)) {
+        if (isInitialCopy && nowMs - otherReplicaMs > deleteRetentionMs && RemovedRecords.hasGap(end, batches)) {
             throw new CopyRules.StopException(
                     "the partition's leader at the source may have changed during the initial copy, and the current leader has"
                             + " compacted the records after offset " + end
@@ -45,18 +44,6 @@ final class TombstoneWatch {
      */
     void mayReadOtherReplica(long lastRecordMs) {
         otherReplicaMs = lastRecordMs;
-    }
-
-    private static boolean hasGap(long end, ByteBuffer batches) {
-        long expected = end;
-        for (RecordBatch batch : RecordBatches.in(batches)) {
-            boolean isProducerReset = batch.isControl() && !batch.hasProducerId(); // never had a record
-            if (batch.baseOffset() > expected || (batch.recordCount() <= batch.lastOffsetDelta() && !isProducerReset)) {
-                return true;
-            }
-            expected = batch.nextOffset();
-        }
-        return false;
     }
 
     /** The copy had no records when a fetch was sent, so it needs no earlier tombstone. */

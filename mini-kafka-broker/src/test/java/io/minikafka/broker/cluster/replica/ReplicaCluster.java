@@ -2,6 +2,7 @@ package io.minikafka.broker.cluster.replica;
 
 import io.minikafka.broker.cluster.FreePorts;
 import io.minikafka.broker.metadata.BrokerImage;
+import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicIds;
@@ -35,6 +36,9 @@ final class ReplicaCluster implements AutoCloseable {
 
     /** Whether leaders may change the ISR. */
     volatile boolean altersIsr = true;
+
+    /** The metadata format that the brokers report in the next image. */
+    volatile int format = MetadataFormat.NEWEST;
 
     ReplicaCluster(Path path, Duration lagTimeMax, Map<String, String> configs, Integer... ids) throws Exception {
         this.path = path;
@@ -91,7 +95,9 @@ final class ReplicaCluster implements AutoCloseable {
         TopicImage topic = image.topics().get(PARTITION.topic());
         Map<Integer, BrokerImage> known = new HashMap<>();
         ports.forEach((id, port) -> known.put(
-                id, new BrokerImage(id, "folder-" + id, 1, "127.0.0.1", port, BrokerImage.State.ACTIVE, false)));
+                id,
+                new BrokerImage(
+                        id, "folder-" + id, 1, "127.0.0.1", port, "", format, BrokerImage.State.ACTIVE, false)));
         image = new MetadataImage(
                 image.version() + 1,
                 Map.of(topic.name(), topic.withReplicas(List.of(change.apply(partition())))),
