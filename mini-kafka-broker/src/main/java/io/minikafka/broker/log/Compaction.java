@@ -127,6 +127,10 @@ final class Compaction implements AutoCloseable {
         source.close();
         endOffset = upTo;
         next = 0;
+        boolean expires = removesExpired.getAsBoolean();
+        if (expires) {
+            log.replica().removed().expireBefore(range.firstOffset());
+        }
         filter = new CompactionFilter(
                 map,
                 upTo,
@@ -135,7 +139,7 @@ final class Compaction implements AutoCloseable {
                 nowMs,
                 config.deleteRetentionMs(),
                 range.firstOffset(),
-                removesExpired.getAsBoolean());
+                expires);
     }
 
     private void clean() throws IOException {

@@ -236,8 +236,8 @@ public final class LogManager {
         logs.withdraw(partition, recoveryPoint);
         truncated.add(partition);
         try {
-            if (!logs.storeRecoveryPoints()) { // a start must not trust what will be appended in the place of removed
-                // records
+            // A start must not trust what will be appended in the place of removed records.
+            if (!logs.storeRecoveryPoints()) {
                 throw notStored();
             }
             long unchangedUpTo = change.run(new LogCut(log));

@@ -16,6 +16,7 @@ import org.slf4j.LoggerFactory;
 final class LogTrim {
     private static final Logger LOG = LoggerFactory.getLogger(LogTrim.class);
 
+    final RemovedRecords removed;
     private final PartitionLog log;
     private final LogFlusher flusher;
     private final FileSystem files;
@@ -24,6 +25,7 @@ final class LogTrim {
 
     LogTrim(PartitionLog log, LogFlusher flusher, LogContext context) {
         this.log = log;
+        this.removed = new RemovedRecords(log.logEndOffset());
         this.flusher = flusher;
         this.files = context.files();
         this.context = context;

@@ -261,10 +261,9 @@ public final class PartitionLog implements AutoCloseable {
         return new MirroredLog(this, writer, scheduler, trim, leaderEpoch);
     }
 
-    /** What a replica in a cluster does with its log. */
+    /** What a replica in a cluster does with its log. It is not in a field, because a single broker does not need it. */
     public ReplicatedLog replica() {
-        return new ReplicatedLog(
-                partition, writer, context, scheduler); // not in a field: a single broker does not need it
+        return new ReplicatedLog(partition, writer, context, scheduler, trim.removed);
     }
 
     /**

@@ -3,10 +3,30 @@ package io.minikafka.broker.log;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordBatches;
 import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicLong;
 
-/** Recognizes batches that come from the compacted part of another log. */
+/**
+ * The offset before which a log may have lost expired tombstones and markers. Nothing is stored: when the log is opened, this is its
+ * end, which is also right after an older release or a restore.
+ *
+ * <p>Threads: any.
+ */
 public final class RemovedRecords {
-    private RemovedRecords() {}
+    private final AtomicLong expiredBefore;
+
+    RemovedRecords(long logEndOffset) {
+        expiredBefore = new AtomicLong(logEndOffset);
+    }
+
+    /** To be called before a follower can read the log without them. */
+    public void expireBefore(long offset) {
+        expiredBefore.accumulateAndGet(offset, Math::max);
+    }
+
+    /** To be asked after the records from {@code offset} on are read. */
+    public boolean mayLackTombstonesFrom(long offset) {
+        return offset < expiredBefore.get();
+    }
 
     /** Whether any offset from {@code end} up to the last one of {@code batches} has lost its record. */
     public static boolean hasGap(long end, ByteBuffer batches) {

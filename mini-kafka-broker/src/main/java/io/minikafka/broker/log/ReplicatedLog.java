@@ -16,12 +16,23 @@ public final class ReplicatedLog {
     private final LogWriter writer;
     private final LogContext context;
     private final FlushScheduler scheduler;
+    private final RemovedRecords removed;
 
-    ReplicatedLog(TopicPartition partition, LogWriter writer, LogContext context, FlushScheduler scheduler) {
+    ReplicatedLog(
+            TopicPartition partition,
+            LogWriter writer,
+            LogContext context,
+            FlushScheduler scheduler,
+            RemovedRecords removed) {
         this.partition = partition;
         this.writer = writer;
         this.context = context;
         this.scheduler = scheduler;
+        this.removed = removed;
+    }
+
+    public RemovedRecords removed() {
+        return removed;
     }
 
     /** Refuses all writes but those of the leader, until {@link #lead}. */

@@ -77,8 +77,8 @@ public final class MetadataFormat {
     /** A topic can have {@link TopicImage#initialPartitions}, and a group {@link GroupConfigs#ACCEPTED_GROWN_TOPICS}. */
     public static final int GROWN_TOPICS = 9;
 
-    /** A replica removes tombstones and markers only after the other replicas have compacted. */
-    public static final int AGREED_COMPACTION = 9;
+    /** A leader tells its followers where its log may lack tombstones and markers. */
+    public static final int REPORTED_TOMBSTONES = 9;
 
     /** The controller checks the configs that a command {@linkplain MetadataCommand.AlterConfigs#expected expects}. */
     static final int EXPECTED_CONFIGS = 9;

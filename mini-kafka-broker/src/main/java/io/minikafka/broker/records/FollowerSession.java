@@ -250,7 +250,8 @@ final class FollowerSession {
                 entry.answered = true;
                 entry.leader.sent(replica.brokerId, region.sizeInBytes());
                 news.regions.add(region);
-                tell(entry, partition, region.sizeInBytes(), news);
+                boolean mayLackTombstones = log.replica().removed().mayLackTombstonesFrom(entry.asked.offset);
+                tell(entry, partition, region.sizeInBytes(), mayLackTombstones, news);
             }
             return region.sizeInBytes();
         } catch (RuntimeException e) { // the follower goes on with the other partitions
@@ -305,18 +306,18 @@ final class FollowerSession {
             entry.partition.addWaiter(entry.report); // first: what changes from now on is reported
             if (partition.highWatermark() != entry.toldHighWatermark
                     || partition.log().logStartOffset() != entry.toldStart) {
-                tell(entry, partition, 0, news);
+                tell(entry, partition, 0, false, news);
             }
         } catch (RuntimeException e) {
             fail(entry.asked.partition, e, news);
         }
     }
 
-    private static void tell(Entry entry, Partition partition, int bytes, News news) {
+    private static void tell(Entry entry, Partition partition, int bytes, boolean mayLackTombstones, News news) {
         Fetch.Offsets offsets = localOffsets(partition);
         entry.toldHighWatermark = offsets.highWatermark;
         entry.toldStart = offsets.logStartOffset;
-        news.elements.add(Fetch.Records.ofBatches(partition.id(), offsets, bytes, List.of()));
+        news.elements.add(Fetch.Records.ofReplica(partition.id(), offsets, bytes, mayLackTombstones));
     }
 
     /** A follower copies only the local log of a tiered partition. */

@@ -226,8 +226,7 @@ public final class DataFolder implements AutoCloseable {
     /** Has the folder belong to a single broker from now on, and deletes what only a cluster needs. */
     public void leaveCluster() throws IOException {
         change(FolderMeta::alone);
-        for (String name : List.of(
-                "quorum", "replication-offset-checkpoint", "replication-epoch-checkpoint", "replica-sync-checkpoint")) {
+        for (String name : List.of("quorum", "replication-offset-checkpoint", "replication-epoch-checkpoint")) {
             delete(path.resolve(name));
         }
     }

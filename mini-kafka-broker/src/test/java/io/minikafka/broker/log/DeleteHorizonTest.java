@@ -89,6 +89,24 @@ final class DeleteHorizonTest {
         }
     }
 
+    @Test
+    void followersLearnUpToWhereTombstonesMayHaveExpired() throws IOException {
+        try (TestLog test = TestLog.opened(data, CONFIG)) {
+            RemovedRecords removed = test.log.replica().removed();
+            test.log.append(batch(100, "a=1", "a"), 0);
+            test.roll();
+            test.compact();
+            assertThat(removed.mayLackTombstonesFrom(0)).isFalse();
+
+            test.clock.advanceMs(DELETE_RETENTION_MS);
+            test.compact();
+
+            assertThat(texts(test.log)).isEmpty();
+            assertThat(removed.mayLackTombstonesFrom(1)).isTrue();
+            assertThat(removed.mayLackTombstonesFrom(2)).isFalse();
+        }
+    }
+
     private static OptionalLong horizonOf(PartitionLog log, long offset) {
         return RecordBatch.at(bytesOf(log, offset), 0).deleteHorizonMs();
     }

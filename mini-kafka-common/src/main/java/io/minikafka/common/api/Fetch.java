@@ -355,6 +355,8 @@ public final class Fetch {
         public final Optional<Search.Progress> searched;
         /** Only for a follower that has to begin again: the leader epoch of the record before the log start offset, or -1. */
         public final int epochBefore;
+        /** Only for a follower: expired tombstones or markers may have been removed at or after the offset of its fetch. */
+        public final boolean mayLackTombstones;
 
         public final Optional<RpcError> error;
 
@@ -368,7 +370,9 @@ public final class Fetch {
                 OptionalInt preferredReplica,
                 Search.Progress searched,
                 RpcError error,
-                int epochBefore) {
+                int epochBefore,
+                boolean mayLackTombstones) {
+            this.mayLackTombstones = mayLackTombstones;
             this.epochBefore = epochBefore;
             this.diverging = Optional.ofNullable(diverging);
             this.searched = Optional.ofNullable(searched);
@@ -385,37 +389,68 @@ public final class Fetch {
         public static Records ofBatches(
                 TopicPartition partition, Offsets offsets, int size, List<AbortedTransaction> abortedTransactions) {
             return new Records(
-                    partition, offsets, size, abortedTransactions, null, null, OptionalInt.empty(), null, null, -1);
+                    partition,
+                    offsets,
+                    size,
+                    abortedTransactions,
+                    null,
+                    null,
+                    OptionalInt.empty(),
+                    null,
+                    null,
+                    -1,
+                    false);
+        }
+
+        /** {@code size} bytes of record batches for a follower. */
+        public static Records ofReplica(
+                TopicPartition partition, Offsets offsets, int size, boolean mayLackTombstones) {
+            return new Records(
+                    partition,
+                    offsets,
+                    size,
+                    List.of(),
+                    null,
+                    null,
+                    OptionalInt.empty(),
+                    null,
+                    null,
+                    -1,
+                    mayLackTombstones);
         }
 
         public static Records ofDiverging(TopicPartition partition, Offsets offsets, Diverging diverging) {
-            return new Records(partition, offsets, 0, List.of(), null, diverging, OptionalInt.empty(), null, null, -1);
+            return new Records(
+                    partition, offsets, 0, List.of(), null, diverging, OptionalInt.empty(), null, null, -1, false);
         }
 
         public static Records ofPreferredReplica(TopicPartition partition, Offsets offsets, int brokerId) {
-            return new Records(partition, offsets, 0, List.of(), null, null, OptionalInt.of(brokerId), null, null, -1);
+            return new Records(
+                    partition, offsets, 0, List.of(), null, null, OptionalInt.of(brokerId), null, null, -1, false);
         }
 
         public static Records ofJson(TopicPartition partition, Offsets offsets, List<JsonRecord> records) {
-            return new Records(partition, offsets, 0, List.of(), records, null, OptionalInt.empty(), null, null, -1);
+            return new Records(
+                    partition, offsets, 0, List.of(), records, null, OptionalInt.empty(), null, null, -1, false);
         }
 
         /** The same element as the result of a search. */
         public Records with(Search.Progress progress) {
             return new Records(
-                    partition, offsets, 0, List.of(), records.get(), null, preferredReplica, progress, null, -1);
+                    partition, offsets, 0, List.of(), records.get(), null, preferredReplica, progress, null, -1, false);
         }
 
         /** Tells a follower to begin again at the log start offset. */
         public static Records ofRestart(TopicPartition partition, Offsets offsets, RpcError error, int epochBefore) {
             return new Records(
-                    partition, offsets, 0, List.of(), null, null, OptionalInt.empty(), null, error, epochBefore);
+                    partition, offsets, 0, List.of(), null, null, OptionalInt.empty(), null, error, epochBefore, false);
         }
 
         /** An element without records. {@code json} tells whether the request wants them in JSON. */
         public static Records failed(TopicPartition partition, Offsets offsets, boolean json, RpcError error) {
             List<JsonRecord> none = json ? List.of() : null;
-            return new Records(partition, offsets, 0, List.of(), none, null, OptionalInt.empty(), null, error, -1);
+            return new Records(
+                    partition, offsets, 0, List.of(), none, null, OptionalInt.empty(), null, error, -1, false);
         }
 
         static Records read(JsonObject in) {
@@ -431,7 +466,8 @@ public final class Fetch {
                     in.has("preferredReplica") ? OptionalInt.of(in.int32("preferredReplica")) : OptionalInt.empty(),
                     in.has("nextOffset") ? Search.Progress.read(in) : null,
                     RpcError.readFrom(in).orElse(null),
-                    in.int32("epochBefore", -1, Integer.MAX_VALUE, -1));
+                    in.int32("epochBefore", -1, Integer.MAX_VALUE, -1),
+                    in.bool("mayLackTombstones", false));
         }
 
         @Override
@@ -455,6 +491,9 @@ public final class Fetch {
             }
             if (searched.isPresent()) {
                 searched.get().writeFields(out);
+            }
+            if (mayLackTombstones) {
+                out.writeBooleanField("mayLackTombstones", true);
             }
             if (epochBefore >= 0) {
                 out.writeNumberField("epochBefore", epochBefore);

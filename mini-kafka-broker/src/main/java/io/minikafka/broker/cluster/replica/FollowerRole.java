@@ -9,8 +9,10 @@ import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.PartitionRole;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.common.api.Fetch;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.record.RecordBatch;
+import io.minikafka.common.record.RecordBatches;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -34,7 +36,7 @@ final class FollowerRole implements PartitionRole {
     private final Partition partition;
     private final LogManager logs;
     private final ReplicaContext context;
-    private final InSyncOffsets inSync;
+    private final boolean leaderIsOlder;
     private final int leader;
     private final int leaderEpoch;
     private final Supplier<BrokerException> refusal; // of what only the leader does
@@ -54,6 +56,7 @@ final class FollowerRole implements PartitionRole {
      * For a log to which nobody appends any more.
      *
      * @param refusal names the leader
+     * @param leaderIsOlder whether its release never sends {@link Fetch.Records#mayLackTombstones}
      */
     FollowerRole(
             Partition partition,
@@ -61,7 +64,7 @@ final class FollowerRole implements PartitionRole {
             Supplier<BrokerException> refusal,
             FollowerState state,
             LogManager logs,
-            InSyncOffsets inSync,
+            boolean leaderIsOlder,
             ReplicaContext context) {
         this.partition = partition;
         this.leader = image.leader();
@@ -69,7 +72,7 @@ final class FollowerRole implements PartitionRole {
         this.refusal = refusal;
         this.state = state;
         this.logs = logs;
-        this.inSync = inSync;
+        this.leaderIsOlder = leaderIsOlder;
         this.context = context;
         this.highWatermark = state.highWatermark();
     }
@@ -155,16 +158,16 @@ final class FollowerRole implements PartitionRole {
     }
 
     /** Appends what the leader has sent. Returns false if that has to wait for the disk, and {@link #appendSlowly} must do it. */
-    boolean append(ByteBuffer batches, long leadersHighWatermark) {
+    boolean append(ByteBuffer batches, Fetch.Records answer) {
         long before = highWatermark.offset();
-        boolean appended = tryAppend(batches, leadersHighWatermark);
+        boolean appended = tryAppend(batches, answer);
         if (highWatermark.offset() > before) {
             partition.wakeReaders(); // consumers nearby
         }
         return appended;
     }
 
-    private boolean tryAppend(ByteBuffer batches, long leadersHighWatermark) {
+    private boolean tryAppend(ByteBuffer batches, Fetch.Records answer) {
         lock.lock();
         try {
             if (!ended) {
@@ -175,11 +178,11 @@ final class FollowerRole implements PartitionRole {
                 if (batches.hasRemaining()
                         && (log.isClosed()
                                 || mustRestartFor(batches)
-                                || mayMissTombstones(batches, leadersHighWatermark)
+                                || mayMissTombstones(batches, answer)
                                 || !log.replica().tryAppend(batches))) {
                     return false;
                 }
-                state.appended(leadersHighWatermark);
+                appended(answer);
                 highWatermark = state.highWatermark();
             }
             return true;
@@ -188,13 +191,13 @@ final class FollowerRole implements PartitionRole {
         }
     }
 
-    void appendSlowly(ByteBuffer batches, long leadersHighWatermark) {
+    void appendSlowly(ByteBuffer batches, Fetch.Records answer) {
         change(() -> {
             if (partition.log().isClosed()) {
                 reopen(); // it may end before these batches, which have to be fetched again then
                 return;
             }
-            if (mayMissTombstones(batches, leadersHighWatermark)) {
+            if (mayMissTombstones(batches, answer)) {
                 discard();
                 return;
             }
@@ -209,8 +212,15 @@ final class FollowerRole implements PartitionRole {
             if (restarts) {
                 partition.log().moveStart(start);
             }
-            state.appended(leadersHighWatermark);
+            appended(answer);
         });
+    }
+
+    private void appended(Fetch.Records answer) {
+        if (mayLackTombstones(answer)) { // then so does this log, when it leads
+            partition.log().replica().removed().expireBefore(partition.log().logEndOffset());
+        }
+        state.appended(answer.offsets.highWatermark);
     }
 
     /**
@@ -228,12 +238,27 @@ final class FollowerRole implements PartitionRole {
     }
 
     /** Whether the batches have a gap that may hide the tombstone or marker for a record that came from another log. */
-    private boolean mayMissTombstones(ByteBuffer batches, long leadersHighWatermark) {
+    private boolean mayMissTombstones(ByteBuffer batches, Fetch.Records answer) {
         long end = partition.log().logEndOffset();
-        return !hasOnlyLeadersRecords
-                && isDispensable(end, batches, leadersHighWatermark)
-                && !inSync.covers(id(), end)
-                && RemovedRecords.hasGap(end, batches);
+        return mayLackTombstones(answer)
+                && !hasOnlyLeadersRecords
+                && isDispensable(end, batches, answer.offsets.highWatermark)
+                && RemovedRecords.hasGap(end, batches)
+                && areIntact(batches);
+    }
+
+    private boolean mayLackTombstones(Fetch.Records answer) {
+        return answer.mayLackTombstones || leaderIsOlder;
+    }
+
+    /** Damage can look like a gap. The append refuses such batches. */
+    private static boolean areIntact(ByteBuffer batches) {
+        for (RecordBatch batch : RecordBatches.in(batches)) {
+            if (!batch.isCrcValid()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /**
@@ -251,7 +276,6 @@ final class FollowerRole implements PartitionRole {
                 id(),
                 leader,
                 partition.log().logEndOffset() - 1);
-        inSync.forget(id());
         state.discard();
         highWatermark = state.highWatermark();
         use(logs.restartAt(id(), 0, RecordBatch.NO_LEADER_EPOCH));

@@ -265,21 +265,21 @@ final class ReplicaFetcher implements AutoCloseable {
 
     private void append(Copy copy, Fetch.Records element, ByteBuf records) {
         try {
-            copyRecords(copy, element.offsets.highWatermark, records);
+            copyRecords(copy, element, records);
         } catch (BrokerException e) {
-            copy.role.append(ByteBuffer.allocate(0), element.offsets.highWatermark);
+            copy.role.append(ByteBuffer.allocate(0), element);
             throw e;
         } finally { // a full disk gets space only if the follower deletes what the leader has deleted
             followStart(copy, element.offsets.logStartOffset);
         }
     }
 
-    private void copyRecords(Copy copy, long highWatermark, ByteBuf records) {
+    private void copyRecords(Copy copy, Fetch.Records element, ByteBuf records) {
         copy.role.received(records.readableBytes());
         int pauseMs = copy.role.isMoving() ? pauseMs(records.readableBytes()) : 0;
-        if (!copy.role.append(records.nioBuffer(), highWatermark)) {
+        if (!copy.role.append(records.nioBuffer(), element)) {
             byte[] batches = ByteBufUtil.getBytes(records);
-            slowly(copy, () -> copy.role.appendSlowly(ByteBuffer.wrap(batches), highWatermark), pauseMs);
+            slowly(copy, () -> copy.role.appendSlowly(ByteBuffer.wrap(batches), element), pauseMs);
         } else if (records.isReadable()) {
             goesOn(copy);
             if (pauseMs == 0 && !copy.role.isHeldBack()) {

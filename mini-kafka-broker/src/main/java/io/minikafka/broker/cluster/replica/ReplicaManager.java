@@ -4,6 +4,7 @@ import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.log.LogManager;
 import io.minikafka.broker.log.PartitionLog;
 import io.minikafka.broker.metadata.BrokerImage;
+import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicImage;
@@ -44,7 +45,6 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
     private final LogManager logs;
     private final ReplicaThreads threads;
     private final HighWatermarks checkpoint;
-    private final InSyncOffsets inSync;
     private final Map<Integer, ReplicaFetcher> fetchers = new HashMap<>();
     private final Map<TopicPartition, LeaderRole> leaders = new ConcurrentHashMap<>(); // the metadata thread writes
     private final Map<TopicPartition, FollowerRole> followers = new ConcurrentHashMap<>(); // the same
@@ -68,7 +68,6 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
         this.logs = logs;
         this.threads = threads;
         this.checkpoint = new HighWatermarks(folder);
-        this.inSync = new InSyncOffsets(context, folder);
         this.leaderThrottle = new ReplicationThrottle(
                 DynamicKeys.LEADER_RATE, ThrottledReplicas.LEADERS, context.brokerId(), context.nowMs());
         this.followerThrottle = new ReplicationThrottle(
@@ -118,9 +117,6 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
     public boolean assign(Partition replica, TopicImage own) {
         TopicImage topic = image.brokerConfigs().withSharedDefaults(own);
         PartitionImage next = topic.replicas().get(replica.id().partition());
-        if (!inSync.isAwaited(image, next)) {
-            inSync.forget(replica.id());
-        }
         PartitionRole role = replica.role();
         boolean leads = next.leader() == context.brokerId();
         if (leads && role instanceof LeaderRole leader) {
@@ -165,12 +161,17 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
         PartitionImage next = topic.replicas().get(replica.id().partition());
         replica.endLeadership(); // first: the state begins with what the log has then
         FollowerState state = new FollowerState(next, new CopiedLog(replica), known);
-        FollowerRole follower =
-                new FollowerRole(replica, next, () -> refusal(replica.id(), next), state, logs, inSync, context);
+        FollowerRole follower = new FollowerRole(
+                replica, next, () -> refusal(replica.id(), next), state, logs, isOlderRelease(next.leader()), context);
         follower.apply(next, followerThrottle.covering(topic, replica.id()));
         replica.follow(next.leaderEpoch(), follower);
         followers.put(replica.id(), follower);
         copy(follower);
+    }
+
+    private boolean isOlderRelease(int brokerId) {
+        BrokerImage broker = image.brokers().get(brokerId);
+        return broker != null && broker.format() < MetadataFormat.REPORTED_TOMBSTONES;
     }
 
     private void copy(FollowerRole follower) {
@@ -202,7 +203,6 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
         if (replica.log().hasLostRecords() || replica.log().logEndOffset() < known.offset()) {
             LOG.warn("{} may lack committed records, so other replicas should lead it", replica.id());
             lostTails.put(replica.id(), known);
-            inSync.forget(replica.id());
             markedLosses.add(replica.id()); // after that: a checkpoint removes marks of losses that were told
         }
         return CompletableFuture.completedFuture(known);
@@ -224,7 +224,6 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
                                 ErrorCode.NOT_LEADER_OR_FOLLOWER, replica.id() + " is not on this broker any more"))
                 .join();
         markedLosses.remove(replica.id());
-        inSync.forget(replica.id());
     }
 
     @Override
@@ -271,13 +270,9 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
 
     /** Stores the high watermarks if they have changed. To be called from time to time, on one thread that may wait for the disk. */
     public void checkpoint() {
-        MetadataImage current = image; // first, so that the high watermarks are not older than its ISRs
         Map<TopicPartition, HighWatermark> now = new HashMap<>();
         leaders.forEach((id, leader) -> now.put(id, leader.known()));
         followers.forEach((id, follower) -> now.put(id, follower.known()));
-        Map<TopicPartition, HighWatermark> intact = new HashMap<>(now);
-        intact.keySet().removeAll(markedLosses);
-        inSync.checkpoint(current, intact);
         now.putAll(lostTails); // if the broker stops before the controller knows, the next start has to notice it again
         checkpoint.store(now);
         markedLosses.removeIf(id -> !lostTails.containsKey(id) && isForgotten(id));

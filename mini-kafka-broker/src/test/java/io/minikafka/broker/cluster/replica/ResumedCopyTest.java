@@ -2,15 +2,16 @@ package io.minikafka.broker.cluster.replica;
 
 import static io.minikafka.broker.cluster.replica.ReplicaCluster.PARTITION;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.log.Keyed;
 import io.minikafka.broker.log.PartitionLog;
 import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.PartitionImage;
+import io.minikafka.common.api.Fetch;
 import io.minikafka.common.record.RecordBatch;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Broker 3 copies a value from broker 1. Then broker 2 leads, whose compaction has removed that value at offset 0 and its tombstone
@@ -75,27 +78,27 @@ final class ResumedCopyTest {
     }
 
     @Test
-    void aRestartDoesNotCompleteAnInitialCopy() throws Exception {
-        copyFromFirstLeader(1);
-        restartFollower();
+    void soDoesAReplicaThatWasInSyncLongAgo() throws Exception {
+        copyFromFirstLeader(1, 3);
+        cluster.kill(3);
+        cluster.start(3);
 
         assertThat(copyFromSecondLeader(2)).isEqualTo(COPIED_AGAIN);
     }
 
     @Test
     void anInitialCopyContinuesWhereNoRecordIsMissing() throws Exception {
-        write(3, 0, "deleted=1");
-        write(3, 1, "kept=1");
-        write(3, 2, "deleted");
+        write(1, 2, "deleted");
+        copyFromFirstLeader(1);
 
         assertThat(copyFromSecondLeader(2)).containsExactly("0:deleted=1", "1:kept=1", "2:deleted", "3:later=1");
     }
 
-    /** The others keep tombstones for such a replica, so a gap can only stand for superseded records. */
+    /** Then the gap can only stand for superseded records. */
     @Test
-    void aReplicaThatHasBeenInSyncKeepsItsLog() throws Exception {
-        copyFromFirstLeader(1, 3);
-        restartFollower();
+    void aFollowerKeepsItsLogIfTheLeaderHasRemovedNoTombstoneAfterItsEnd() throws Exception {
+        writeToFollower();
+        log(2).replica().removed().expireBefore(2);
 
         assertThat(copyFromSecondLeader(2)).isEqualTo(RESUMED);
     }
@@ -109,60 +112,82 @@ final class ResumedCopyTest {
     }
 
     @Test
-    void beingInSyncWithAnOlderReleaseDoesNotCount() throws Exception {
-        cluster.format = MetadataFormat.MIRRORS;
+    void anEligibleLeaderKeepsItsLog() throws Exception {
         copyFromFirstLeader(1, 3);
-        restartFollower();
-        cluster.format = MetadataFormat.NEWEST;
+        cluster.kill(1);
+        cluster.start(2);
 
-        assertThat(copyFromSecondLeader(2)).isEqualTo(COPIED_AGAIN);
-    }
-
-    @Test
-    void aReplicaThatWasRemovedAndAddedWhileItWasDownStartsAgain() throws Exception {
-        copyFromFirstLeader(1, 3);
-        cluster.kill(3);
         cluster.change(now -> new PartitionImage(
                 now.replicas(),
+                List.of(),
+                List.of(),
+                List.of(1, 2),
                 List.of(3),
                 List.of(),
-                List.of(1),
-                List.of(),
-                List.of(),
-                1,
+                2,
                 now.leaderEpoch() + 1,
-                now.partitionEpoch() + 2,
+                now.partitionEpoch() + 1,
                 -1));
-        cluster.start(3);
+
+        await().until(() -> log(3).logEndOffset() == 4);
+        assertThat(Keyed.texts(log(3))).isEqualTo(RESUMED);
+    }
+
+    @Test
+    void aLeaderOfAnOlderReleaseMayHaveRemovedAnyTombstone() throws Exception {
+        writeToFollower();
+        cluster.format = MetadataFormat.MIRRORS;
 
         assertThat(copyFromSecondLeader(2)).isEqualTo(COPIED_AGAIN);
     }
 
     @Test
-    void aReplicaThatHasLostRecordsStartsAgain() throws Exception {
-        copyFromFirstLeader(1, 3);
-        cluster.kill(3);
-        Files.createFile(path.resolve("broker-3/orders-0/lost-records"));
-        cluster.start(3);
+    void aReplicaWarnsItsOwnFollowersOfTheGapsThatItHasCopied() throws Exception {
+        log(2).replica().removed().expireBefore(4);
+        copyFromSecondLeader(2);
+        cluster.elect(3, 3);
 
-        assertThat(copyFromSecondLeader(2)).isEqualTo(COPIED_AGAIN);
+        cluster.start(1);
+
+        await().until(() -> log(1).logEndOffset() == 4);
+        assertThat(Keyed.texts(log(1))).isEqualTo(COPIED_AGAIN);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 4", "3, 0"})
+    void aGapInTheLeadersOwnEpochCountsOnceItIsCommitted(long highWatermark, long endAfterwards) {
+        writeToFollower();
+        ByteBuffer batch = Keyed.batch(0, "later=1");
+        RecordBatch.at(batch, 0).assign(3, cluster.partition().leaderEpoch());
+        Fetch.Offsets offsets = new Fetch.Offsets(highWatermark, highWatermark, 0);
+
+        follower().appendSlowly(batch, Fetch.Records.ofReplica(PARTITION, offsets, batch.limit(), true));
+
+        assertThat(log(3).logEndOffset()).isEqualTo(endAfterwards);
     }
 
     @Test
-    void anUnreadableCheckpointOnlyCostsACopy() throws Exception {
-        copyFromFirstLeader(1, 3);
-        cluster.kill(3);
-        Files.writeString(path.resolve("broker-3/replica-sync-checkpoint"), "damaged");
-        cluster.start(3);
+    void aDamagedAnswerDeletesNothing() {
+        writeToFollower();
+        ByteBuffer batch = Keyed.batch(0, "later=1");
+        RecordBatch.at(batch, 0).assign(3, 0);
+        batch.put(batch.limit() - 2, (byte) '2');
+        Fetch.Records answer = Fetch.Records.ofReplica(PARTITION, new Fetch.Offsets(4, 4, 0), batch.limit(), true);
 
-        assertThat(copyFromSecondLeader(2)).isEqualTo(COPIED_AGAIN);
+        assertThatThrownBy(() -> follower().appendSlowly(batch, answer)).hasMessageContaining("CRC is wrong");
+
+        assertThat(Keyed.texts(log(3))).containsExactly("0:deleted=1", "1:kept=1");
     }
 
     @Test
     void aLateDeletionDoesNotMoveTheStartOfTheNewLogBeyondItsEnd() {
-        ((FollowerRole) cluster.broker(3).replica(PARTITION).role()).deleteBefore(1);
+        follower().deleteBefore(1);
 
         assertThat(log(3).logStartOffset()).isZero();
+    }
+
+    private FollowerRole follower() {
+        return (FollowerRole) cluster.broker(3).replica(PARTITION).role();
     }
 
     private void write(int broker, long offset, String record) {
@@ -171,16 +196,17 @@ final class ResumedCopyTest {
         log(broker).replica().append(batch);
     }
 
-    /** Broker 2 is down meanwhile, so that its log stays as it is. */
+    /** Broker 2 is down meanwhile, so that its log stays as it is, and it forgets why it has gaps. */
     private void copyFromFirstLeader(Integer... isr) {
         cluster.kill(2);
         cluster.elect(1, isr);
-        awaitCommitted(2);
+        awaitCommitted(log(1).logEndOffset());
     }
 
-    private void restartFollower() throws Exception {
-        cluster.kill(3);
-        cluster.start(3);
+    /** Gives broker 3 the records of broker 1, without a restart of broker 2. */
+    private void writeToFollower() {
+        write(3, 0, "deleted=1");
+        write(3, 1, "kept=1");
     }
 
     private List<String> copyFromSecondLeader(Integer... isr) throws Exception {
