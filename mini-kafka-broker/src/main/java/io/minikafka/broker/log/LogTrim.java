@@ -25,7 +25,7 @@ final class LogTrim {
 
     LogTrim(PartitionLog log, LogFlusher flusher, LogContext context) {
         this.log = log;
-        this.removed = new RemovedRecords(log.logEndOffset());
+        this.removed = new RemovedRecords(log);
         this.flusher = flusher;
         this.files = context.files();
         this.context = context;

@@ -5,6 +5,7 @@ import io.minikafka.broker.cluster.replica.LeaderRole;
 import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.log.PartitionLog;
+import io.minikafka.broker.log.RemovedRecords;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
@@ -233,7 +234,8 @@ final class FollowerSession {
                 forget(id);
                 return 0;
             }
-            if (entry.leader.holdsBack(replica.brokerId)) {
+            RemovedRecords removed = log.replica().removed();
+            if (entry.leader.holdsBack(replica.brokerId) || removed.isUndecidedAt(entry.asked.offset)) {
                 return 0; // it stays due, and the follower's wait ends ten times a second
             }
             LogRegion region = read(log, entry.asked, maxBytes);
@@ -250,7 +252,7 @@ final class FollowerSession {
                 entry.answered = true;
                 entry.leader.sent(replica.brokerId, region.sizeInBytes());
                 news.regions.add(region);
-                boolean mayLackTombstones = log.replica().removed().mayLackTombstonesFrom(entry.asked.offset);
+                boolean mayLackTombstones = removed.mayLackTombstonesFrom(entry.asked.offset);
                 tell(entry, partition, region.sizeInBytes(), mayLackTombstones, news);
             }
             return region.sizeInBytes();

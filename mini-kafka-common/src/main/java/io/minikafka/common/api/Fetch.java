@@ -303,7 +303,7 @@ public final class Fetch {
                     in.int64("logStartOffset", -1, Long.MAX_VALUE, -1));
         }
 
-        private void writeFields(JsonGenerator out) throws IOException {
+        void writeFields(JsonGenerator out) throws IOException {
             FieldName.HIGH_WATERMARK.write(out, highWatermark);
             FieldName.LAST_STABLE_OFFSET.write(out, lastStableOffset);
             FieldName.LOG_START_OFFSET.write(out, logStartOffset);
@@ -330,7 +330,7 @@ public final class Fetch {
             return Optional.of(new Diverging(in.int32("epoch"), in.int64("endOffset")));
         }
 
-        private void writeInto(JsonGenerator out) throws IOException {
+        void writeInto(JsonGenerator out) throws IOException {
             out.writeObjectFieldStart("diverging");
             out.writeNumberField("epoch", epoch);
             out.writeNumberField("endOffset", endOffset);
@@ -360,7 +360,7 @@ public final class Fetch {
 
         public final Optional<RpcError> error;
 
-        private Records(
+        Records(
                 TopicPartition partition,
                 Offsets offsets,
                 int size,
@@ -453,63 +453,9 @@ public final class Fetch {
                     partition, offsets, 0, List.of(), none, null, OptionalInt.empty(), null, error, -1, false);
         }
 
-        static Records read(JsonObject in) {
-            return new Records(
-                    Lists.readPartition(in),
-                    Offsets.read(in),
-                    in.int32("size", 0, Integer.MAX_VALUE, 0),
-                    in.listOrEmpty(
-                            "abortedTransactions",
-                            one -> new AbortedTransaction(one.int64("producerId"), one.int64("firstOffset"))),
-                    in.has("records") ? in.list("records", JsonRecord::read) : null,
-                    Diverging.readFrom(in).orElse(null),
-                    in.has("preferredReplica") ? OptionalInt.of(in.int32("preferredReplica")) : OptionalInt.empty(),
-                    in.has("nextOffset") ? Search.Progress.read(in) : null,
-                    RpcError.readFrom(in).orElse(null),
-                    in.int32("epochBefore", -1, Integer.MAX_VALUE, -1),
-                    in.bool("mayLackTombstones", false));
-        }
-
         @Override
         public void writeFields(JsonGenerator out) throws IOException {
-            Lists.writePartition(out, partition);
-            offsets.writeFields(out);
-            if (records.isEmpty()) {
-                FieldName.SIZE.write(out, size);
-            }
-            if (!abortedTransactions.isEmpty()) {
-                writeAborted(out);
-            }
-            if (records.isPresent()) {
-                Lists.write(out, "records", records.get());
-            }
-            if (diverging.isPresent()) {
-                diverging.get().writeInto(out);
-            }
-            if (preferredReplica.isPresent()) {
-                out.writeNumberField("preferredReplica", preferredReplica.getAsInt());
-            }
-            if (searched.isPresent()) {
-                searched.get().writeFields(out);
-            }
-            if (mayLackTombstones) {
-                out.writeBooleanField("mayLackTombstones", true);
-            }
-            if (epochBefore >= 0) {
-                out.writeNumberField("epochBefore", epochBefore);
-            }
-            RpcError.writeInto(out, error);
-        }
-
-        private void writeAborted(JsonGenerator out) throws IOException {
-            out.writeArrayFieldStart("abortedTransactions");
-            for (AbortedTransaction aborted : abortedTransactions) {
-                out.writeStartObject();
-                out.writeNumberField("producerId", aborted.producerId);
-                out.writeNumberField("firstOffset", aborted.firstOffset);
-                out.writeEndObject();
-            }
-            out.writeEndArray();
+            FetchRecordsJson.write(out, this);
         }
     }
 
@@ -522,7 +468,7 @@ public final class Fetch {
         }
 
         static Result read(JsonObject in) {
-            return new Result(in.list("partitions", Records::read));
+            return new Result(in.list("partitions", FetchRecordsJson::read));
         }
 
         @Override

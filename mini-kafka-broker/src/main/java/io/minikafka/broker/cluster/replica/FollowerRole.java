@@ -4,7 +4,6 @@ import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.log.LogManager;
 import io.minikafka.broker.log.LogSpec;
 import io.minikafka.broker.log.PartitionLog;
-import io.minikafka.broker.log.RemovedRecords;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.PartitionRole;
@@ -12,7 +11,6 @@ import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.Fetch;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.record.RecordBatch;
-import io.minikafka.common.record.RecordBatches;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -36,9 +34,8 @@ final class FollowerRole implements PartitionRole {
     private final Partition partition;
     private final LogManager logs;
     private final ReplicaContext context;
-    private final boolean leaderIsOlder;
+    private final TombstoneGuard tombstones;
     private final int leader;
-    private final int leaderEpoch;
     private final Supplier<BrokerException> refusal; // of what only the leader does
     private volatile Optional<ReplicaFetcher> fetcher = Optional.empty(); // written by the metadata thread
     private final ReentrantLock lock = new ReentrantLock();
@@ -48,15 +45,12 @@ final class FollowerRole implements PartitionRole {
     private volatile HighWatermark highWatermark; // written by whoever appends or truncates
     private volatile Optional<ReplicationThrottle> throttle = Optional.empty(); // written by the metadata thread
     private volatile boolean isMoving; // written by the metadata thread
-    private volatile boolean isElectable; // written by the metadata thread
-    private volatile boolean hasOnlyLeadersRecords; // written by whoever appends
     private volatile boolean lacksCommitted; // the leader's log; written by the thread for slow work
 
     /**
      * For a log to which nobody appends any more.
      *
      * @param refusal names the leader
-     * @param leaderIsOlder whether its release never sends {@link Fetch.Records#mayLackTombstones}
      */
     FollowerRole(
             Partition partition,
@@ -64,15 +58,14 @@ final class FollowerRole implements PartitionRole {
             Supplier<BrokerException> refusal,
             FollowerState state,
             LogManager logs,
-            boolean leaderIsOlder,
+            TombstoneGuard tombstones,
             ReplicaContext context) {
         this.partition = partition;
         this.leader = image.leader();
-        this.leaderEpoch = image.leaderEpoch();
         this.refusal = refusal;
         this.state = state;
         this.logs = logs;
-        this.leaderIsOlder = leaderIsOlder;
+        this.tombstones = tombstones;
         this.context = context;
         this.highWatermark = state.highWatermark();
     }
@@ -83,7 +76,7 @@ final class FollowerRole implements PartitionRole {
      * @param named the throttle, if the topic names this replica
      */
     void apply(PartitionImage next, Optional<ReplicationThrottle> named) {
-        isElectable = next.isr().contains(context.brokerId()) || next.elr().contains(context.brokerId());
+        tombstones.apply(next, context.brokerId());
         isMoving = next.isMovingTo(context.brokerId());
         throttle = next.isr().contains(context.brokerId()) ? Optional.empty() : named;
     }
@@ -172,17 +165,15 @@ final class FollowerRole implements PartitionRole {
         try {
             if (!ended) {
                 PartitionLog log = partition.log();
-                if (!log.isClosed() && log.logStartOffset() == log.logEndOffset()) {
-                    hasOnlyLeadersRecords = true;
-                }
                 if (batches.hasRemaining()
                         && (log.isClosed()
+                                || tombstones.mayMissTombstones(batches, answer)
                                 || mustRestartFor(batches)
-                                || mayMissTombstones(batches, answer)
                                 || !log.replica().tryAppend(batches))) {
                     return false;
                 }
-                appended(answer);
+                tombstones.appended(answer);
+                state.appended(answer.offsets.highWatermark);
                 highWatermark = state.highWatermark();
             }
             return true;
@@ -197,7 +188,7 @@ final class FollowerRole implements PartitionRole {
                 reopen(); // it may end before these batches, which have to be fetched again then
                 return;
             }
-            if (mayMissTombstones(batches, answer)) {
+            if (tombstones.mayMissTombstones(batches, answer)) {
                 discard();
                 return;
             }
@@ -212,15 +203,9 @@ final class FollowerRole implements PartitionRole {
             if (restarts) {
                 partition.log().moveStart(start);
             }
-            appended(answer);
+            tombstones.appended(answer);
+            state.appended(answer.offsets.highWatermark);
         });
-    }
-
-    private void appended(Fetch.Records answer) {
-        if (mayLackTombstones(answer)) { // then so does this log, when it leads
-            partition.log().replica().removed().expireBefore(partition.log().logEndOffset());
-        }
-        state.appended(answer.offsets.highWatermark);
     }
 
     /**
@@ -237,42 +222,9 @@ final class FollowerRole implements PartitionRole {
                 || first.partitionLeaderEpoch() < log.epochs().latest();
     }
 
-    /** Whether the batches have a gap that may hide the tombstone or marker for a record that came from another log. */
-    private boolean mayMissTombstones(ByteBuffer batches, Fetch.Records answer) {
-        long end = partition.log().logEndOffset();
-        return mayLackTombstones(answer)
-                && !hasOnlyLeadersRecords
-                && isDispensable(end, batches, answer.offsets.highWatermark)
-                && RemovedRecords.hasGap(end, batches)
-                && areIntact(batches);
-    }
-
-    private boolean mayLackTombstones(Fetch.Records answer) {
-        return answer.mayLackTombstones || leaderIsOlder;
-    }
-
-    /** Damage can look like a gap. The append refuses such batches. */
-    private static boolean areIntact(ByteBuffer batches) {
-        for (RecordBatch batch : RecordBatches.in(batches)) {
-            if (!batch.isCrcValid()) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /**
-     * Whether no clean election can choose this replica, even if its image is outdated. Such a candidate has all records below the high
-     * watermark. A new leader may know too low a high watermark, but it adds nobody to the ISR who lacks records of earlier epochs.
-     */
-    private boolean isDispensable(long end, ByteBuffer batches, long leadersHighWatermark) {
-        return end < leadersHighWatermark
-                || (!isElectable && RecordBatch.at(batches, batches.position()).partitionLeaderEpoch() < leaderEpoch);
-    }
-
     private void discard() {
         LOG.warn(
-                "{} is copied again from its start, because broker {} may have removed tombstones or markers after offset {}",
+                "{}: this replica deletes its log and copies it from the start, because broker {} may have removed tombstones or markers after offset {}",
                 id(),
                 leader,
                 partition.log().logEndOffset() - 1);

@@ -4,7 +4,6 @@ import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.log.LogManager;
 import io.minikafka.broker.log.PartitionLog;
 import io.minikafka.broker.metadata.BrokerImage;
-import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.metadata.TopicImage;
@@ -162,16 +161,17 @@ public final class ReplicaManager implements ReplicaRoles, AutoCloseable {
         replica.endLeadership(); // first: the state begins with what the log has then
         FollowerState state = new FollowerState(next, new CopiedLog(replica), known);
         FollowerRole follower = new FollowerRole(
-                replica, next, () -> refusal(replica.id(), next), state, logs, isOlderRelease(next.leader()), context);
+                replica,
+                next,
+                () -> refusal(replica.id(), next),
+                state,
+                logs,
+                new TombstoneGuard(replica, next, image),
+                context);
         follower.apply(next, followerThrottle.covering(topic, replica.id()));
         replica.follow(next.leaderEpoch(), follower);
         followers.put(replica.id(), follower);
         copy(follower);
-    }
-
-    private boolean isOlderRelease(int brokerId) {
-        BrokerImage broker = image.brokers().get(brokerId);
-        return broker != null && broker.format() < MetadataFormat.REPORTED_TOMBSTONES;
     }
 
     private void copy(FollowerRole follower) {

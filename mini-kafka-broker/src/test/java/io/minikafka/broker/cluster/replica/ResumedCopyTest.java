@@ -167,6 +167,31 @@ final class ResumedCopyTest {
     }
 
     @Test
+    void aReplicaThatFallsBehindAfterItsInitialCopyStartsAgainInTheSameEpoch() {
+        copyFromFirstLeader(1, 3);
+        cluster.kill(1);
+        cluster.change(now -> new PartitionImage(
+                now.replicas(),
+                List.of(),
+                List.of(),
+                List.of(1),
+                List.of(),
+                List.of(),
+                1,
+                now.leaderEpoch(),
+                now.partitionEpoch() + 1,
+                -1));
+        ByteBuffer batch = Keyed.batch(0, "later=1");
+        RecordBatch.at(batch, 0).assign(3, 0);
+
+        follower()
+                .appendSlowly(
+                        batch, Fetch.Records.ofReplica(PARTITION, new Fetch.Offsets(4, 4, 0), batch.limit(), true));
+
+        assertThat(log(3).logEndOffset()).isZero();
+    }
+
+    @Test
     void aDamagedAnswerDeletesNothing() {
         writeToFollower();
         ByteBuffer batch = Keyed.batch(0, "later=1");
