@@ -184,6 +184,18 @@ final class LogFolders {
         }
     }
 
+    /** Keeps the folder of a closed log as a stray, and creates an empty one. */
+    void replace(TopicPartition partition, String topicId) throws IOException {
+        Path stray = PartitionFolders.markStray(data, partition);
+        LOG.warn(
+                "{}: the earlier log is kept as {}. Delete it once this replica is in sync, unless another one has lost records",
+                partition,
+                stray);
+        files.syncFolder(data.path());
+        create(partition);
+        claim(partition, topicId);
+    }
+
     private void rename(TopicPartition partition) throws IOException {
         if (adopted.contains(partition) || isEmptyLog(of(partition))) {
             Path renamed = PartitionFolders.markDeleted(data, partition);

@@ -226,6 +226,16 @@ public final class LogManager {
         });
     }
 
+    /** As {@link #restartAt} offset 0, but the batches are kept in a stray folder. */
+    public PartitionLog setAside(TopicPartition partition, String topicId) {
+        PartitionLog log = log(partition).orElseThrow();
+        return change(log, 0, unused -> {
+            log.close();
+            folders.replace(partition, topicId);
+            return 0;
+        });
+    }
+
     /** Returns the offset up to which the log is as it was. */
     private interface Change {
         long run(LogCut cut) throws IOException;

@@ -109,7 +109,7 @@ public final class PartitionLog implements AutoCloseable {
             scheduler.appended(logEndOffset()); // the flush policy applies to what recovery found, too
         }
         if (segmentCount() > 1) {
-            trim.removed.checkSegments(() -> missing.report(view()));
+            context.onStorageThread(partition, () -> missing.report(view()));
         }
     }
 

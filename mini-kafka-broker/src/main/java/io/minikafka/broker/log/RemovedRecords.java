@@ -13,33 +13,19 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class RemovedRecords {
     private final PartitionLog log;
+    private final boolean wasCompacted;
     private final AtomicLong expiredBefore;
-    private volatile boolean isChecking;
 
     RemovedRecords(PartitionLog log) {
         LogContext.ReplicaGaps gaps = log.context.gaps();
-        boolean mayBeCompacted = log.config().compaction().isPresent()
-                || gaps.cleanedUpTo(log.partition()) > 0
-                || gaps.isAllowedUpTo(log.partition(), 1);
         this.log = log;
-        this.expiredBefore = new AtomicLong(mayBeCompacted ? log.logEndOffset() : 0);
+        this.wasCompacted = gaps.cleanedUpTo(log.partition()) > 0 || gaps.isAllowedUpTo(log.partition(), 1);
+        this.expiredBefore = new AtomicLong(mayBeCompacted() ? log.logEndOffset() : 0);
     }
 
-    /** Runs the search for missing segments on the storage thread. */
-    void checkSegments(Runnable search) {
-        isChecking = true;
-        log.context.onStorageThread(log.partition(), () -> {
-            try {
-                search.run();
-            } finally {
-                isChecking = false;
-            }
-        });
-    }
-
-    /** Whether a follower at {@code offset} has to wait, because that search may still change {@link #mayLackTombstonesFrom}. */
-    public boolean isUndecidedAt(long offset) {
-        return isChecking && mayLackTombstonesFrom(offset);
+    /** Also true if the topic has had another cleanup policy. */
+    public boolean mayBeCompacted() {
+        return wasCompacted || log.config().compaction().isPresent();
     }
 
     /** To be called before a follower can read the log without them. */
@@ -47,12 +33,9 @@ public final class RemovedRecords {
         expiredBefore.accumulateAndGet(offset, Math::max);
     }
 
-    /**
-     * To be asked after the records from {@code offset} on are read. False while the log reports a missing segment, because a follower
-     * may have the only copy of its records.
-     */
+    /** To be asked after the records from {@code offset} on are read. */
     public boolean mayLackTombstonesFrom(long offset) {
-        return offset < expiredBefore.get() && log.gap().isEmpty();
+        return offset < expiredBefore.get();
     }
 
     /** Whether any offset from {@code end} up to the last one of {@code batches} has lost its record. */

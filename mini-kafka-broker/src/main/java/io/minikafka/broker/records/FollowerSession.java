@@ -5,7 +5,6 @@ import io.minikafka.broker.cluster.replica.LeaderRole;
 import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.log.LogRegion;
 import io.minikafka.broker.log.PartitionLog;
-import io.minikafka.broker.log.RemovedRecords;
 import io.minikafka.broker.security.Access;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
@@ -234,8 +233,7 @@ final class FollowerSession {
                 forget(id);
                 return 0;
             }
-            RemovedRecords removed = log.replica().removed();
-            if (entry.leader.holdsBack(replica.brokerId) || removed.isUndecidedAt(entry.asked.offset)) {
+            if (entry.leader.holdsBack(replica.brokerId)) {
                 return 0; // it stays due, and the follower's wait ends ten times a second
             }
             LogRegion region = read(log, entry.asked, maxBytes);
@@ -252,7 +250,7 @@ final class FollowerSession {
                 entry.answered = true;
                 entry.leader.sent(replica.brokerId, region.sizeInBytes());
                 news.regions.add(region);
-                boolean mayLackTombstones = removed.mayLackTombstonesFrom(entry.asked.offset);
+                boolean mayLackTombstones = log.replica().removed().mayLackTombstonesFrom(entry.asked.offset);
                 tell(entry, partition, region.sizeInBytes(), mayLackTombstones, news);
             }
             return region.sizeInBytes();

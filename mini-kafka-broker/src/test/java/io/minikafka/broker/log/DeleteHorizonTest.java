@@ -10,15 +10,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.TimestampType;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How long compaction keeps a tombstone. */
 final class DeleteHorizonTest {
@@ -110,34 +107,19 @@ final class DeleteHorizonTest {
             assertThat(texts(test.log)).isEmpty();
             assertThat(removed.mayLackTombstonesFrom(1)).isTrue();
             assertThat(removed.mayLackTombstonesFrom(2)).isFalse();
-
-            List<Boolean> waitDuringCheck = new ArrayList<>();
-            removed.checkSegments(
-                    () -> waitDuringCheck.addAll(List.of(removed.isUndecidedAt(1), removed.isUndecidedAt(2))));
-            assertThat(waitDuringCheck).containsExactly(true, false);
-            assertThat(removed.isUndecidedAt(1)).isFalse();
         }
     }
 
     @ParameterizedTest
-    @CsvSource({"true, false, true", "false, false, false", "true, true, false"})
-    void aReopenedLogMayLackTombstonesIfItIsCompactedAndWhole(boolean compacted, boolean losesSegment, boolean expected)
-            throws IOException {
+    @ValueSource(booleans = {true, false})
+    void aReopenedLogMayLackTombstonesIfItIsCompacted(boolean compacted) throws IOException {
         LogConfig plain = new LogConfig(8192, 60_000, 512, 1 << 20, TimestampType.CREATE_TIME);
         try (TestLog test = TestLog.opened(data, compacted ? CONFIG : plain)) {
-            for (int i = 0; i < 3; i++) {
-                test.log.append(batch(100, "a=" + i), 0);
-                test.roll();
-            }
-            test.log.flush();
-            if (losesSegment) {
-                Files.delete(test.log.folder().resolve("00000000000000000001.log"));
-            }
+            test.log.append(batch(100, "a=1"), 0);
 
             test.reopenAfterCrash();
 
-            assertThat(test.log.logEndOffset()).isEqualTo(3);
-            assertThat(test.log.replica().removed().mayLackTombstonesFrom(0)).isEqualTo(expected);
+            assertThat(test.log.replica().removed().mayLackTombstonesFrom(0)).isEqualTo(compacted);
         }
     }
 

@@ -222,15 +222,16 @@ final class FollowerRole implements PartitionRole {
                 || first.partitionLeaderEpoch() < log.epochs().latest();
     }
 
+    /** The log may have the only copy of a segment that the leader has lost. Only the partial copy of a reassignment is deleted. */
     private void discard() {
         LOG.warn(
-                "{}: this replica deletes its log and copies it from the start, because broker {} may have removed tombstones or markers after offset {}",
+                "{}: this replica starts its copy anew, because broker {} may have removed tombstones or markers after offset {}",
                 id(),
                 leader,
                 partition.log().logEndOffset() - 1);
         state.discard();
         highWatermark = state.highWatermark();
-        use(logs.restartAt(id(), 0, RecordBatch.NO_LEADER_EPOCH));
+        use(isMoving ? logs.restartAt(id(), 0, RecordBatch.NO_LEADER_EPOCH) : logs.setAside(id(), topicId()));
     }
 
     /** Deletes the records that the leader does not have any more, unless the log has begun again meanwhile. On the cleaner's thread. */

@@ -66,7 +66,7 @@ public final class FollowerState {
         return leadersStart;
     }
 
-    /** The replica, which is in neither the ISR nor the eligible leaders, deletes its log and begins again like a new one. */
+    /** The replica, which is in neither the ISR nor the eligible leaders, begins again like a new one. */
     void discard() {
         restartedAt = -1;
         highWatermark = HighWatermark.NONE;

@@ -31,8 +31,8 @@ final class TombstoneGuard {
     }
 
     void apply(PartitionImage next, int self) {
-        if (isElectable) { // the initial copy is over, and an older leader does not wait for a replica that falls
-            // behind
+        // The initial copy is over, and an older leader does not wait for a replica that falls behind.
+        if (isElectable && leaderIsOlder) {
             hasOnlyLeadersRecords = false;
         }
         isElectable = next.isr().contains(self) || next.elr().contains(self);
@@ -60,7 +60,7 @@ final class TombstoneGuard {
 
     private boolean mayLackTombstones(Fetch.Records answer) {
         return answer.mayLackTombstones
-                || (leaderIsOlder && partition.log().config().compaction().isPresent());
+                || (leaderIsOlder && partition.log().replica().removed().mayBeCompacted());
     }
 
     /** Damage can look like a gap. The append refuses such batches. */

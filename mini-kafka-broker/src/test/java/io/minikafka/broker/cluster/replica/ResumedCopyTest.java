@@ -11,6 +11,7 @@ import io.minikafka.broker.metadata.MetadataFormat;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.common.api.Fetch;
 import io.minikafka.common.record.RecordBatch;
+import java.io.File;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,6 +63,46 @@ final class ResumedCopyTest {
         copyFromFirstLeader(1);
 
         assertThat(copyFromSecondLeader(2)).isEqualTo(COPIED_AGAIN);
+    }
+
+    @Test
+    void theEarlierLogIsKeptAndTheNewOneSurvivesARestart() throws Exception {
+        copyFromFirstLeader(1);
+        copyFromSecondLeader(2);
+        cluster.kill(2);
+        cluster.kill(3);
+
+        assertThat(cluster.start(3).lostTails()).isEmpty();
+
+        assertThat(Keyed.texts(log(3))).isEqualTo(COPIED_AGAIN);
+        assertThat(path.resolve("broker-3/orders-0/partition.metadata")).exists();
+        assertThat(strays())
+                .singleElement()
+                .satisfies(stray -> assertThat(stray.toPath().resolve("00000000000000000000.log"))
+                        .hasSameBinaryContentAs(path.resolve("broker-1/orders-0/00000000000000000000.log")));
+    }
+
+    @Test
+    void aReassignmentLeavesNoStray() throws Exception {
+        copyFromFirstLeader(1);
+        cluster.kill(1);
+        cluster.start(2);
+
+        cluster.change(now -> new PartitionImage(
+                now.replicas(),
+                List.of(3),
+                List.of(),
+                List.of(2),
+                List.of(),
+                List.of(),
+                2,
+                now.leaderEpoch() + 1,
+                now.partitionEpoch() + 1,
+                -1));
+
+        awaitCommitted(4);
+        assertThat(Keyed.texts(log(3))).isEqualTo(COPIED_AGAIN);
+        assertThat(strays()).isEmpty();
     }
 
     @Test
@@ -167,7 +208,8 @@ final class ResumedCopyTest {
     }
 
     @Test
-    void aReplicaThatFallsBehindAfterItsInitialCopyStartsAgainInTheSameEpoch() {
+    void aReplicaThatFallsBehindAnOlderLeaderStartsAgainInTheSameEpoch() {
+        cluster.format = MetadataFormat.MIRRORS;
         copyFromFirstLeader(1, 3);
         cluster.kill(1);
         cluster.change(now -> new PartitionImage(
@@ -209,6 +251,10 @@ final class ResumedCopyTest {
         follower().deleteBefore(1);
 
         assertThat(log(3).logStartOffset()).isZero();
+    }
+
+    private File[] strays() {
+        return path.resolve("broker-3").toFile().listFiles((folder, name) -> name.endsWith("-stray"));
     }
 
     private FollowerRole follower() {
