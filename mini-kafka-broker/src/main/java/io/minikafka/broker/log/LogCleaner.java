@@ -242,8 +242,9 @@ public final class LogCleaner {
         later(goesOn ? this::step : this::lookForWork, restNanos);
     }
 
-    private void succeeded(PartitionLog log) {
-        logs.cleanerOffsets().put(log.partition(), pass.endOffset());
+    private void succeeded(PartitionLog log) throws IOException {
+        // The offset does not apply to a log that has taken the place of this one.
+        log.whileOpen(() -> logs.cleanerOffsets().put(log.partition(), pass.endOffset()));
         failing.remove(log);
         LOG.info("{}: {}", log.partition(), pass);
     }
