@@ -188,7 +188,7 @@ final class LogFolders {
     void replace(TopicPartition partition, String topicId) throws IOException {
         Path stray = PartitionFolders.markStray(data, partition);
         LOG.warn(
-                "{}: the earlier log is kept as {}. Delete it once this replica is in sync, unless another one has lost records",
+                "{}: the earlier log is kept as {}. Delete it, unless a broker has reported missing offsets for this partition",
                 partition,
                 stray);
         files.syncFolder(data.path());

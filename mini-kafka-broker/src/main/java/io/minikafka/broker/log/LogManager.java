@@ -5,6 +5,7 @@ import io.minikafka.broker.storage.DataFolder;
 import io.minikafka.broker.storage.PartitionFolders;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.record.RecordBatch;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -226,12 +227,22 @@ public final class LogManager {
         });
     }
 
-    /** As {@link #restartAt} offset 0, but the batches are kept in a stray folder. */
-    public PartitionLog setAside(TopicPartition partition, String topicId) {
+    /**
+     * As {@link #restartAt} offset 0, but the batches are kept in a stray folder, unless they are the unfinished copy after such a call.
+     *
+     * @param goalOffset at which the new copy is finished
+     */
+    public PartitionLog setAside(TopicPartition partition, String topicId, long goalOffset) {
         PartitionLog log = log(partition).orElseThrow();
-        return change(log, 0, unused -> {
-            log.close();
-            folders.replace(partition, topicId);
+        CopyGoal goal = new CopyGoal(folder.files(), log.folder());
+        return change(log, 0, cut -> {
+            if (log.logEndOffset() < goal.load()) {
+                cut.restartAt(0, RecordBatch.NO_LEADER_EPOCH);
+            } else {
+                log.close();
+                folders.replace(partition, topicId);
+            }
+            goal.store(goalOffset);
             return 0;
         });
     }

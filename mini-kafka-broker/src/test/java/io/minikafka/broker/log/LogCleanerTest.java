@@ -225,6 +225,25 @@ final class LogCleanerTest extends LogCleanerTestBase {
     }
 
     @Test
+    void aLogThatIsReplacedAtTheEndOfAPassLeavesNoOffsetToItsSuccessor() {
+        PartitionLog log = open(ORDERS, COMPACTED);
+        fill(log, 10);
+        logs.checkpoint();
+        Segment uncompacted = log.view().segment(0);
+        disk.onForce(path -> {
+            if (log.view().segment(0) != uncompacted) {
+                disk.onForce(later -> {});
+                logs.setAside(ORDERS, TOPIC_ID, 0);
+            }
+        });
+
+        clock.advance(BACKOFF.multipliedBy(2));
+
+        assertThat(log.isClosed()).isTrue();
+        assertThat(logs.cleanerOffsets().cleanedUpTo(ORDERS)).isZero();
+    }
+
+    @Test
     void aStopDuringAPassLeavesTheLogUnchanged() throws IOException {
         PartitionLog log = open(ORDERS, COMPACTED);
         for (int i = 0; i < 30; i++) {

@@ -189,7 +189,7 @@ final class FollowerRole implements PartitionRole {
                 return;
             }
             if (tombstones.mayMissTombstones(batches, answer)) {
-                discard();
+                discard(answer.offsets.highWatermark);
                 return;
             }
             long start = partition.log().logStartOffset();
@@ -222,8 +222,8 @@ final class FollowerRole implements PartitionRole {
                 || first.partitionLeaderEpoch() < log.epochs().latest();
     }
 
-    /** The log may have the only copy of a segment that the leader has lost. Only the partial copy of a reassignment is deleted. */
-    private void discard() {
+    /** The log may have the only copy of a segment that the leader has lost. Only an unfinished copy is deleted. */
+    private void discard(long leadersHighWatermark) {
         LOG.warn(
                 "{}: this replica starts its copy anew, because broker {} may have removed tombstones or markers after offset {}",
                 id(),
@@ -231,7 +231,10 @@ final class FollowerRole implements PartitionRole {
                 partition.log().logEndOffset() - 1);
         state.discard();
         highWatermark = state.highWatermark();
-        use(isMoving ? logs.restartAt(id(), 0, RecordBatch.NO_LEADER_EPOCH) : logs.setAside(id(), topicId()));
+        use(
+                isMoving
+                        ? logs.restartAt(id(), 0, RecordBatch.NO_LEADER_EPOCH)
+                        : logs.setAside(id(), topicId(), leadersHighWatermark));
     }
 
     /** Deletes the records that the leader does not have any more, unless the log has begun again meanwhile. On the cleaner's thread. */

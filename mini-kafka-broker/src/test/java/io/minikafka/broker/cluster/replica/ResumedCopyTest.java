@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Broker 3 copies a value from broker 1. Then broker 2 leads, whose compaction has removed that value at offset 0 and its tombstone
@@ -80,6 +82,35 @@ final class ResumedCopyTest {
                 .singleElement()
                 .satisfies(stray -> assertThat(stray.toPath().resolve("00000000000000000000.log"))
                         .hasSameBinaryContentAs(path.resolve("broker-1/orders-0/00000000000000000000.log")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 1", "2, 2"})
+    void onlyAFinishedCopyBecomesAnotherStray(long highWatermark, int strays) throws Exception {
+        writeToFollower();
+        sendGap(0, highWatermark);
+        writeToFollower();
+        cluster.kill(3);
+        cluster.start(3);
+
+        sendGap(0, 4);
+
+        assertThat(log(3).logEndOffset()).isZero();
+        assertThat(strays()).hasSize(strays);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"orders-0", "copy-goal"})
+    void aFailedRenameOnlyDelaysTheNewCopy(String failing) throws Exception {
+        copyFromFirstLeader(1);
+        AtomicBoolean failed = new AtomicBoolean();
+        cluster.broker(3)
+                .disk
+                .failRename(file -> file.getFileName().toString().contains(failing) && !failed.getAndSet(true));
+
+        assertThat(copyFromSecondLeader(2)).isEqualTo(COPIED_AGAIN);
+        assertThat(failed).isTrue();
+        assertThat(strays()).hasSize(1);
     }
 
     @Test
@@ -198,11 +229,8 @@ final class ResumedCopyTest {
     @CsvSource({"2, 4", "3, 0"})
     void aGapInTheLeadersOwnEpochCountsOnceItIsCommitted(long highWatermark, long endAfterwards) {
         writeToFollower();
-        ByteBuffer batch = Keyed.batch(0, "later=1");
-        RecordBatch.at(batch, 0).assign(3, cluster.partition().leaderEpoch());
-        Fetch.Offsets offsets = new Fetch.Offsets(highWatermark, highWatermark, 0);
 
-        follower().appendSlowly(batch, Fetch.Records.ofReplica(PARTITION, offsets, batch.limit(), true));
+        sendGap(cluster.partition().leaderEpoch(), highWatermark);
 
         assertThat(log(3).logEndOffset()).isEqualTo(endAfterwards);
     }
@@ -223,12 +251,8 @@ final class ResumedCopyTest {
                 now.leaderEpoch(),
                 now.partitionEpoch() + 1,
                 -1));
-        ByteBuffer batch = Keyed.batch(0, "later=1");
-        RecordBatch.at(batch, 0).assign(3, 0);
 
-        follower()
-                .appendSlowly(
-                        batch, Fetch.Records.ofReplica(PARTITION, new Fetch.Offsets(4, 4, 0), batch.limit(), true));
+        sendGap(0, 4);
 
         assertThat(log(3).logEndOffset()).isZero();
     }
@@ -251,6 +275,14 @@ final class ResumedCopyTest {
         follower().deleteBefore(1);
 
         assertThat(log(3).logStartOffset()).isZero();
+    }
+
+    /** Gives broker 3 a leader's answer with offset 3. */
+    private void sendGap(int leaderEpoch, long highWatermark) {
+        ByteBuffer batch = Keyed.batch(0, "later=1");
+        RecordBatch.at(batch, 0).assign(3, leaderEpoch);
+        Fetch.Offsets offsets = new Fetch.Offsets(highWatermark, highWatermark, 0);
+        follower().appendSlowly(batch, Fetch.Records.ofReplica(PARTITION, offsets, batch.limit(), true));
     }
 
     private File[] strays() {
