@@ -229,20 +229,17 @@ public final class LogManager {
 
     /**
      * As {@link #restartAt} offset 0, but the batches are kept in a stray folder, unless they are the unfinished copy after such a call.
-     *
-     * @param goalOffset at which the new copy is finished
      */
-    public PartitionLog setAside(TopicPartition partition, String topicId, long goalOffset) {
+    public PartitionLog setAside(TopicPartition partition, String topicId, CopyGoal goal) {
         PartitionLog log = log(partition).orElseThrow();
-        CopyGoal goal = new CopyGoal(folder.files(), log.folder());
         return change(log, 0, cut -> {
-            if (log.logEndOffset() < goal.load()) {
+            if (goal.followsUnfinishedCopy(log)) {
                 cut.restartAt(0, RecordBatch.NO_LEADER_EPOCH);
             } else {
                 log.close();
                 folders.replace(partition, topicId);
             }
-            goal.store(goalOffset);
+            goal.store(folder.files(), log.folder());
             return 0;
         });
     }

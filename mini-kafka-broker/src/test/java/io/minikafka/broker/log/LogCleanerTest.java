@@ -233,7 +233,7 @@ final class LogCleanerTest extends LogCleanerTestBase {
         disk.onForce(path -> {
             if (log.view().segment(0) != uncompacted) {
                 disk.onForce(later -> {});
-                logs.setAside(ORDERS, TOPIC_ID, 0);
+                logs.setAside(ORDERS, TOPIC_ID, new CopyGoal(0, -1));
             }
         });
 

@@ -1,5 +1,6 @@
 package io.minikafka.broker.cluster.replica;
 
+import io.minikafka.broker.log.CopyGoal;
 import io.minikafka.broker.log.EpochEnd;
 import io.minikafka.broker.log.LogManager;
 import io.minikafka.broker.log.LogSpec;
@@ -189,7 +190,7 @@ final class FollowerRole implements PartitionRole {
                 return;
             }
             if (tombstones.mayMissTombstones(batches, answer)) {
-                discard(answer.offsets.highWatermark);
+                discard(tombstones.goal(batches, answer));
                 return;
             }
             long start = partition.log().logStartOffset();
@@ -223,7 +224,7 @@ final class FollowerRole implements PartitionRole {
     }
 
     /** The log may have the only copy of a segment that the leader has lost. Only an unfinished copy is deleted. */
-    private void discard(long leadersHighWatermark) {
+    private void discard(CopyGoal goal) {
         LOG.warn(
                 "{}: this replica starts its copy anew, because broker {} may have removed tombstones or markers after offset {}",
                 id(),
@@ -231,10 +232,7 @@ final class FollowerRole implements PartitionRole {
                 partition.log().logEndOffset() - 1);
         state.discard();
         highWatermark = state.highWatermark();
-        use(
-                isMoving
-                        ? logs.restartAt(id(), 0, RecordBatch.NO_LEADER_EPOCH)
-                        : logs.setAside(id(), topicId(), leadersHighWatermark));
+        use(isMoving ? logs.restartAt(id(), 0, RecordBatch.NO_LEADER_EPOCH) : logs.setAside(id(), topicId(), goal));
     }
 
     /** Deletes the records that the leader does not have any more, unless the log has begun again meanwhile. On the cleaner's thread. */

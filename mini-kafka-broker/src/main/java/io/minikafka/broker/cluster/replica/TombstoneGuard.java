@@ -1,5 +1,6 @@
 package io.minikafka.broker.cluster.replica;
 
+import io.minikafka.broker.log.CopyGoal;
 import io.minikafka.broker.log.RemovedRecords;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataFormat;
@@ -7,9 +8,12 @@ import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.metadata.PartitionImage;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.api.Fetch;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordBatches;
 import java.nio.ByteBuffer;
+import java.util.function.LongSupplier;
 
 /**
  * Keeps a follower from resuming its log past a tombstone or marker that the leader has removed. It serves one leader epoch.
@@ -19,14 +23,20 @@ import java.nio.ByteBuffer;
 final class TombstoneGuard {
     private final Partition partition;
     private final int leaderEpoch;
+    private final int lossyEpoch;
+    private final LongSupplier nowMs;
     private final boolean leaderIsOlder; // its release never sends mayLackTombstones
     private volatile boolean isElectable;
     private volatile boolean hasOnlyLeadersRecords;
+    private volatile long wasEmptyMs;
+    private volatile boolean tookTooLong;
 
-    TombstoneGuard(Partition partition, PartitionImage image, MetadataImage metadata) {
+    TombstoneGuard(Partition partition, PartitionImage image, MetadataImage metadata, LongSupplier nowMs) {
         BrokerImage leader = metadata.brokers().get(image.leader());
         this.partition = partition;
         this.leaderEpoch = image.leaderEpoch();
+        this.lossyEpoch = image.lossyEpoch();
+        this.nowMs = nowMs;
         this.leaderIsOlder = leader != null && leader.format() < MetadataFormat.REPORTED_TOMBSTONES;
     }
 
@@ -45,17 +55,52 @@ final class TombstoneGuard {
         }
     }
 
-    /** Whether the batches have a gap that may hide the tombstone or marker for a record that came from another log. */
+    /**
+     * Whether the batches have a gap that may hide the tombstone or marker for a record in the log.
+     *
+     * @throws BrokerException if that would also be so in a new copy
+     */
     boolean mayMissTombstones(ByteBuffer batches, Fetch.Records answer) {
         long end = partition.log().logEndOffset();
         if (partition.log().logStartOffset() == end) {
             hasOnlyLeadersRecords = true;
+            wasEmptyMs = nowMs.getAsLong();
+            return false;
         }
-        return mayLackTombstones(answer)
-                && !hasOnlyLeadersRecords
+        boolean isAtGap = mayLackTombstones(answer)
+                && (leaderIsOlder || !hasOnlyLeadersRecords)
                 && isDispensable(end, batches, answer.offsets.highWatermark)
                 && RemovedRecords.hasGap(end, batches)
                 && areIntact(batches);
+        if (isAtGap && hasOnlyLeadersRecords) {
+            requireQuickCopy();
+            return false;
+        }
+        return isAtGap;
+    }
+
+    /** An older leader removes tombstones even during a copy. Raising the retention time afterwards brings none back. */
+    private void requireQuickCopy() {
+        long tookMs = nowMs.getAsLong() - wasEmptyMs;
+        if (tookTooLong
+                || partition
+                        .log()
+                        .config()
+                        .compaction()
+                        .filter(config -> tookMs >= config.deleteRetentionMs())
+                        .isPresent()) {
+            tookTooLong = true;
+            throw new BrokerException(
+                    ErrorCode.KAFKA_STORAGE_ERROR,
+                    "the copy has taken longer than delete.retention.ms, and the leader's older release may have removed tombstones"
+                            + " meanwhile; let an upgraded broker lead, or raise that config and restart this broker");
+        }
+    }
+
+    /** Where a new copy is finished. A new leader may know too low a high watermark. */
+    CopyGoal goal(ByteBuffer batches, Fetch.Records answer) {
+        long seen = RecordBatch.at(batches, batches.position()).nextOffset();
+        return new CopyGoal(Math.max(seen, answer.offsets.highWatermark), lossyEpoch);
     }
 
     private boolean mayLackTombstones(Fetch.Records answer) {

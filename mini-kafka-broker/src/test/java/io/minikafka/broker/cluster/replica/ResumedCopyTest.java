@@ -46,7 +46,12 @@ final class ResumedCopyTest {
     @BeforeEach
     void start() throws Exception {
         cluster = new ReplicaCluster(
-                path, Duration.ofSeconds(30), Map.of("cleanup.policy", "compact", "min.insync.replicas", "1"), 1, 2, 3);
+                path,
+                Duration.ofSeconds(30),
+                Map.of("cleanup.policy", "compact", "min.insync.replicas", "1", "delete.retention.ms", "0"),
+                1,
+                2,
+                3);
         cluster.altersIsr = false;
         cluster.elect(PartitionImage.NO_LEADER);
         write(1, 0, "deleted=1");
@@ -85,11 +90,23 @@ final class ResumedCopyTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3, 1", "2, 2"})
-    void onlyAFinishedCopyBecomesAnotherStray(long highWatermark, int strays) throws Exception {
+    @CsvSource({"1, -1, 1", "3, -1, 2", "1, 1, 2"})
+    void aCopyBecomesAnotherStrayOnlyIfItIsFinishedOrAnElectionWasUnclean(long lastCopied, int lossyEpoch, int strays)
+            throws Exception {
         writeToFollower();
-        sendGap(0, highWatermark);
-        writeToFollower();
+        sendGap(0, 0);
+        write(3, lastCopied, "kept=1");
+        cluster.change(now -> new PartitionImage(
+                now.replicas(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                now.leader(),
+                now.leaderEpoch(),
+                now.partitionEpoch() + 1,
+                lossyEpoch));
         cluster.kill(3);
         cluster.start(3);
 
@@ -258,6 +275,27 @@ final class ResumedCopyTest {
     }
 
     @Test
+    void aCopyFromAnOlderLeaderStopsAtAGapAfterTheRetentionTime() {
+        cluster.format = MetadataFormat.MIRRORS;
+        copyFromFirstLeader(1);
+        cluster.kill(1);
+
+        assertThatThrownBy(() -> sendGap(0, 4)).hasMessageContaining("longer than delete.retention.ms");
+
+        assertThat(log(3).logEndOffset()).isEqualTo(2);
+    }
+
+    @Test
+    void aCopyFromOneUpgradedLeaderMayTakeAnyTime() {
+        copyFromFirstLeader(1);
+        cluster.kill(1);
+
+        sendGap(0, 4);
+
+        assertThat(Keyed.texts(log(3))).isEqualTo(RESUMED);
+    }
+
+    @Test
     void aDamagedAnswerDeletesNothing() {
         writeToFollower();
         ByteBuffer batch = Keyed.batch(0, "later=1");
@@ -277,10 +315,10 @@ final class ResumedCopyTest {
         assertThat(log(3).logStartOffset()).isZero();
     }
 
-    /** Gives broker 3 a leader's answer with offset 3. */
+    /** Gives broker 3 a leader's answer that skips one offset. */
     private void sendGap(int leaderEpoch, long highWatermark) {
         ByteBuffer batch = Keyed.batch(0, "later=1");
-        RecordBatch.at(batch, 0).assign(3, leaderEpoch);
+        RecordBatch.at(batch, 0).assign(log(3).logEndOffset() + 1, leaderEpoch);
         Fetch.Offsets offsets = new Fetch.Offsets(highWatermark, highWatermark, 0);
         follower().appendSlowly(batch, Fetch.Records.ofReplica(PARTITION, offsets, batch.limit(), true));
     }
