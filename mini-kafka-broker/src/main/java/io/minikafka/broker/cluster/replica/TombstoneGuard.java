@@ -1,5 +1,6 @@
 package io.minikafka.broker.cluster.replica;
 
+import io.minikafka.broker.log.CompactionConfig;
 import io.minikafka.broker.log.CopyGoal;
 import io.minikafka.broker.log.RemovedRecords;
 import io.minikafka.broker.metadata.BrokerImage;
@@ -29,7 +30,7 @@ final class TombstoneGuard {
     private volatile boolean isElectable;
     private volatile boolean hasOnlyLeadersRecords;
     private volatile long wasEmptyMs;
-    private volatile boolean tookTooLong;
+    private volatile long shortestRetentionMs; // since then: raising the config does not move a delete horizon
 
     TombstoneGuard(Partition partition, PartitionImage image, MetadataImage metadata, LongSupplier nowMs) {
         BrokerImage leader = metadata.brokers().get(image.leader());
@@ -65,7 +66,11 @@ final class TombstoneGuard {
         if (partition.log().logStartOffset() == end) {
             hasOnlyLeadersRecords = true;
             wasEmptyMs = nowMs.getAsLong();
+            shortestRetentionMs = retentionMs();
             return false;
+        }
+        if (leaderIsOlder) {
+            shortestRetentionMs = Math.min(shortestRetentionMs, retentionMs());
         }
         boolean isAtGap = mayLackTombstones(answer)
                 && (leaderIsOlder || !hasOnlyLeadersRecords)
@@ -79,21 +84,22 @@ final class TombstoneGuard {
         return isAtGap;
     }
 
-    /** An older leader removes tombstones even during a copy. Raising the retention time afterwards brings none back. */
+    private long retentionMs() {
+        return partition
+                .log()
+                .config()
+                .compaction()
+                .map(CompactionConfig::deleteRetentionMs)
+                .orElse(Long.MAX_VALUE);
+    }
+
+    /** An older leader removes tombstones even during a copy. */
     private void requireQuickCopy() {
-        long tookMs = nowMs.getAsLong() - wasEmptyMs;
-        if (tookTooLong
-                || partition
-                        .log()
-                        .config()
-                        .compaction()
-                        .filter(config -> tookMs >= config.deleteRetentionMs())
-                        .isPresent()) {
-            tookTooLong = true;
+        if (nowMs.getAsLong() - wasEmptyMs >= shortestRetentionMs) {
             throw new BrokerException(
                     ErrorCode.KAFKA_STORAGE_ERROR,
                     "the copy has taken longer than delete.retention.ms, and the leader's older release may have removed tombstones"
-                            + " meanwhile; let an upgraded broker lead, or raise that config and restart this broker");
+                            + " meanwhile; raise that config and restart this broker, or let an upgraded in-sync replica lead");
         }
     }
 
