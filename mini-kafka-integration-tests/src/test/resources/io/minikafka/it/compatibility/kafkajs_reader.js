@@ -1,5 +1,46 @@
 // Follows a topic as a group. Its standard input says in the end how many different records there are: ADDRESS TOPIC.
+const net = require('node:net')
 const { Kafka, logLevel } = require('kafkajs')
+
+function fail(error) {
+  console.error(error)
+  process.exit(1)
+}
+
+// kafkajs keeps the beginning of an interrupted response when it reconnects, and then misreads all that follows.
+// This socket therefore passes on only complete responses.
+function socketFactory({ host, port, onConnect }) {
+  let received = Buffer.alloc(0)
+  function callback(length, buffer) {
+    received = Buffer.concat([received, buffer.subarray(0, length)])
+    while (received.length >= 4 && received.length >= 4 + received.readUInt32BE()) {
+      const response = received.subarray(0, 4 + received.readUInt32BE())
+      received = received.subarray(response.length)
+      socket.emit('data', response)
+    }
+  }
+  const socket = net.connect({ host, port, onread: { buffer: Buffer.alloc(65536), callback } }, onConnect)
+  return socket
+}
+
+// kafkajs throws the same error whether FindCoordinator was interrupted or rejected. Only its log shows a rejection,
+// which must fail the test unless kafkajs retries it.
+function checkLogEntry({ log: { timestamp, message, error = '' } }) {
+  console.error(timestamp, message, error)
+  if (message.startsWith('Response GroupCoordinator') && error !== 'The group coordinator is not available') {
+    fail(`the broker rejected FindCoordinator: ${error}`)
+  }
+}
+
+// kafkajs does not restart a consumer whose FindCoordinator request was interrupted.
+async function consume(consumer, eachMessage) {
+  consumer.on(consumer.events.CRASH, ({ payload: { error, restart } }) => {
+    if (restart) return
+    if ((error.cause ?? error).name === 'KafkaJSGroupCoordinatorNotFound') consumer.run({ eachMessage }).catch(fail)
+    else fail(error)
+  })
+  await consumer.run({ eachMessage })
+}
 
 // kafkajs does not retry the Metadata request of subscribe(), so a broker that is killed just then would end the program.
 async function subscribe(consumer, topic) {
@@ -16,21 +57,21 @@ async function subscribe(consumer, topic) {
 
 async function main([address, topic]) {
   const retry = { initialRetryTime: 100, maxRetryTime: 500, retries: 1000 }
-  const kafka = new Kafka({ clientId: 'kafkajs', brokers: [address], logLevel: logLevel.NOTHING, retry })
+  const kafka = new Kafka({
+    clientId: 'kafkajs', brokers: [address], logLevel: logLevel.INFO, logCreator: () => checkLogEntry, retry, socketFactory
+  })
   // After an error it joins anew, and the group waits for the member that it was until that one's session ends.
   const consumer = kafka.consumer({ groupId: `${topic}-kafkajs`, sessionTimeout: 6000, heartbeatInterval: 1000, retry })
   await subscribe(consumer, topic)
   const seen = new Set()
-  await consumer.run({ eachMessage: async ({ message }) => { seen.add(message.value.toString()) } })
+  await consume(consumer, async ({ message }) => { seen.add(message.value.toString()) })
 
   let input = ''
   for await (const chunk of process.stdin) input += chunk
+  setInterval(() => console.error(`${seen.size} of ${input} records have been read`), 10000)
   while (seen.size < Number(input)) await new Promise(resolve => setTimeout(resolve, 50))
   console.log(seen.size)
   process.exit(0) // without leaving: a client whose broker was killed may wait for good
 }
 
-main(process.argv.slice(2)).catch(error => {
-  console.error(error)
-  process.exit(1)
-})
+main(process.argv.slice(2)).catch(fail)
