@@ -45,7 +45,7 @@ public final class Chaos {
         Program node = OtherLanguagesTest.kafkajs("kafkajs_reader.js");
         try (Members classic = new Members(clients, topic, "group.protocol=classic");
                 Members consumer = new Members(clients, topic, "group.protocol=consumer");
-                Program.Running reader = node.start(clients.address(), topic);
+                Program.Running reader = node.start(clients.address(), topic, Integer.toString(kills));
                 Program.Running writer = python.start(clients.address(), topic);
                 NumberWriter java = new NumberWriter(clients, topic, "java");
                 NumberWriter gzip = new NumberWriter(clients, topic, "gzip", "compression.type=gzip")) {

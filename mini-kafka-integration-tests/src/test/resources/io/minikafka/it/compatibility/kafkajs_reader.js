@@ -1,4 +1,5 @@
-// Follows a topic as a group. Its standard input says in the end how many different records there are: ADDRESS TOPIC.
+// Reads a topic as a group while the broker is killed KILLS times: ADDRESS TOPIC KILLS.
+// When the writers have finished, standard input gives the number of distinct records that it must read.
 const net = require('node:net')
 const { Kafka, logLevel } = require('kafkajs')
 
@@ -27,17 +28,22 @@ function socketFactory({ host, port, onConnect }) {
 // which must fail the test unless kafkajs retries it.
 function checkLogEntry({ log: { timestamp, message, error = '' } }) {
   console.error(timestamp, message, error)
-  if (message.startsWith('Response GroupCoordinator') && error !== 'The group coordinator is not available') {
+  if (String(message).startsWith('Response GroupCoordinator') && error !== 'The group coordinator is not available') {
     fail(`the broker rejected FindCoordinator: ${error}`)
   }
 }
 
-// kafkajs does not restart a consumer whose FindCoordinator request was interrupted.
-async function consume(consumer, eachMessage) {
+// kafkajs does not restart a consumer whose FindCoordinator request was interrupted. A kill can cause that once,
+// and it closes the connection. More interruptions than kills, or a timeout, are faults of the broker.
+async function consume(consumer, kills, eachMessage) {
+  let restarts = 0
+  consumer.on(consumer.events.REQUEST_TIMEOUT, ({ payload: { apiName } }) => {
+    if (apiName === 'GroupCoordinator') fail('the broker did not answer FindCoordinator')
+  })
   consumer.on(consumer.events.CRASH, ({ payload: { error, restart } }) => {
     if (restart) return
-    if ((error.cause ?? error).name === 'KafkaJSGroupCoordinatorNotFound') consumer.run({ eachMessage }).catch(fail)
-    else fail(error)
+    if ((error.cause ?? error).name !== 'KafkaJSGroupCoordinatorNotFound' || ++restarts > kills) fail(error)
+    setTimeout(() => consumer.run({ eachMessage }).catch(fail), 100)
   })
   await consumer.run({ eachMessage })
 }
@@ -55,7 +61,7 @@ async function subscribe(consumer, topic) {
   }
 }
 
-async function main([address, topic]) {
+async function main([address, topic, kills]) {
   const retry = { initialRetryTime: 100, maxRetryTime: 500, retries: 1000 }
   const kafka = new Kafka({
     clientId: 'kafkajs', brokers: [address], logLevel: logLevel.INFO, logCreator: () => checkLogEntry, retry, socketFactory
@@ -64,11 +70,12 @@ async function main([address, topic]) {
   const consumer = kafka.consumer({ groupId: `${topic}-kafkajs`, sessionTimeout: 6000, heartbeatInterval: 1000, retry })
   await subscribe(consumer, topic)
   const seen = new Set()
-  await consume(consumer, async ({ message }) => { seen.add(message.value.toString()) })
+  setInterval(() => console.error(`${seen.size} records have been read`), 10000)
+  await consume(consumer, Number(kills), async ({ message }) => { seen.add(message.value.toString()) })
 
   let input = ''
   for await (const chunk of process.stdin) input += chunk
-  setInterval(() => console.error(`${seen.size} of ${input} records have been read`), 10000)
+  console.error(`${input} records were written`)
   while (seen.size < Number(input)) await new Promise(resolve => setTimeout(resolve, 50))
   console.log(seen.size)
   process.exit(0) // without leaving: a client whose broker was killed may wait for good
