@@ -28,12 +28,12 @@ public final class RemovedRecords {
         return wasCompacted || log.config().compaction().isPresent();
     }
 
-    /** To be called before a follower can read the log without them. */
+    /** Records that tombstones and markers before {@code offset} may be gone. Call it before a follower can see their removal. */
     public void expireBefore(long offset) {
         expiredBefore.accumulateAndGet(offset, Math::max);
     }
 
-    /** To be asked after the records from {@code offset} on are read. */
+    /** Call it after reading the records from {@code offset} on, because the cleaner may remove tombstones during the read. */
     public boolean mayLackTombstonesFrom(long offset) {
         return offset < expiredBefore.get();
     }

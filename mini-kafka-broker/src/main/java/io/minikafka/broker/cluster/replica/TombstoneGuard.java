@@ -30,7 +30,8 @@ final class TombstoneGuard {
     private volatile boolean isElectable;
     private volatile boolean hasOnlyLeadersRecords;
     private volatile long wasEmptyMs;
-    private volatile long shortestRetentionMs; // since then: raising the config does not move a delete horizon
+    // The lowest delete.retention.ms since the log was empty. Raising the config does not move a delete horizon.
+    private volatile long shortestRetentionMs;
 
     TombstoneGuard(Partition partition, PartitionImage image, MetadataImage metadata, LongSupplier nowMs) {
         BrokerImage leader = metadata.brokers().get(image.leader());
@@ -49,7 +50,7 @@ final class TombstoneGuard {
         isElectable = next.isr().contains(self) || next.elr().contains(self);
     }
 
-    /** What the leader's log may lack, this one may lack when it leads. */
+    /** Records that the appended batches may lack tombstones, so that this replica can tell its followers if it becomes the leader. */
     void appended(Fetch.Records answer) {
         if (mayLackTombstones(answer)) {
             partition.log().replica().removed().expireBefore(partition.log().logEndOffset());
@@ -59,7 +60,7 @@ final class TombstoneGuard {
     /**
      * Whether the batches have a gap that may hide the tombstone or marker for a record in the log.
      *
-     * @throws BrokerException if that would also be so in a new copy
+     * @throws BrokerException if this copy began with an empty log and has taken too long, so that starting again would not help
      */
     boolean mayMissTombstones(ByteBuffer batches, Fetch.Records answer) {
         long end = partition.log().logEndOffset();
@@ -103,7 +104,7 @@ final class TombstoneGuard {
         }
     }
 
-    /** Where a new copy is finished. A new leader may know too low a high watermark. */
+    /** The offset that a new copy must reach. It includes the first fetched batch, because a new leader's high watermark can lag. */
     CopyGoal goal(ByteBuffer batches, Fetch.Records answer) {
         long seen = RecordBatch.at(batches, batches.position()).nextOffset();
         return new CopyGoal(Math.max(seen, answer.offsets.highWatermark), lossyEpoch);
