@@ -33,7 +33,10 @@ public final class RemovedRecords {
         expiredBefore.accumulateAndGet(offset, Math::max);
     }
 
-    /** Call it after reading the records from {@code offset} on, because the cleaner may remove tombstones during the read. */
+    /**
+     * Whether tombstones or markers from {@code offset} on may be gone. Call it after reading the records, because the cleaner may remove
+     * them during the read.
+     */
     public boolean mayLackTombstonesFrom(long offset) {
         return offset < expiredBefore.get();
     }

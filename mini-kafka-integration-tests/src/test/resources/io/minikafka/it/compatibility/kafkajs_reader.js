@@ -33,8 +33,8 @@ function checkLogEntry({ log: { timestamp, message, error = '' } }) {
   }
 }
 
-// kafkajs does not restart a consumer whose FindCoordinator request was interrupted. A kill can cause that once,
-// and it closes the connection. More interruptions than kills, or a timeout, are faults of the broker.
+// kafkajs does not restart a consumer whose FindCoordinator request was interrupted. Each kill interrupts at most one
+// such request, and never causes a timeout. More interruptions than kills, or a timeout, are faults of the broker.
 async function consume(consumer, kills, eachMessage) {
   let restarts = 0
   consumer.on(consumer.events.REQUEST_TIMEOUT, ({ payload: { apiName } }) => {

@@ -30,7 +30,8 @@ final class TombstoneGuard {
     private volatile boolean isElectable;
     private volatile boolean hasOnlyLeadersRecords;
     private volatile long wasEmptyMs;
-    // The lowest delete.retention.ms since the log was empty. Raising the config does not move a delete horizon.
+    // With an older leader, the lowest delete.retention.ms since the log was empty.
+    // Raising the config does not move a delete horizon.
     private volatile long shortestRetentionMs;
 
     TombstoneGuard(Partition partition, PartitionImage image, MetadataImage metadata, LongSupplier nowMs) {
@@ -60,7 +61,8 @@ final class TombstoneGuard {
     /**
      * Whether the batches have a gap that may hide the tombstone or marker for a record in the log.
      *
-     * @throws BrokerException if this copy began with an empty log and has taken too long, so that starting again would not help
+     * @throws BrokerException at such a gap if the leader runs an older release, and a copy from an empty log has taken longer than
+     *     delete.retention.ms; starting again would not help
      */
     boolean mayMissTombstones(ByteBuffer batches, Fetch.Records answer) {
         long end = partition.log().logEndOffset();
@@ -104,7 +106,10 @@ final class TombstoneGuard {
         }
     }
 
-    /** The offset that a new copy must reach. It includes the first fetched batch, because a new leader's high watermark can lag. */
+    /**
+     * The offset that a new copy must reach: the leader's high watermark, but at least the end of the first fetched batch, because a new
+     * leader's high watermark can lag.
+     */
     CopyGoal goal(ByteBuffer batches, Fetch.Records answer) {
         long seen = RecordBatch.at(batches, batches.position()).nextOffset();
         return new CopyGoal(Math.max(seen, answer.offsets.highWatermark), lossyEpoch);
