@@ -252,6 +252,11 @@ public final class TopicRegistry {
         return partitions;
     }
 
+    /** Whether this broker is the leader of one of its {@link #partitions}. */
+    public boolean leads(Partition replica) {
+        return roles.leads(replica);
+    }
+
     /** See {@link LogManager#loss}. */
     Optional<String> loss(TopicPartition id) {
         return logs.loss(id);

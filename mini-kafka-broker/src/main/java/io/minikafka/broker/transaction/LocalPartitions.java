@@ -92,11 +92,14 @@ public final class LocalPartitions implements MarkerWriter, OpenTransactionCheck
         return false;
     }
 
-    /** The transactions in mirrored partitions are those of the source, which ends them. */
+    /**
+     * The partitions whose transactions this broker may end. A follower may not have copied a marker yet, and its report could make the
+     * coordinator abort the producer's next transaction. The transactions in mirrored partitions are those of the source, which ends them.
+     */
     private List<Partition> ownPartitions() {
         List<Partition> own = new ArrayList<>();
         for (Partition partition : topics.partitions()) {
-            if (!partition.isMirrored()) {
+            if (topics.leads(partition) && !partition.isMirrored()) {
                 own.add(partition);
             }
         }
