@@ -7,7 +7,7 @@ import io.minikafka.broker.topic.TopicRegistry;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/** The metrics of topics and their logs. */
+/** The metrics of topics and their logs. A topic without a replica on this broker is left out. */
 public record TopicMetrics(TopicRegistry topics) implements MetricSet {
     @Override
     public void addTo(Meters meters) {
@@ -62,8 +62,11 @@ public record TopicMetrics(TopicRegistry topics) implements MetricSet {
     }
 
     private void update(Meters meters, Family family, ToLongFunction<List<Partition>> value) {
-        meters.onScrape(() -> topics.topics(Access.BROKER)
-                .forEach((topic, partitions) -> family.set(value.applyAsLong(partitions), topic)));
+        meters.onScrape(() -> topics.topics(Access.BROKER).forEach((topic, partitions) -> {
+            if (!partitions.isEmpty()) {
+                family.set(value.applyAsLong(partitions), topic);
+            }
+        }));
     }
 
     /** All partitions of a topic count together. */
