@@ -6,6 +6,7 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -71,7 +72,17 @@ final class ControllerRetrier {
                 return;
             }
             ApiRequest<R> next = failure.code() == ErrorCode.NOT_CONTROLLER ? request : repeated;
-            context.loop().schedule(() -> start(next), PAUSE_MS, TimeUnit.MILLISECONDS);
+            try {
+                context.loop()
+                        .schedule(() -> start(next), PAUSE_MS, TimeUnit.MILLISECONDS)
+                        .addListener(retry -> {
+                            if (!retry.isSuccess()) { // a loop that stops cancels it
+                                answer.completeExceptionally(failure);
+                            }
+                        });
+            } catch (RejectedExecutionException e) {
+                answer.completeExceptionally(failure);
+            }
         }
     }
 }

@@ -67,7 +67,7 @@ final class MetadataFollower {
                     if (failure == null) {
                         failures.succeeded(() -> LOG.info("The controller sends the metadata again"));
                         followAfter(0);
-                    } else {
+                    } else if (!loop.isShuttingDown()) {
                         String reason = BrokerException.of(failure).getMessage();
                         failures.failed(() -> LOG.warn("The controller does not send the metadata now: {}", reason));
                         followAfter(RETRY_MS);

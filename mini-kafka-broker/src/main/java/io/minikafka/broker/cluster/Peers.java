@@ -15,6 +15,7 @@ import io.netty.channel.EventLoop;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +28,8 @@ import java.util.function.IntFunction;
  * Connections to the other brokers for one purpose: one to each, opened with the first request and again after it was closed. There
  * are further ones for requests of clients, so that these do not hold up each other: one for each user, address and broker.
  *
- * <p>Threads: any. The event loop owns the connections and completes the futures.
+ * <p>Threads: any. The event loop owns the connections and completes the futures. Netty's global executor fails those that
+ * are left when the loop has ended.
  */
 public final class Peers implements AutoCloseable {
     private static final int MAX_ANSWER_BYTES = 64 << 20;
@@ -44,6 +46,7 @@ public final class Peers implements AutoCloseable {
     private final IntFunction<Optional<InetSocketAddress>> addresses;
     private final Consumer<InetSocketAddress> onClosed;
     private final Map<Target, Link> links = new LinkedHashMap<>(16, 0.75f, true); // the one used last is at the end
+    private final IdentityHashMap<CompletableFuture<?>, Boolean> pending = new IdentityHashMap<>();
 
     /** @param key is the same for all requests that share a connection */
     private record Target(InetSocketAddress address, String key) {}
@@ -86,6 +89,14 @@ public final class Peers implements AutoCloseable {
         this.loop = loop;
         this.addresses = addresses;
         this.onClosed = onClosed;
+        loop.terminationFuture().addListener(ended -> failPending());
+    }
+
+    /** Timeouts end with the event loop, and Netty does not always close its connections, so a request could otherwise wait forever. */
+    private void failPending() {
+        for (CompletableFuture<?> answer : pending.keySet()) {
+            answer.completeExceptionally(new BrokerException(ErrorCode.NETWORK_EXCEPTION, "this broker stops"));
+        }
     }
 
     /** How this broker connects to the others; empty without TLS. */
@@ -149,12 +160,17 @@ public final class Peers implements AutoCloseable {
         CompletableFuture<R> answer = new CompletableFuture<>();
         try {
             loop.execute(() -> {
+                pending.put(answer, true);
+                if (loop.isShuttingDown()) {
+                    return; // the loop might not close a new connection any more
+                }
                 Link link = link(address, sender, timeout);
                 link.unanswered++;
                 link.opened
                         .thenCompose(connection -> connection.call(request, attachment, timeout))
                         .whenComplete((reply, failure) -> {
                             link.unanswered--;
+                            pending.remove(answer);
                             if (failure == null) {
                                 try (reply) {
                                     answer.complete(reply.result());

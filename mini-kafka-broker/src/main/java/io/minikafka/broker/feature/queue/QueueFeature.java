@@ -50,6 +50,7 @@ public final class QueueFeature implements Feature, Supplier<Queues> {
 
     private final OnDemand<Leader> leader = new OnDemand<>(Leader::new);
     private final OnDemand<Deletion> deletion = new OnDemand<>(Deletion::new);
+    private final OnDemand<Lookup> lookup = new OnDemand<>(Lookup::new);
     private FeatureContext broker; // set by start, before any other thread calls
     private EventExecutor owner; // the same
 
@@ -123,7 +124,7 @@ public final class QueueFeature implements Feature, Supplier<Queues> {
 
     /** See {@link QueueStore#topics}. */
     public CompletableFuture<Set<String>> topicsOf(String group) {
-        return new Links().store().topics(group);
+        return lookup.get().store.topics(group);
     }
 
     /** Deletes finished records at once, for a test that moves the clock. The timer that usually does so runs in real time. */
@@ -200,6 +201,12 @@ public final class QueueFeature implements Feature, Supplier<Queues> {
                     broker.metadata(), broker.registry(), new Links().store(), broker.cleanerThread());
             records.start(broker.periodic().on(broker.clock().clients()));
         }
+    }
+
+    /** Lets all calls of {@link #topicsOf} share their connections. */
+    private final class Lookup {
+
+        final QueueStore store = new Links().store();
     }
 
     /** Reaches coordinators and leaders. In a cluster, each link has its own connections, so that it waits for no other request. */

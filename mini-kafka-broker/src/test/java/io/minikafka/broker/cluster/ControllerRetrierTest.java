@@ -1,0 +1,46 @@
+package io.minikafka.broker.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minikafka.broker.clock.BrokerClock;
+import io.minikafka.broker.cluster.replica.BrokerConnections;
+import io.minikafka.broker.metadata.MetadataImage;
+import io.minikafka.common.api.DescribeLag;
+import io.minikafka.common.client.ClientThread;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+final class ControllerRetrierTest {
+    @Test
+    void aRequestFailsIfItsRetryCannotRunBecauseTheBrokerStops() throws Exception {
+        DescribeLag.Request request = new DescribeLag.Request(List.of());
+        ControllerRetrier retrier;
+        CompletableFuture<?> beforeStop;
+        try (ClientThread thread = new ClientThread("cluster")) {
+            retrier = withoutController(thread);
+            beforeStop = retrier.ask(request);
+            thread.loop().submit(() -> {}).get();
+        }
+        CompletableFuture<?> afterStop = retrier.ask(request);
+
+        for (CompletableFuture<?> answer : List.of(beforeStop, afterStop)) {
+            assertThat(answer)
+                    .failsWithin(Duration.ofSeconds(10))
+                    .withThrowableThat()
+                    .withMessageContaining("no controller");
+        }
+    }
+
+    private static ControllerRetrier withoutController(ClientThread thread) {
+        Peers peers = new Peers(
+                new BrokerConnections(Optional.empty()), thread.loop(), id -> Optional.empty(), address -> {});
+        return new ControllerRetrier(
+                new ControllerLink(peers, List.of(), () -> MetadataImage.EMPTY, OptionalInt::empty),
+                new ClusterContext(
+                        2, null, BrokerClock.system(), thread.loop(), thread.loop(), Optional.empty(), true));
+    }
+}
