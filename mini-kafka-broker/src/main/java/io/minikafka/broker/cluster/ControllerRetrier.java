@@ -4,6 +4,7 @@ import io.minikafka.common.api.ApiMessage;
 import io.minikafka.common.api.ApiRequest;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.netty.util.concurrent.Future;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -73,13 +74,15 @@ final class ControllerRetrier {
             }
             ApiRequest<R> next = failure.code() == ErrorCode.NOT_CONTROLLER ? request : repeated;
             try {
-                context.loop()
-                        .schedule(() -> start(next), PAUSE_MS, TimeUnit.MILLISECONDS)
-                        .addListener(retry -> {
-                            if (!retry.isSuccess()) { // a loop that stops cancels it
-                                answer.completeExceptionally(failure);
-                            }
-                        });
+                Future<?> retry = context.loop().schedule(() -> start(next), PAUSE_MS, TimeUnit.MILLISECONDS);
+                retry.addListener(done -> {
+                    if (!done.isSuccess()) { // a loop that stops cancels it
+                        answer.completeExceptionally(done.isCancelled() ? failure : done.cause());
+                    }
+                });
+                if (context.loop().isShuttingDown()) { // a loop that has ended calls no listeners
+                    answer.completeExceptionally(failure);
+                }
             } catch (RejectedExecutionException e) {
                 answer.completeExceptionally(failure);
             }

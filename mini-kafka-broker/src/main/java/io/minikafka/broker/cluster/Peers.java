@@ -92,7 +92,7 @@ public final class Peers implements AutoCloseable {
         loop.terminationFuture().addListener(ended -> failPending());
     }
 
-    /** Timeouts end with the event loop, and Netty does not always close its connections, so a request could otherwise wait forever. */
+    /** Timeouts end with the event loop, so a request that has no connection yet could otherwise wait forever. */
     private void failPending() {
         for (CompletableFuture<?> answer : pending.keySet()) {
             answer.completeExceptionally(new BrokerException(ErrorCode.NETWORK_EXCEPTION, "this broker stops"));

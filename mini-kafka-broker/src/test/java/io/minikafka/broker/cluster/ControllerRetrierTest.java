@@ -3,7 +3,6 @@ package io.minikafka.broker.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.clock.BrokerClock;
-import io.minikafka.broker.cluster.replica.BrokerConnections;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.common.api.DescribeLag;
 import io.minikafka.common.client.ClientThread;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 final class ControllerRetrierTest {
@@ -21,7 +21,7 @@ final class ControllerRetrierTest {
         ControllerRetrier retrier;
         CompletableFuture<?> beforeStop;
         try (ClientThread thread = new ClientThread("cluster")) {
-            retrier = withoutController(thread);
+            retrier = withoutController(thread, OptionalInt::empty);
             beforeStop = retrier.ask(request);
             thread.loop().submit(() -> {}).get();
         }
@@ -35,11 +35,27 @@ final class ControllerRetrierTest {
         }
     }
 
-    private static ControllerRetrier withoutController(ClientThread thread) {
-        Peers peers = new Peers(
-                new BrokerConnections(Optional.empty()), thread.loop(), id -> Optional.empty(), address -> {});
+    @Test
+    void anExceptionInARetryIsReported() {
+        try (ClientThread thread = new ClientThread("cluster")) {
+            ControllerRetrier retrier = withoutController(thread, () -> {
+                if (thread.loop().inEventLoop()) {
+                    throw new IllegalStateException("broken retry");
+                }
+                return OptionalInt.empty();
+            });
+
+            assertThat(retrier.ask(new DescribeLag.Request(List.of())))
+                    .failsWithin(Duration.ofSeconds(10))
+                    .withThrowableThat()
+                    .withMessageContaining("broken retry");
+        }
+    }
+
+    private static ControllerRetrier withoutController(ClientThread thread, Supplier<OptionalInt> leader) {
+        Peers peers = TestPeers.on(thread, Optional.empty());
         return new ControllerRetrier(
-                new ControllerLink(peers, List.of(), () -> MetadataImage.EMPTY, OptionalInt::empty),
+                new ControllerLink(peers, List.of(), () -> MetadataImage.EMPTY, leader),
                 new ClusterContext(
                         2, null, BrokerClock.system(), thread.loop(), thread.loop(), Optional.empty(), true));
     }

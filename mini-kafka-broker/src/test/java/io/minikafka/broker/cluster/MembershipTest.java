@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.clock.BrokerClock;
 import io.minikafka.broker.cluster.controller.ElectionConfig;
-import io.minikafka.broker.cluster.replica.BrokerConnections;
 import io.minikafka.broker.metadata.BrokerImage;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.broker.security.SecurityImage;
@@ -34,8 +33,7 @@ final class MembershipTest {
             BrokerImage controller = new BrokerImage(
                     1, "folder", 1, "127.0.0.1", silent.getLocalPort(), BrokerImage.State.ACTIVE, false);
             MetadataImage image = new MetadataImage(1, Map.of(), Map.of(1, controller), 0, SecurityImage.EMPTY);
-            Peers peers = new Peers(
-                    new BrokerConnections(Optional.empty()), thread.loop(), id -> Optional.empty(), address -> {});
+            Peers peers = TestPeers.on(thread, Optional.empty());
             ControllerLink link = new ControllerLink(peers, List.of(), () -> image, () -> OptionalInt.of(1));
             ClusterConfig config = new ClusterConfig(
                     "",

@@ -3,7 +3,6 @@ package io.minikafka.broker.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.minikafka.broker.cluster.replica.BrokerConnections;
 import io.minikafka.broker.log.CapturedLog;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.common.client.ClientThread;
@@ -20,8 +19,7 @@ final class MetadataFollowerTest {
         AtomicInteger attempts = new AtomicInteger();
         try (CapturedLog said = new CapturedLog();
                 ClientThread thread = new ClientThread("cluster")) {
-            Peers peers = new Peers(
-                    new BrokerConnections(Optional.empty()), thread.loop(), id -> Optional.empty(), address -> {});
+            Peers peers = TestPeers.on(thread, Optional.empty());
             ControllerLink nobody = new ControllerLink(peers, List.of(), () -> MetadataImage.EMPTY, OptionalInt::empty);
             QuorumMetadata metadata =
                     new QuorumMetadata(thread.loop(), null); // has no listeners, so it needs no cluster

@@ -2,7 +2,6 @@ package io.minikafka.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.minikafka.broker.cluster.replica.BrokerConnections;
 import io.minikafka.common.api.DescribeLag;
 import io.minikafka.common.client.ClientThread;
 import java.net.InetAddress;
@@ -21,11 +20,10 @@ final class PeersTest {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 ClientThread thread = new ClientThread("cluster")) {
             InetSocketAddress address = new InetSocketAddress(silent.getInetAddress(), silent.getLocalPort());
-            Peers peers = new Peers(
-                    new BrokerConnections(Optional.empty()), thread.loop(), id -> Optional.of(address), closed -> {});
+            Peers peers = TestPeers.on(thread, Optional.of(address));
 
             CompletableFuture<?> answer =
-                    thread.loop().submit(() -> askAndStop(peers, thread)).get();
+                    thread.loop().submit(() -> stopAndAsk(peers, thread)).get();
 
             assertThat(answer)
                     .failsWithin(Duration.ofSeconds(10))
@@ -34,9 +32,8 @@ final class PeersTest {
         }
     }
 
-    private static CompletableFuture<?> askAndStop(Peers peers, ClientThread thread) {
-        CompletableFuture<?> answer = peers.ask(2, new DescribeLag.Request(List.of()), Duration.ofMinutes(1));
-        thread.loop().execute(thread::close);
-        return answer;
+    private static CompletableFuture<?> stopAndAsk(Peers peers, ClientThread thread) {
+        thread.close();
+        return peers.ask(2, new DescribeLag.Request(List.of()), Duration.ofMinutes(1));
     }
 }
