@@ -13,10 +13,11 @@ import { poll } from './poll.js';
  * @typedef {{topic: string, partition: number, logStartOffset: number, logEndOffset: number, highWatermark: number,
  *   lastStableOffset: number, sizeBytes: number, segments: number, error?: object}} LogDir
  * @typedef {{topic: string, partition: number, owner: string | null, committedOffset: number, logEndOffset: number,
- *   lag: number, stableLag: number, lagMs: number | null}} GroupPartition
+ *   lag: number, stableLag: number, lagMs: number | null, lagUnknown?: boolean}} GroupPartition
  * @typedef {{groupId: string, state: string, type: string, assignor: string | null, epoch: number, members: any[],
  *   partitions: GroupPartition[], rebalances: any[], streams?: Streams, error?: object}} Group
- * @typedef {{partition: number, memberId: string | null, processId: string | null, standbyProcessIds: string[], lag: number}} Task
+ * @typedef {{partition: number, memberId: string | null, processId: string | null, standbyProcessIds: string[], lag: number,
+ *   lagUnknown?: boolean}} Task
  * @typedef {{subtopologyId: string, sourceTopics: string[], repartitionSourceTopics: string[], repartitionSinkTopics: string[],
  *   changelogTopics: string[], tasks: Task[]}} Subtopology
  * @typedef {{processId: string, endpoint: string | null, memberIds: string[]}} StreamsProcess
@@ -223,5 +224,5 @@ export function waitsForTransaction(p) {
 /** @param {Group} group the age of the oldest record that it has not committed, in ms; null where nobody can tell */
 export function oldestOf(group) {
     const ages = group.partitions.map((p) => p.lagMs).filter((age) => age !== null);
-    return ages.length === 0 ? null : Math.max(.../** @type {number[]} */ (ages));
+    return ages.length === 0 || group.partitions.some((p) => p.lagUnknown) ? null : Math.max(.../** @type {number[]} */ (ages));
 }

@@ -75,8 +75,14 @@ public final class GroupDescription {
         return partitions.stream().mapToLong(GroupPartition::lag).sum();
     }
 
+    /** Whether {@link #totalLag} may be too low, because the lag of a partition is unknown. */
+    public boolean isLagUnknown() {
+        return partitions.stream().anyMatch(GroupPartition::isLagUnknown);
+    }
+
     @Override
     public String toString() {
-        return groupId + " " + state + ", " + members.size() + " members, lag " + totalLag();
+        return groupId + " " + state + ", " + members.size() + " members, lag "
+                + (isLagUnknown() ? "unknown" : totalLag());
     }
 }

@@ -13,6 +13,7 @@ public final class GroupPartition {
     private final OptionalLong committedOffset;
     private final long logEndOffset;
     private final long lag;
+    private final boolean lagUnknown;
     private final long stableLag;
     private final Optional<Duration> lagTime;
 
@@ -22,6 +23,7 @@ public final class GroupPartition {
         this.committedOffset = told.committedOffset < 0 ? OptionalLong.empty() : OptionalLong.of(told.committedOffset);
         this.logEndOffset = told.logEndOffset;
         this.lag = told.lag;
+        this.lagUnknown = told.isLagUnknown();
         this.stableLag = told.stableLag;
         this.lagTime = told.lagMs.map(Duration::ofMillis);
     }
@@ -50,6 +52,11 @@ public final class GroupPartition {
         return lag;
     }
 
+    /** Whether no leader has reported the end of the partition. The lag and the end offset are then 0. */
+    public boolean isLagUnknown() {
+        return lagUnknown;
+    }
+
     /**
      * The part of the lag before the first open transaction. A {@code read_committed} consumer with lag but without stable lag
      * waits for the end of that transaction.
@@ -68,6 +75,6 @@ public final class GroupPartition {
 
     @Override
     public String toString() {
-        return partition + " owner " + owner.orElse("none") + ", lag " + lag;
+        return partition + " owner " + owner.orElse("none") + ", lag " + (lagUnknown ? "unknown" : lag);
     }
 }

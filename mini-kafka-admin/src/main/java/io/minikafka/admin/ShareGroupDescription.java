@@ -49,8 +49,14 @@ public final class ShareGroupDescription {
         return partitions.stream().mapToLong(SharePartitionDescription::lag).sum();
     }
 
+    /** Whether {@link #totalLag} may be too low, because the lag of a partition is unknown. */
+    public boolean isLagUnknown() {
+        return partitions.stream().anyMatch(SharePartitionDescription::isLagUnknown);
+    }
+
     @Override
     public String toString() {
-        return groupId + " " + state + ", " + members.size() + " members, lag " + totalLag();
+        return groupId + " " + state + ", " + members.size() + " members, lag "
+                + (isLagUnknown() ? "unknown" : totalLag());
     }
 }

@@ -35,6 +35,11 @@ public final class SharePartitionDescription {
         return told.progress.lag;
     }
 
+    /** Whether no leader has reported the end of the partition. The end, the lag and the ready records may then be too low. */
+    public boolean isLagUnknown() {
+        return told.progress.lagUnknown;
+    }
+
     /** The age of the oldest unfinished record; empty if there is none, or if it is unknown. */
     public OptionalLong oldestMs() {
         return told.progress.oldestMs;
@@ -56,6 +61,6 @@ public final class SharePartitionDescription {
 
     @Override
     public String toString() {
-        return partition() + " from " + startOffset() + ", lag " + lag();
+        return partition() + " from " + startOffset() + ", lag " + (isLagUnknown() ? "unknown" : lag());
     }
 }

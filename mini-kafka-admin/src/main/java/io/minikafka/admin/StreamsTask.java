@@ -12,6 +12,7 @@ public final class StreamsTask {
     private final Optional<String> processId;
     private final List<String> standbyProcessIds;
     private final long lag;
+    private final boolean lagUnknown;
 
     StreamsTask(String subtopologyId, DescribeGroups.Task task) {
         this.taskId = subtopologyId + "_" + task.partition;
@@ -20,6 +21,7 @@ public final class StreamsTask {
         this.processId = task.processId;
         this.standbyProcessIds = task.standbyProcessIds;
         this.lag = task.lag;
+        this.lagUnknown = task.lagUnknown;
     }
 
     /** As in the log of the application: {@code 1_3} is partition 3 of subtopology 1. */
@@ -50,8 +52,13 @@ public final class StreamsTask {
         return lag;
     }
 
+    /** Whether {@link #lag} lacks a partition whose lag is unknown. */
+    public boolean isLagUnknown() {
+        return lagUnknown;
+    }
+
     @Override
     public String toString() {
-        return taskId + ", lag " + lag;
+        return taskId + ", lag " + (lagUnknown ? "unknown" : lag);
     }
 }

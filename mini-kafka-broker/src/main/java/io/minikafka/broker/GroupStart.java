@@ -25,6 +25,7 @@ import io.minikafka.broker.topic.LostRecords;
 import io.minikafka.broker.topic.OffsetTimestamps;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
+import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.Fetch;
@@ -53,12 +54,24 @@ final class GroupStart {
     private GroupLag lag; // null before serve
     private Sampler sampler; // the same
 
-    private record Ends(TopicRegistry registry, Map<TopicPartition, Long> afterLoss) implements LogEnds {
+    private record Ends(TopicRegistry registry, PartitionLeaders leaders, Map<TopicPartition, Long> afterLoss)
+            implements LogEnds {
         @Override
         public Fetch.Offsets offsets(TopicPartition partition) {
             return registry.find(Access.BROKER, AclOperation.READ, partition.topic(), partition.partition())
-                    .map(Partition::offsets)
-                    .orElse(new Fetch.Offsets(0, 0, 0));
+                    .map(Ends::ofLeader)
+                    .orElseGet(() -> partition.partition() < leaders.partitionCount(partition.topic())
+                            ? UNKNOWN
+                            : new Fetch.Offsets(0, 0, 0));
+        }
+
+        private static Fetch.Offsets ofLeader(Partition partition) {
+            try {
+                partition.latestOffset(IsolationLevel.READ_UNCOMMITTED);
+                return partition.offsets();
+            } catch (BrokerException e) {
+                return UNKNOWN; // a new leader does not know yet which records are committed
+            }
         }
     }
 
@@ -92,7 +105,7 @@ final class GroupStart {
                         "Groups cannot be written. Their members go on reading, but new members and commits of offsets"
                                 + " have to wait",
                         (key, value) -> GroupFeatures.of(key, value).ifPresent(format)),
-                new Ends(registry, endsAfterLoss),
+                new Ends(registry, leaders, endsAfterLoss),
                 new CoordinatorClock(context.clock, context.ageClock, owner),
                 owner,
                 () -> UUID.randomUUID().toString());

@@ -1,7 +1,7 @@
 // @ts-check
 import { callForOne } from '../api.js';
 import { h, setText } from '../dom.js';
-import { duration } from '../format.js';
+import { count, duration } from '../format.js';
 import { link } from '../router.js';
 import { refresh } from '../samples.js';
 import { confirmByName } from './form-dialog.js';
@@ -18,6 +18,11 @@ const MOVING = ['reconciling', 'preparing', 'completing', 'assigning'];
 export function stateBadge(badge, state) {
     setText(badge, state.replaceAll('_', ' '));
     badge.dataset.kind = state === 'stable' ? 'good' : state === 'not_ready' ? 'bad' : MOVING.includes(state) ? 'warn' : 'plain';
+}
+
+/** @param {{lag: number, lagUnknown?: boolean}[]} parts partitions or tasks */
+export function totalLagText(parts) {
+    return parts.some((part) => part.lagUnknown) ? 'unknown' : count(parts.reduce((sum, part) => sum + part.lag, 0));
 }
 
 /** @param {number | null} ms */

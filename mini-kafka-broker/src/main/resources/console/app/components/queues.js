@@ -10,7 +10,7 @@ import { table } from './table.js';
  *
  * @typedef {'lag' | 'ready' | 'held' | 'waitingBackoff' | 'waitingDelay' | 'waitingKey' | 'dead' | 'deadLettered' | 'dropped'
  *   | 'expired' | 'unreadableDelays'} Count
- * @typedef {Record<Count, number> & {topic: string, partition: number, startOffset: number, endOffset: number,
+ * @typedef {Record<Count, number> & {topic: string, partition: number, startOffset: number, endOffset: number, lagUnknown?: boolean,
  *   oldestMs: number | null, limits: {setting: string, offset: number | null}[], deadLetterError: string | null}} QueuePartition
  * @typedef {{memberId: string, clientId: string, host: string, subscribedTopics: string[]}} Worker
  * @typedef {{groupId: string, state: string, members: Worker[], partitions: QueuePartition[],
@@ -28,6 +28,19 @@ export function total(partitions, ...counts) {
     return partitions.reduce((sum, p) => counts.reduce((more, name) => more + p[name], sum), 0);
 }
 
+/** @param {QueuePartition[]} partitions */
+export function isLagUnknown(partitions) {
+    return partitions.some((p) => p.lagUnknown);
+}
+
+/**
+ * @param {QueuePartition[]} partitions
+ * @param {...Count} counts
+ */
+export function totalText(partitions, ...counts) {
+    return counts.includes('ready') && isLagUnknown(partitions) ? 'unknown' : count(total(partitions, ...counts));
+}
+
 /** @param {Queue} queue the names of the topics that it reads */
 export function topicsOf(queue) {
     return [...new Set(queue.partitions.map((p) => p.topic))];
@@ -35,6 +48,7 @@ export function topicsOf(queue) {
 
 /** @param {QueuePartition[]} partitions the age of their oldest unfinished record: 0 if there is none, null if it is unknown */
 export function oldestUnfinished(partitions) {
+    if (isLagUnknown(partitions)) return null;
     const ages = partitions.flatMap((p) => p.oldestMs ?? []);
     return ages.length > 0 ? Math.max(1, ...ages) : total(partitions, 'lag') === 0 ? 0 : null;
 }
@@ -71,7 +85,7 @@ export function queueBadge(badge, { state, partitions }) {
  */
 export function countColumn(title, partitionsOf, ...counts) {
     const sum = (/** @type {Row} */ row) => total(partitionsOf(row), ...counts);
-    return { title, numeric: true, text: (row) => count(sum(row)), sort: sum };
+    return { title, numeric: true, text: (row) => totalText(partitionsOf(row), ...counts), sort: sum };
 }
 
 /**

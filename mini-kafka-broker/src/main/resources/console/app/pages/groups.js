@@ -1,5 +1,5 @@
 // @ts-check
-import { ageOf, groupLink, stateBadge } from '../components/groups.js';
+import { ageOf, groupLink, stateBadge, totalLagText } from '../components/groups.js';
 import { heading, panel } from '../components/panel.js';
 import { table } from '../components/table.js';
 import { fill, h, setText } from '../dom.js';
@@ -32,7 +32,7 @@ function groupsPage({ root, signal, title }) {
             },
             { title: 'State', create: () => h('span', { class: 'badge' }), update: (cell, g) => stateBadge(cell.firstElementChild, g.state) },
             { title: 'Members', numeric: true, text: (g) => count(g.members.length), sort: (g) => g.members.length },
-            { title: 'Lag', numeric: true, text: (g) => count(lagOf(g)), sort: (g) => lagOf(g) },
+            { title: 'Lag', numeric: true, text: (g) => totalLagText(g.partitions), sort: (g) => lagOf(g) },
             {
                 title: 'Oldest unread', numeric: true, text: (g) => ageOf(oldestOf(g)), sort: (g) => oldestOf(g) ?? -1,
             },

@@ -4,7 +4,7 @@ import { brokersPanel, lackingPanel } from '../components/brokers.js';
 import { backupTile } from '../components/bucket.js';
 import { chart } from '../components/chart.js';
 import { errorBox } from '../components/errors.js';
-import { ageOf, groupLink } from '../components/groups.js';
+import { ageOf, groupLink, totalLagText } from '../components/groups.js';
 import { mirrorsPanel } from '../components/mirrors-panel.js';
 import { figure, heading, panel } from '../components/panel.js';
 import { describeQueues, queuesTable, total } from '../components/queues.js';
@@ -70,7 +70,7 @@ export function overviewPage({ root, signal, title }) {
         columns: [
             { title: 'Group', wide: true, create: groupLink },
             { title: 'State', text: (g) => g.state },
-            { title: 'Lag', numeric: true, text: (g) => count(lagOf(g)) },
+            { title: 'Lag', numeric: true, text: (g) => totalLagText(g.partitions) },
             { title: 'Oldest', numeric: true, text: (g) => ageOf(oldestOf(g)) },
         ],
         key: (g) => g.groupId,
@@ -127,7 +127,7 @@ export function overviewPage({ root, signal, title }) {
         setText(topics.note, counted(partitions.length, 'partition'));
         setText(groups.value, count(s.groups.length));
         setText(groups.note, `${counted(s.groups.reduce((sum, g) => sum + g.members.length, 0), 'member')}, `
-            + `lag ${count(s.groups.reduce((sum, g) => sum + lagOf(g), 0))}`);
+            + `lag ${totalLagText(s.groups.flatMap((g) => g.partitions))}`);
         const { totalBytes, usableBytes, owner } = fullestDisk(s);
         const isShown = totalBytes >= 0;
         setText(disk.value, isShown ? `${bytes(usableBytes)} free` : '–');

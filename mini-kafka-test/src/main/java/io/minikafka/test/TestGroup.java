@@ -78,7 +78,7 @@ public final class TestGroup {
                 .find(Access.BROKER, AclOperation.READ, partition.partition.topic(), partition.partition.partition())
                 .map(Partition::logStartOffset)
                 .orElse(0L);
-        return Math.max(partition.committedOffset, first) >= partition.logEndOffset;
+        return !partition.isLagUnknown() && Math.max(partition.committedOffset, first) >= partition.logEndOffset;
     }
 
     /**

@@ -72,7 +72,8 @@ public final class TestQueue {
                 "awaitEmpty()",
                 "not every record is finished",
                 queue -> !queue.partitions.isEmpty()
-                        && queue.partitions.stream().allMatch(partition -> partition.progress.lag == 0));
+                        && queue.partitions.stream()
+                                .allMatch(partition -> partition.progress.lag == 0 && !partition.progress.lagUnknown));
     }
 
     /**

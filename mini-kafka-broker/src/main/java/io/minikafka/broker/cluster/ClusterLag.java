@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -46,8 +45,6 @@ public record ClusterLag(PartitionLeaders leaders, Peers peers) implements Leade
         return peers.ask(leader, new DescribeLag.Request(partitions), TIMEOUT)
                 .handle((answer, failure) -> failure == null && answer.partitions.size() == partitions.size()
                         ? answer.partitions
-                        : partitions.stream()
-                                .map(partition -> partition.withLagMs(Optional.empty()))
-                                .toList());
+                        : partitions);
     }
 }

@@ -26,12 +26,13 @@ public record GroupObservation(String groupId, int members, Map<String, Long> re
      * @param records the sum of all partitions
      * @param committed the sum of the committed offsets
      * @param ms the age of the oldest record that is not committed; empty if it is not known
+     * @param isPartial whether the lag of a partition is unknown, so that the others alone are counted
      */
-    public record Lag(long records, long committed, Optional<Long> ms) {
+    public record Lag(long records, long committed, Optional<Long> ms, boolean isPartial) {
         Lag plus(Lag other) {
             Optional<Long> oldest =
                     Stream.concat(ms.stream(), other.ms.stream()).max(Long::compare);
-            return new Lag(records + other.records, committed + other.committed, oldest);
+            return new Lag(records + other.records, committed + other.committed, oldest, isPartial || other.isPartial);
         }
     }
 
@@ -40,7 +41,11 @@ public record GroupObservation(String groupId, int members, Map<String, Long> re
         for (PartitionLag partition : partitions) {
             lags.merge(
                     partition.partition.topic(),
-                    new Lag(partition.lag, Math.max(0, partition.committedOffset), partition.lagMs),
+                    new Lag(
+                            partition.lag,
+                            Math.max(0, partition.committedOffset),
+                            partition.lagMs,
+                            partition.isLagUnknown()),
                     Lag::plus);
         }
         return lags;

@@ -185,6 +185,9 @@ public final class GroupView {
 
     static PartitionLag partition(TopicPartition partition, Optional<String> owner, long committed, Fetch.Offsets log) {
         long end = log.highWatermark;
+        if (end == LogEnds.UNKNOWN.highWatermark) {
+            return new PartitionLag(partition, owner, committed, 0, 0, 0, Optional.empty());
+        }
         long lag = Math.max(0, end - Math.max(committed, log.logStartOffset)); // deleted records are no lag
         return new PartitionLag(
                 partition,

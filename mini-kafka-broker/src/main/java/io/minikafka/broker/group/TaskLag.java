@@ -30,11 +30,16 @@ final class TaskLag {
 
     private static DescribeGroups.Subtopology addTo(
             DescribeGroups.Subtopology subtopology, Map<String, List<PartitionLag>> byTopic) {
-        Map<Integer, Long> lags = inputs(subtopology)
+        Map<Integer, List<PartitionLag>> byTask = inputs(subtopology)
                 .flatMap(topic -> byTopic.getOrDefault(topic, List.of()).stream())
-                .collect(Collectors.toMap(one -> one.partition.partition(), one -> one.lag, Long::sum));
+                .collect(Collectors.groupingBy(one -> one.partition.partition()));
         return subtopology.withTasks(subtopology.tasks.stream()
-                .map(task -> task.withLag(lags.getOrDefault(task.partition, 0L)))
+                .map(task -> addTo(task, byTask.getOrDefault(task.partition, List.of())))
                 .toList());
+    }
+
+    private static DescribeGroups.Task addTo(DescribeGroups.Task task, List<PartitionLag> inputs) {
+        return task.withLag(inputs.stream().mapToLong(one -> one.lag).sum())
+                .withLagUnknown(inputs.stream().anyMatch(PartitionLag::isLagUnknown));
     }
 }

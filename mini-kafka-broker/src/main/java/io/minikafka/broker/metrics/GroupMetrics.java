@@ -37,6 +37,9 @@ public final class GroupMetrics implements MetricSet {
             members.set(group.members(), id);
             group.rebalances().forEach((cause, count) -> rebalances.set(count, id, cause));
             group.lags().forEach((topic, lag) -> {
+                if (lag.isPartial() && lag.records() == 0) {
+                    return; // 0 would mean that the group has caught up
+                }
                 lagRecords.set(lag.records(), id, topic);
                 lag.ms().ifPresent(ms -> lagSeconds.set(ms / 1000.0, id, topic));
             });

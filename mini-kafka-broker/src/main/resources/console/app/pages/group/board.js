@@ -90,11 +90,11 @@ function lane(id) {
  */
 function label(tile, p) {
     tile.dataset.partition = tileKey(p);
-    tile.dataset.state = p.lag === 0 ? 'good' : 'behind';
+    tile.dataset.state = p.lag === 0 && !p.lagUnknown ? 'good' : 'behind';
     const text = `${p.topic}-${p.partition}`;
     if (!tile.firstChild) tile.append(h('span', {}), h('small', {}));
     setText(/** @type {Node} */ (tile.firstChild), text);
-    setText(/** @type {Node} */ (tile.lastChild), p.lag === 0 ? 'caught up'
+    setText(/** @type {Node} */ (tile.lastChild), p.lagUnknown ? 'lag unknown' : p.lag === 0 ? 'caught up'
         : waitsForTransaction(p) ? 'waits for a transaction' : `${short(p.lag)} behind`);
 }
 

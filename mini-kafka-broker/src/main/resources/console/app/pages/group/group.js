@@ -1,7 +1,7 @@
 // @ts-check
 import { callForOne } from '../../api.js';
 import { chart } from '../../components/chart.js';
-import { ageOf, confirmGroupDeletion, groupName, stateBadge } from '../../components/groups.js';
+import { ageOf, confirmGroupDeletion, groupName, stateBadge, totalLagText } from '../../components/groups.js';
 import { figure, heading, panel } from '../../components/panel.js';
 import { table } from '../../components/table.js';
 import { fill, h, setText } from '../../dom.js';
@@ -55,7 +55,7 @@ export function groupPage({ root, path, signal, title }) {
             },
             { title: 'Owner', text: (p) => p.owner === null ? '–' : names.get(p.owner) ?? p.owner },
             { title: 'Committed', numeric: true, text: (p) => p.committedOffset < 0 ? '–' : count(p.committedOffset) },
-            { title: 'End', numeric: true, text: (p) => count(p.logEndOffset) },
+            { title: 'End', numeric: true, text: (p) => p.lagUnknown ? '–' : count(p.logEndOffset) },
             { title: 'Lag', numeric: true, text: lagText, sort: (p) => p.lag },
             { title: 'Oldest unread', numeric: true, text: (p) => ageOf(p.lagMs), sort: (p) => p.lagMs ?? -1 },
         ],
@@ -99,7 +99,7 @@ export function groupPage({ root, path, signal, title }) {
         stateBadge(badge, g.state === 'dead' ? 'no such group' : g.state);
         setText(members.value, count(g.members.length));
         setText(members.note, g.members.length === 0 ? 'nobody is there' : g.assignor === null ? 'no assignor yet' : `assignor ${g.assignor}${['classic', 'streams'].includes(g.type) ? `, ${g.type} protocol` : ''}`);
-        setText(lag.value, count(lagOf(g)));
+        setText(lag.value, totalLagText(g.partitions));
         setText(lag.note, `in ${counted(g.partitions.length, 'partition')}`);
         setText(oldest.value, ageOf(oldestOf(g)));
         setText(epoch.value, count(g.epoch));
@@ -127,5 +127,5 @@ export function groupPage({ root, path, signal, title }) {
 
 /** @param {import('../../samples.js').GroupPartition} p */
 function lagText(p) {
-    return waitsForTransaction(p) ? `${count(p.lag)}, waits for a transaction` : count(p.lag);
+    return waitsForTransaction(p) ? `${count(p.lag)}, waits for a transaction` : totalLagText([p]);
 }

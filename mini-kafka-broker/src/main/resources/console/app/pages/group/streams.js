@@ -1,4 +1,5 @@
 // @ts-check
+import { totalLagText } from '../../components/groups.js';
 import { panel } from '../../components/panel.js';
 import { table } from '../../components/table.js';
 import { fill, h } from '../../dom.js';
@@ -38,7 +39,7 @@ const TOPOLOGY = [
     { title: 'Repartitions to', create: (part) => topicLinks(part.repartitionSinkTopics) },
     { title: 'Changelogs', create: (part) => topicLinks(part.changelogTopics) },
     { title: 'Tasks', numeric: true, text: (part) => part.tasks.length === 0 ? '–' : count(part.tasks.length) },
-    { title: 'Lag', numeric: true, text: (part) => part.tasks.length === 0 ? '–' : count(lagOf(part)), sort: lagOf },
+    { title: 'Lag', numeric: true, text: (part) => part.tasks.length === 0 ? '–' : totalLagText(part.tasks), sort: lagOf },
 ];
 
 /** @type {Column<StreamsProcess>[]} */
@@ -54,7 +55,7 @@ const TASKS = [
     { title: 'Process', text: (task) => shortId(task.processId ?? '–') },
     { title: 'Standbys', text: (task) => task.standbyProcessIds.map(shortId).join(', ') || '–' },
     { title: 'Member', text: (task) => task.member },
-    { title: 'Lag', numeric: true, text: (task) => count(task.lag), sort: (task) => task.lag },
+    { title: 'Lag', numeric: true, text: (task) => totalLagText([task]), sort: (task) => task.lag },
 ];
 
 /** @param {() => import('../../api.js').Call} calls */

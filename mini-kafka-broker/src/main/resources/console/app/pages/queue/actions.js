@@ -4,7 +4,7 @@ import { field } from '../../components/fields.js';
 import { confirmByName } from '../../components/form-dialog.js';
 import { groupName } from '../../components/groups.js';
 import { notify } from '../../components/notices.js';
-import { WAITING, topicsOf, total } from '../../components/queues.js';
+import { WAITING, isLagUnknown, topicsOf, total } from '../../components/queues.js';
 import { fill, h, setText } from '../../dom.js';
 import { count, counted } from '../../format.js';
 import { refresh } from '../../samples.js';
@@ -58,7 +58,8 @@ export function queueActions(groupId, remove, isWritable, signal) {
             const parts = DROPPED.map(([text, counts]) => ({ text, n: total(queue.partitions, ...counts) }))
                 .flatMap(({ text, n }) => n > 0 ? `${count(n)} ${text}` : []);
             const jobs = Math.max(0, total(queue.partitions, 'lag') - total(queue.partitions, 'dead'));
-            setText(dropped, counted(jobs, 'job') + (parts.length > 0 ? ` (${parts.join(', ')})` : ''));
+            setText(dropped, isLagUnknown(queue.partitions) ? 'an unknown number of jobs'
+                : counted(jobs, 'job') + (parts.length > 0 ? ` (${parts.join(', ')})` : ''));
         },
     };
 }

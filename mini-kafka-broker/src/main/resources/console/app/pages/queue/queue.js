@@ -3,7 +3,9 @@ import { BrokerError, callForOne } from '../../api.js';
 import { errorBox } from '../../components/errors.js';
 import { ageOf, confirmGroupDeletion, groupName } from '../../components/groups.js';
 import { figure, heading, panel } from '../../components/panel.js';
-import { WAITING, countColumn, describeQueues, oldestUnfinished, queueBadge, topicsOf, total, waitingLetters } from '../../components/queues.js';
+import {
+    WAITING, countColumn, describeQueues, isLagUnknown, oldestUnfinished, queueBadge, topicsOf, total, totalText, waitingLetters,
+} from '../../components/queues.js';
 import { editableSettings } from '../../components/settings.js';
 import { table } from '../../components/table.js';
 import { fill, h, setText } from '../../dom.js';
@@ -88,14 +90,15 @@ export function queuePage({ root, path: [groupId], signal, title }) {
         queueBadge(badge, queue);
         problems.update(queue.partitions);
         FIGURES.forEach(([, counts, notes], i) => {
-            if (counts) setText(figures[i].value, count(total(queue.partitions, ...counts)));
+            if (counts) setText(figures[i].value, totalText(queue.partitions, ...counts));
             setText(figures[i].note, Object.entries(notes)
                 .map(([part, text]) => ({ n: total(queue.partitions, /** @type {Count} */ (part)), text }))
                 .flatMap(({ n, text }) => n > 0 ? `${count(n)} ${text}` : [])
                 .join('\n'));
         });
         setText(oldest.value, ageOf(oldestUnfinished(queue.partitions)));
-        setText(oldest.note, counted(total(queue.partitions, 'lag'), 'unfinished record'));
+        setText(oldest.note, isLagUnknown(queue.partitions) ? 'no leader answers for a partition'
+            : counted(total(queue.partitions, 'lag'), 'unfinished record'));
         partitions.update(queue.partitions);
         workers.update(queue.members);
         jobTopics = topicsOf(queue);
@@ -126,7 +129,7 @@ function partitionsTable(name) {
                 if (cell.textContent !== text) fill(cell, p.startOffset < 0 ? text : recordLink(p.topic, p.partition, p.startOffset, text));
             },
         },
-        { title: 'End', numeric: true, text: (p) => count(p.endOffset) },
+        { title: 'End', numeric: true, text: (p) => p.lagUnknown ? '–' : count(p.endOffset) },
         countColumn('Ready', one, 'ready'),
         countColumn('Held', one, 'held'),
         countColumn('Backoff', one, 'waitingBackoff'),

@@ -1,5 +1,5 @@
 // @ts-check
-import { ageOf, groupLink, stateBadge } from '../../components/groups.js';
+import { ageOf, groupLink, stateBadge, totalLagText } from '../../components/groups.js';
 import { panel } from '../../components/panel.js';
 import { describeQueues, queuesTable } from '../../components/queues.js';
 import { table } from '../../components/table.js';
@@ -25,7 +25,7 @@ export function groupsTab({ root, topic, signal }) {
             },
             { title: 'State', create: () => h('span', { class: 'badge' }), update: (cell, g) => stateBadge(cell.firstElementChild, g.state) },
             { title: 'Members with partitions', numeric: true, text: (g) => count(owners(g)), sort: owners },
-            { title: 'Lag', numeric: true, text: (g) => count(lagOf(g)), sort: lagOf },
+            { title: 'Lag', numeric: true, text: (g) => totalLagText(g.partitions), sort: lagOf },
             { title: 'Oldest unread', numeric: true, text: (g) => ageOf(oldestOf(g)), sort: (g) => oldestOf(g) ?? -1 },
         ],
         key: (g) => g.groupId,

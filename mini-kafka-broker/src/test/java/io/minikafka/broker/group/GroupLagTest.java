@@ -51,6 +51,7 @@ final class GroupLagTest {
         assertThat(partitions.get(1).lagMs).as("caught up").contains(0L);
         assertThat(partitions.get(2).lagMs).as("nobody can tell").isEmpty();
         assertThat(partitions.get(3).lagMs).as("no commit").contains(20_000L);
+        assertThat(partitions).noneMatch(PartitionLag::isLagUnknown);
     }
 
     @Test

@@ -41,6 +41,6 @@ final class HistoryTest {
 
     private static GroupObservation group(String id, long lag, long committed) {
         return new GroupObservation(
-                id, 1, Map.of(), Map.of("orders", new GroupObservation.Lag(lag, committed, Optional.empty())));
+                id, 1, Map.of(), Map.of("orders", new GroupObservation.Lag(lag, committed, Optional.empty(), false)));
     }
 }

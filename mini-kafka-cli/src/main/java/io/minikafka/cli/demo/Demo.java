@@ -210,12 +210,12 @@ final class Demo {
     private GroupView awaitCommits(BrokerView view) throws DemoException, IOException, InterruptedException {
         long deadline = System.nanoTime() + STALL_LIMIT.toNanos();
         GroupView group = view.group(GROUP, PARTITIONS);
-        while (ledger.lost() == 0 && group.lag() > 0 && System.nanoTime() < deadline) {
+        while (ledger.lost() == 0 && !group.hasCaughtUp() && System.nanoTime() < deadline) {
             workspace.check();
             TimeUnit.MILLISECONDS.sleep(ASK_MS);
             group = view.group(GROUP, PARTITIONS);
         }
-        console.step(group.lag() == 0 ? "all events are written, processed and committed" : "no more events arrive");
+        console.step(group.hasCaughtUp() ? "all events are written, processed and committed" : "no more events arrive");
         return group;
     }
 

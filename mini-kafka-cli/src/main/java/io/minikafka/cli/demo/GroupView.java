@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** The state of the group: the owner and the lag of each partition. The owner is empty if there is none. */
-record GroupView(List<String> owners, List<Long> lags) {
+record GroupView(List<String> owners, List<Long> lags, boolean isLagUnknown) {
     static GroupView of(DescribeGroups.Group group, int partitions) {
         Map<String, String> names = new HashMap<>();
         group.members.forEach(member -> names.put(member.memberId, member.clientId));
@@ -25,7 +25,8 @@ record GroupView(List<String> owners, List<Long> lags) {
                     partition.owner.map(id -> names.getOrDefault(id, id)).orElse("");
             lags[number] = partition.lag;
         }
-        return new GroupView(List.of(owners), List.of(lags));
+        return new GroupView(
+                List.of(owners), List.of(lags), group.partitions.stream().anyMatch(PartitionLag::isLagUnknown));
     }
 
     Set<Integer> ownedBy(String name) {
@@ -41,6 +42,10 @@ record GroupView(List<String> owners, List<Long> lags) {
     /** Whether all partitions are owned, and shared evenly by the given number of members. */
     boolean isSharedEvenlyBy(List<String> names) {
         return names.stream().allMatch(name -> Collections.frequency(owners, name) == owners.size() / names.size());
+    }
+
+    boolean hasCaughtUp() {
+        return lag() == 0 && !isLagUnknown;
     }
 
     long lag() {

@@ -16,7 +16,7 @@ record Summary(
                 && ledger.changed() == 0
                 && ledger.storedTwice() == 0
                 && takeover.untilOwned().isPresent()
-                && after.lag() == 0;
+                && after.hasCaughtUp();
     }
 
     List<String> lines() {
@@ -29,7 +29,9 @@ record Summary(
         if (takeover instanceof ConsumerTakeover) {
             lines.add(number("          a session ends %,d ms after its last heartbeat", SESSION_TIMEOUT_MS));
         }
-        if (after.lag() > 0) {
+        if (after.isLagUnknown()) {
+            lines.add("lag       UNKNOWN, because no leader answers for a partition");
+        } else if (after.lag() > 0) {
             lines.add("lag       " + Console.count(after.lag(), "event") + " NOT COMMITTED");
         }
         ledger.firstFault().ifPresent(fault -> lines.add("first     " + fault));

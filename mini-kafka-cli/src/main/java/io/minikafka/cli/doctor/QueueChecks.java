@@ -69,6 +69,14 @@ final class QueueChecks {
         for (DescribeQueues.Group queue : queues) {
             queue.error.ifPresent(error -> findings.add(
                     Finding.warn(CHECK, queue.groupId + " cannot be described: " + error.message, "run doctor again")));
+            UnknownLag.finding(
+                            CHECK,
+                            queue.groupId,
+                            queue.partitions.stream()
+                                    .filter(one -> one.progress.lagUnknown)
+                                    .map(one -> one.partition)
+                                    .toList())
+                    .ifPresent(findings::add);
             findings.addAll(ofDeadLetters(queue));
             findings.addAll(ofRefusedLoads(queue));
             findings.addAll(ofLimits(queue));

@@ -6,6 +6,7 @@ import io.minikafka.cli.groups.StreamsAdvice;
 import io.minikafka.cli.terminal.Amount;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.ListGroups;
+import io.minikafka.common.api.PartitionLag;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -64,6 +65,14 @@ final class StreamsChecks {
                 .flatMap(StreamsAdvice::standbyShortage)
                 .ifPresent(shortage -> problems.add(Finding.warn(
                         CHECK, group.groupId + ": " + shortage + outline(group), StreamsAdvice.FOR_STANDBYS)));
+        UnknownLag.finding(
+                        CHECK,
+                        group.groupId,
+                        group.partitions.stream()
+                                .filter(PartitionLag::isLagUnknown)
+                                .map(one -> one.partition)
+                                .toList())
+                .ifPresent(problems::add);
         return problems;
     }
 

@@ -10,17 +10,19 @@ import java.util.stream.Stream;
 final class StreamsOutline {
     private static final int MOST_NAMED = 3;
 
-    private record TaskLag(String taskId, long lag) {}
+    private record TaskLag(String taskId, long lag, boolean isUnknown) {}
 
     private StreamsOutline() {}
 
     static String of(DescribeGroups.Streams streams) {
         List<String> behind = streams.subtopologies.stream()
                 .flatMap(part -> part.tasks.stream()
-                        .map(task -> new TaskLag(part.subtopologyId + "_" + task.partition, task.lag)))
-                .filter(task -> task.lag() > 0)
-                .sorted(Comparator.comparingLong(TaskLag::lag).reversed())
-                .map(task -> task.taskId() + " (" + Amount.count(task.lag()) + ")")
+                        .map(task -> new TaskLag(part.subtopologyId + "_" + task.partition, task.lag, task.lagUnknown)))
+                .filter(task -> task.lag() > 0 || task.isUnknown())
+                .sorted(Comparator.comparing(TaskLag::isUnknown)
+                        .thenComparingLong(TaskLag::lag)
+                        .reversed())
+                .map(task -> task.taskId() + " (" + Amount.countOrUnknown(task.lag(), task.isUnknown()) + ")")
                 .toList();
         List<String> parts =
                 streams.subtopologies.stream().map(StreamsOutline::subtopology).toList();

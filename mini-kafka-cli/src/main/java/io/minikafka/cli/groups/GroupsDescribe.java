@@ -96,9 +96,13 @@ public final class GroupsDescribe implements Callable<Integer> {
                 .line(SafeText.of(group.groupId)
                         + ": position of redrives; mini-kafka queues dead-letters shows which dead letters wait");
         TextTable table = new TextTable("TOPIC", ">PARTITION", ">COMMITTED", ">END");
-        group.partitions.forEach(one ->
-                table.row(one.partition.topic(), one.partition.partition(), one.committedOffset, one.logEndOffset));
+        group.partitions.forEach(
+                one -> table.row(one.partition.topic(), one.partition.partition(), one.committedOffset, end(one)));
         table.printTo(streams.out());
+    }
+
+    private static String end(PartitionLag partition) {
+        return partition.isLagUnknown() ? "-" : Long.toString(partition.logEndOffset);
     }
 
     private void printMembers(List<DescribeGroups.Member> members) {
@@ -125,8 +129,8 @@ public final class GroupsDescribe implements Callable<Integer> {
                     partition.partition.topic(),
                     partition.partition.partition(),
                     partition.committedOffset < 0 ? "-" : partition.committedOffset,
-                    partition.logEndOffset,
-                    Amount.count(partition.lag),
+                    end(partition),
+                    Amount.countOrUnknown(partition.lag, partition.isLagUnknown()),
                     partition.lagMs.map(Amount::time).orElse("-"),
                     partition.owner.map(id -> names.getOrDefault(id, id)).orElse("-"));
         }

@@ -10,6 +10,7 @@ import io.minikafka.cli.terminal.Streams;
 import io.minikafka.cli.terminal.TextTable;
 import io.minikafka.common.api.DescribeGroups;
 import io.minikafka.common.api.DescribeQueues;
+import io.minikafka.common.api.PartitionLag;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -67,7 +68,17 @@ public final class GroupsList implements Callable<Integer> {
         return queue == null ? GroupQuery.lag(group) : OptionalLong.of(QueueQuery.lag(queue));
     }
 
+    private boolean isLagUnknown(DescribeGroups.Group group) {
+        DescribeQueues.Group queue = queues.get(group.groupId);
+        return queue == null
+                ? group.partitions.stream().anyMatch(PartitionLag::isLagUnknown)
+                : QueueQuery.isLagUnknown(queue);
+    }
+
     private OptionalLong lagMs(DescribeGroups.Group group) {
+        if (isLagUnknown(group)) {
+            return OptionalLong.empty();
+        }
         DescribeQueues.Group queue = queues.get(group.groupId);
         return queue == null ? GroupQuery.lagMs(group) : QueueQuery.oldestMs(queue);
     }
@@ -85,7 +96,7 @@ public final class GroupsList implements Callable<Integer> {
                     GroupQuery.shown(group.groupId),
                     state(group),
                     group.members.size(),
-                    lag.isPresent() ? Amount.count(lag.getAsLong()) : "-",
+                    lag.isPresent() ? Amount.countOrUnknown(lag.getAsLong(), isLagUnknown(group)) : "-",
                     lagMs.isPresent() ? Amount.time(lagMs.getAsLong()) : "-");
         }
         table.printTo(streams.out());
@@ -118,6 +129,9 @@ public final class GroupsList implements Callable<Integer> {
                 out.writeNumberField("lagMs", lagMs.getAsLong());
             } else {
                 out.writeNullField("lagMs");
+            }
+            if (isLagUnknown(group)) {
+                out.writeBooleanField("lagUnknown", true);
             }
             if (group.streams.isPresent()) {
                 out.writeArrayFieldStart("status");

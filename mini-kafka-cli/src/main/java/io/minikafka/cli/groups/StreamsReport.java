@@ -45,10 +45,11 @@ final class StreamsReport {
 
     private void printSubtopology(DescribeGroups.Subtopology part) {
         long lag = part.tasks.stream().mapToLong(task -> task.lag).sum();
+        boolean isUnknown = part.tasks.stream().anyMatch(task -> task.lagUnknown);
         out.line("subtopology " + SafeText.of(part.subtopologyId) + ": "
                 + (part.tasks.isEmpty()
                         ? "no tasks yet"
-                        : Amount.count(part.tasks.size(), "task") + ", lag " + Amount.count(lag)));
+                        : Amount.count(part.tasks.size(), "task") + ", lag " + Amount.countOrUnknown(lag, isUnknown)));
         printTopics("sources", part.sourceTopics);
         printTopics("repartition sources", part.repartitionSourceTopics);
         printTopics("repartition sinks", part.repartitionSinkTopics);
@@ -77,7 +78,7 @@ final class StreamsReport {
                         .collect(Collectors.joining(","));
                 table.row(
                         part.subtopologyId + "_" + task.partition,
-                        Amount.count(task.lag),
+                        Amount.countOrUnknown(task.lag, task.lagUnknown),
                         task.processId.map(StreamsReport::shortId).orElse("-"),
                         standbys.isEmpty() ? "-" : standbys,
                         task.memberId

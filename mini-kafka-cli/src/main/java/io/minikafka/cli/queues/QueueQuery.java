@@ -103,6 +103,11 @@ public final class QueueQuery {
         return group.partitions.stream().mapToLong(one -> one.progress.lag).sum();
     }
 
+    /** Whether {@link #lag} and the number of ready records may be too low, because a leader has not answered. */
+    public static boolean isLagUnknown(DescribeQueues.Group group) {
+        return group.partitions.stream().anyMatch(one -> one.progress.lagUnknown);
+    }
+
     /** The age of the oldest unfinished record. */
     public static OptionalLong oldestMs(DescribeQueues.Group group) {
         return group.partitions.stream()

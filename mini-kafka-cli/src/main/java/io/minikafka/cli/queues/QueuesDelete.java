@@ -67,7 +67,7 @@ public final class QueuesDelete implements Callable<Integer> {
                 group.groupId,
                 String.join(",", QueueQuery.topics(group)),
                 group.members.size(),
-                Amount.count(QueueQuery.lag(group))));
+                Amount.countOrUnknown(QueueQuery.lag(group), QueueQuery.isLagUnknown(group))));
         table.printTo(streams.out());
         if (streams.out().isTerminal()) {
             groups.forEach(group -> DeadLetterBacklog.of(session, common, group.groupId)

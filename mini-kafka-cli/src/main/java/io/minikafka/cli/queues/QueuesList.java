@@ -59,13 +59,13 @@ public final class QueuesList implements Callable<Integer> {
                     group.groupId,
                     String.join(",", QueueQuery.topics(group)),
                     group.members.size(),
-                    Amount.count(QueueQuery.count(group, QueueCount.READY)),
+                    Amount.countOrUnknown(QueueQuery.count(group, QueueCount.READY), QueueQuery.isLagUnknown(group)),
                     Amount.count(QueueQuery.count(group, QueueCount.HELD)),
                     Amount.count(QueueQuery.count(group, WAITING)),
                     DeadLetterBacklog.of(session, common, group.groupId)
                             .map(letters -> letters.figure(streams.out().isTerminal()))
                             .orElse("-"),
-                    QueuesDescribe.age(QueueQuery.oldestMs(group)));
+                    QueueQuery.isLagUnknown(group) ? "-" : QueuesDescribe.age(QueueQuery.oldestMs(group)));
         }
         table.printTo(streams.out());
     }
@@ -82,6 +82,9 @@ public final class QueuesList implements Callable<Integer> {
             out.writeNumberField("members", group.members.size());
             for (QueueCount count : QueueCount.values()) {
                 out.writeNumberField(count.wireName(), QueueQuery.count(group, count));
+            }
+            if (QueueQuery.isLagUnknown(group)) {
+                out.writeBooleanField("lagUnknown", true);
             }
             out.writeEndObject();
         });

@@ -14,6 +14,11 @@ public final class Amount {
         return String.format(Locale.ROOT, "%,d", count);
     }
 
+    /** 1,234 or unknown */
+    public static String countOrUnknown(long count, boolean isUnknown) {
+        return isUnknown ? "unknown" : count(count);
+    }
+
     /** 1 record, 1,234 records */
     public static String count(long count, String noun) {
         return count(count) + " " + noun + (count == 1 ? "" : "s");

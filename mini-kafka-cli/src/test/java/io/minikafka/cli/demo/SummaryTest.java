@@ -10,8 +10,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class SummaryTest {
-    private static final GroupView BEFORE = new GroupView(List.of("consumer-1", "consumer-2"), List.of(7L, 9L));
-    private static final GroupView AFTER = new GroupView(List.of("consumer-2", "consumer-2"), List.of(0L, 0L));
+    private static final GroupView BEFORE = new GroupView(List.of("consumer-1", "consumer-2"), List.of(7L, 9L), false);
+    private static final GroupView AFTER = new GroupView(List.of("consumer-2", "consumer-2"), List.of(0L, 0L), false);
 
     private final ConsumerTakeover takeover = new ConsumerTakeover("consumer-1", Set.of(0), 0);
     private Events events;
@@ -81,7 +81,7 @@ final class SummaryTest {
         got(1, 0, 1);
         got(0, 1, 2);
 
-        Summary summary = summary(new GroupView(List.of("", "consumer-2"), List.of(0L, 0L)));
+        Summary summary = summary(new GroupView(List.of("", "consumer-2"), List.of(0L, 0L), false));
 
         assertThat(summary.isGood()).isFalse();
         assertThat(summary.lines()).contains("takeover  NOBODY took over what consumer-1 owned");
@@ -94,7 +94,8 @@ final class SummaryTest {
         got(0, 1, 2);
         takenOver();
 
-        assertThat(summary(new GroupView(AFTER.owners(), List.of(0L, 1L))).isGood())
+        assertThat(summary(new GroupView(AFTER.owners(), List.of(0L, 1L), false))
+                        .isGood())
                 .isFalse();
     }
 
@@ -109,5 +110,18 @@ final class SummaryTest {
 
     private void got(int partition, long offset, int event) {
         ledger.add(new ConsumerReport.Got("consumer-1", partition, offset, event, events.checksum(event)));
+    }
+
+    @Test
+    void anUnknownLagIsNoSuccess() {
+        got(0, 0, 0);
+        got(1, 0, 1);
+        got(0, 1, 2);
+        takenOver();
+
+        Summary summary = summary(new GroupView(AFTER.owners(), AFTER.lags(), true));
+
+        assertThat(summary.isGood()).isFalse();
+        assertThat(summary.lines()).anyMatch(line -> line.startsWith("lag       UNKNOWN"));
     }
 }

@@ -55,12 +55,19 @@ public final class DescribeQueues {
         public final long lag;
         /** The age of the oldest unfinished record; empty if there is none, or if it is unknown. */
         public final OptionalLong oldestMs;
+        /** Whether no leader has reported the end of the partition. The end, the lag and the ready records may then be too low. */
+        public final boolean lagUnknown;
 
         public Progress(long startOffset, long endOffset, long lag, OptionalLong oldestMs) {
+            this(startOffset, endOffset, lag, oldestMs, false);
+        }
+
+        public Progress(long startOffset, long endOffset, long lag, OptionalLong oldestMs, boolean lagUnknown) {
             this.startOffset = startOffset;
             this.endOffset = endOffset;
             this.lag = lag;
             this.oldestMs = oldestMs;
+            this.lagUnknown = lagUnknown;
         }
     }
 
@@ -103,7 +110,8 @@ public final class DescribeQueues {
                             in.int64("startOffset"),
                             in.int64("endOffset"),
                             in.int64("lag"),
-                            readNumber(in, "oldestMs")),
+                            readNumber(in, "oldestMs"),
+                            in.bool("lagUnknown", false)),
                     counts,
                     in.list("limits", limit -> new QueueLimit(limit.string("setting"), readNumber(limit, "offset"))),
                     Optional.ofNullable(in.string("deadLetterError", null)));
@@ -116,6 +124,9 @@ public final class DescribeQueues {
             out.writeNumberField("endOffset", progress.endOffset);
             out.writeNumberField("lag", progress.lag);
             writeNumber(out, "oldestMs", progress.oldestMs);
+            if (progress.lagUnknown) {
+                out.writeBooleanField("lagUnknown", true);
+            }
             for (QueueCount count : QueueCount.values()) {
                 out.writeNumberField(count.wireName(), count(count));
             }

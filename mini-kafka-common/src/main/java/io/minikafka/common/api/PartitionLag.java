@@ -61,6 +61,11 @@ public final class PartitionLag implements ApiMessage {
         return new PartitionLag(partition, owner, committedOffset, logEndOffset, lastStableOffset, lag, newLagMs);
     }
 
+    /** Whether no leader has reported the end of the partition. The lag and the end offsets are then 0. */
+    public boolean isLagUnknown() {
+        return lag == 0 && lagMs.isEmpty();
+    }
+
     /** Whether a {@code read_committed} consumer has read everything up to an open transaction, and waits for its end. */
     public boolean waitsForTransaction() {
         return lag > 0 && stableLag == 0;
@@ -79,6 +84,9 @@ public final class PartitionLag implements ApiMessage {
             out.writeNumberField("lagMs", lagMs.get());
         } else {
             out.writeNullField("lagMs");
+        }
+        if (isLagUnknown()) {
+            out.writeBooleanField("lagUnknown", true);
         }
     }
 }

@@ -262,8 +262,8 @@ final class SourceGroups {
         }
 
         /**
-         * Mini Kafka also reports a lag of 0 while the leader of a partition does not answer its coordinator. That lag is left out,
-         * because it would skip jobs, and the start offsets of Mini Kafka are exact without it.
+         * Older releases of Mini Kafka also report a lag of 0 while the leader of a partition does not answer its coordinator.
+         * That lag is left out, because it would skip jobs, and the start offsets of Mini Kafka are exact without it.
          */
         private CompletableFuture<Void> readStarts(boolean hasShareCoordinator) {
             DescribeShareGroupOffsetsRequest request = new DescribeShareGroupOffsetsRequest();

@@ -78,8 +78,12 @@ final class QueueMetrics {
     }
 
     private void set(String group, String topic, List<DescribeQueues.Partition> partitions) {
+        boolean isPartial = partitions.stream().anyMatch(one -> one.progress.lagUnknown);
         for (QueueCount count : QueueCount.values()) {
             long sum = partitions.stream().mapToLong(one -> one.count(count)).sum();
+            if (count == QueueCount.READY && isPartial && sum == 0) {
+                continue; // 0 would mean that the workers have caught up
+            }
             switch (count) {
                 case READY, HELD, WAITING_BACKOFF, WAITING_DELAY, WAITING_KEY, DEAD ->
                     records.set(sum, group, topic, count.wireName());
@@ -87,7 +91,7 @@ final class QueueMetrics {
                 case UNREADABLE_DELAYS -> unreadableDelays.set(sum, group, topic);
             }
         }
-        if (partitions.stream().allMatch(one -> one.progress.lag == 0)) {
+        if (!isPartial && partitions.stream().allMatch(one -> one.progress.lag == 0)) {
             oldest.set(0, group, topic);
         }
         partitions.stream()

@@ -121,7 +121,7 @@ final class ShareOffsetsApi {
             partition.partitionIndex = index;
             partition.startOffset = hasBegun ? progress.startOffset : -1;
             partition.leaderEpoch = -1;
-            partition.lag = hasBegun ? progress.lag : -1;
+            partition.lag = hasBegun && !progress.lagUnknown ? progress.lag : -1;
             partition.errorCode = call.code(refusal);
             partition.errorMessage = message(refusal);
             topic.partitions.add(partition);

@@ -63,7 +63,7 @@ record QueueView(
                     : OptionalLong.empty();
             return new DescribeQueues.Partition(
                     id,
-                    new DescribeQueues.Progress(start(), end, lag, oldestMs),
+                    new DescribeQueues.Progress(start(), end, lag, oldestMs, behind.isLagUnknown()),
                     counts,
                     known.limits(),
                     known.deadLetterError());

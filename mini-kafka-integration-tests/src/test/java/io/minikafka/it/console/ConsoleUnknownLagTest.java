@@ -1,0 +1,40 @@
+package io.minikafka.it.console;
+
+import io.minikafka.broker.TestCluster;
+import io.minikafka.it.cluster.LeaderlessInput;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The pages of groups and queues while one of their partitions has no leader. */
+@Timeout(300)
+@Tag("slow")
+final class ConsoleUnknownLagTest {
+    @Test
+    void noPageSaysThatTheyHaveCaughtUp(@TempDir Path folder) throws Exception {
+        Browser.Programs programs = Browser.Programs.find().orElseGet(ConsoleTestBase::without);
+        try (TestCluster cluster = TestCluster.start(folder, 3);
+                Browser browser = new Browser(programs, folder.resolve("profile"))) {
+            LeaderlessInput.createIn(cluster);
+            String console = "http://127.0.0.1:" + cluster.broker(1).address().getPort() + "/#/";
+
+            browser.open(console + "overview");
+            browser.awaitText("main", "lag unknown");
+            browser.awaitText("tr[data-key=workers] [data-title=Ready]", "unknown");
+            browser.open(console + "groups");
+            browser.awaitText("tr[data-key=counter] [data-title=Lag]", "unknown");
+            browser.open(console + "groups/counter");
+            browser.awaitText("#lag", "unknown");
+            browser.awaitText("#tasks [data-key='0_0'] [data-title=Lag]", "0");
+            browser.awaitText("#tasks [data-key='0_1'] [data-title=Lag]", "unknown");
+            browser.awaitText(".tile[data-state=behind]", "lag unknown");
+            browser.open(console + "queues/workers");
+            browser.awaitText("#ready", "unknown");
+            browser.click("#purge-queue");
+            browser.awaitText("#dropped", "an unknown number of jobs");
+            browser.assertNoComplaints();
+        }
+    }
+}
