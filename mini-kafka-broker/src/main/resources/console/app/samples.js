@@ -39,7 +39,7 @@ const GROUPS_AT_ONCE = 200;
 
 export const samples = new (class extends EventTarget {
     /** @type {{timeMs: number, recordsPerS: number, bytesPerS: number, consumedPerS: number | null,
-     *   lag: Map<string, number>}[]} oldest first: of the older ones only what charts need */
+     *   lag: Map<string, number | null>}[]} oldest first: of the older ones only what charts need */
     history = [];
     /** @type {Sample | null} */
     last = null;
@@ -115,7 +115,7 @@ async function sample() {
         bytesPerS: size,
         consumedPerS: before && seconds > 0 ? consumed(before.groups, groups) / seconds : null,
     };
-    const lag = new Map(groups.map((group) => [group.groupId, lagOf(group)]));
+    const lag = new Map(groups.map((group) => [group.groupId, knownLagOf(group)]));
     const first = !before && samples.history.length > 0; // its rates are not known yet: the chart goes on with the next one
     if (!first) samples.history.push({ timeMs, recordsPerS: records, bytesPerS: size, consumedPerS: samples.last.consumedPerS, lag });
     while (samples.history.length > KEPT) samples.history.shift();
@@ -216,6 +216,11 @@ export function lagOf(group) {
     return group.partitions.reduce((sum, p) => sum + p.lag, 0);
 }
 
+/** @param {Group} group its lag in records; null if that of a partition is unknown */
+export function knownLagOf(group) {
+    return group.partitions.some((p) => p.lagUnknown) ? null : lagOf(group);
+}
+
 /** @param {GroupPartition} p whether its group has read all but an open transaction, and what comes after that began */
 export function waitsForTransaction(p) {
     return p.lag > 0 && p.stableLag === 0;
@@ -224,5 +229,5 @@ export function waitsForTransaction(p) {
 /** @param {Group} group the age of the oldest record that it has not committed, in ms; null where nobody can tell */
 export function oldestOf(group) {
     const ages = group.partitions.map((p) => p.lagMs).filter((age) => age !== null);
-    return ages.length === 0 || group.partitions.some((p) => p.lagUnknown) ? null : Math.max(.../** @type {number[]} */ (ages));
+    return ages.length === 0 || knownLagOf(group) === null ? null : Math.max(.../** @type {number[]} */ (ages));
 }

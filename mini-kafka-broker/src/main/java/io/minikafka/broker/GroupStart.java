@@ -25,7 +25,6 @@ import io.minikafka.broker.topic.LostRecords;
 import io.minikafka.broker.topic.OffsetTimestamps;
 import io.minikafka.broker.topic.Partition;
 import io.minikafka.broker.topic.TopicRegistry;
-import io.minikafka.common.IsolationLevel;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.api.Fetch;
@@ -66,12 +65,8 @@ final class GroupStart {
         }
 
         private static Fetch.Offsets ofLeader(Partition partition) {
-            try {
-                partition.latestOffset(IsolationLevel.READ_UNCOMMITTED);
-                return partition.offsets();
-            } catch (BrokerException e) {
-                return UNKNOWN; // a new leader does not know yet which records are committed
-            }
+            Fetch.Offsets offsets = partition.offsets();
+            return offsets.highWatermark < partition.role().epochStartOffset() ? UNKNOWN : offsets;
         }
     }
 

@@ -17,6 +17,11 @@ public interface PartitionRole {
      */
     long latestOffset();
 
+    /** Where the log ended when a leader in a cluster began its epoch. The previous leader may have committed records up to there. */
+    default long epochStartOffset() {
+        return 0;
+    }
+
     /**
      * Refuses a write that could be lost at once.
      *

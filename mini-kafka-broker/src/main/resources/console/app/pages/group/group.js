@@ -8,7 +8,7 @@ import { fill, h, setText } from '../../dom.js';
 import { count, counted, short } from '../../format.js';
 import { poll } from '../../poll.js';
 import { link } from '../../router.js';
-import { lagOf, oldestOf, onSamples, refresh, samples, waitsForTransaction } from '../../samples.js';
+import { knownLagOf, oldestOf, onSamples, refresh, samples, waitsForTransaction } from '../../samples.js';
 import { board, memberNames } from './board.js';
 import { historyOf } from './history.js';
 import { resetDialog } from './reset.js';
@@ -100,7 +100,8 @@ export function groupPage({ root, path, signal, title }) {
         setText(members.value, count(g.members.length));
         setText(members.note, g.members.length === 0 ? 'nobody is there' : g.assignor === null ? 'no assignor yet' : `assignor ${g.assignor}${['classic', 'streams'].includes(g.type) ? `, ${g.type} protocol` : ''}`);
         setText(lag.value, totalLagText(g.partitions));
-        setText(lag.note, `in ${counted(g.partitions.length, 'partition')}`);
+        const unknown = g.partitions.filter((p) => p.lagUnknown).length;
+        setText(lag.note, `in ${unknown > 0 ? `${count(unknown)} of ` : ''}${counted(g.partitions.length, 'partition')}`);
         setText(oldest.value, ageOf(oldestOf(g)));
         setText(epoch.value, count(g.epoch));
         setText(epoch.note, 'goes up with each change');
@@ -116,7 +117,7 @@ export function groupPage({ root, path, signal, title }) {
         const before = samples.history.filter((s) => s.lag.has(groupId));
         lagChart.update(
             [...before.map((s) => s.timeMs), Date.now()],
-            [[...before.map((s) => s.lag.get(groupId) ?? null), lagOf(g)]]);
+            [[...before.map((s) => s.lag.get(groupId) ?? null), knownLagOf(g)]]);
     }
 
     function deleteGroup() {

@@ -2,7 +2,7 @@
 import { call } from '../../api.js';
 import { chart } from '../../components/chart.js';
 import { panel } from '../../components/panel.js';
-import { describeQueues, total } from '../../components/queues.js';
+import { describeQueues, isLagUnknown, total } from '../../components/queues.js';
 import { h } from '../../dom.js';
 import { short } from '../../format.js';
 import { samples } from '../../samples.js';
@@ -11,7 +11,7 @@ import { samples } from '../../samples.js';
  * The length and the rates of a queue over time. They begin with the points that the brokers have kept.
  *
  * @typedef {import('../../components/queues.js').QueuePartition} QueuePartition
- * @typedef {{timeMs: number, lag: number, addedPerS: number | null, finishedPerS: number | null}} Point the first one has no rates
+ * @typedef {{timeMs: number, lag: number | null, addedPerS: number | null, finishedPerS: number | null}} Point the first one has no rates
  */
 
 const EVERY_MS = 2000; // at least, between two points
@@ -41,12 +41,13 @@ export function queueCharts(groupId, signal) {
     /** @type {{fromMs: number, untilMs: number} | null} */
     let missing = null;
     let lastMs = 0;
+    /** @type {number | null} */
     let lag = 0;
 
     /** @param {import('../../components/queues.js').Queue} queue as it is now */
     function update({ partitions }) {
         const timeMs = Date.now();
-        lag = total(partitions, 'lag');
+        lag = isLagUnknown(partitions) ? null : total(partitions, 'lag');
         if (timeMs - lastMs >= EVERY_MS) {
             const { added, finished } = changes(before, partitions);
             const isGap = timeMs - lastMs > GAP_MS;

@@ -48,7 +48,7 @@ record Summary(
                     number("%,d", ledger.again(i)),
                     owner(before, i),
                     owner(after, i),
-                    number("%,d", after.lags().get(i)));
+                    lag(after.lags().get(i)));
         }
         table.row(
                 "all",
@@ -57,8 +57,12 @@ record Summary(
                 number("%,d", ledger.again()),
                 "",
                 "",
-                number("%,d", after.lag()));
+                lag(after.lag()));
         return table;
+    }
+
+    private String lag(long records) {
+        return after.isLagUnknown() ? "-" : number("%,d", records);
     }
 
     private static String owner(GroupView group, int partition) {

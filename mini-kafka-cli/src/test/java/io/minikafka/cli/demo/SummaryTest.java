@@ -122,6 +122,8 @@ final class SummaryTest {
         Summary summary = summary(new GroupView(AFTER.owners(), AFTER.lags(), true));
 
         assertThat(summary.isGood()).isFalse();
-        assertThat(summary.lines()).anyMatch(line -> line.startsWith("lag       UNKNOWN"));
+        assertThat(summary.lines())
+                .anyMatch(line -> line.startsWith("lag       UNKNOWN"))
+                .anyMatch(line -> line.matches(" *all .* -"));
     }
 }

@@ -81,8 +81,10 @@ final class UnknownLagTest extends CliTestBase {
 
             eventually(() -> assertThat(ask(cluster, "topics describe held")).containsPattern("(?m)^ +0 +2 "));
             cluster.awaitMetadata();
-            eventually(() ->
-                    assertThat(ask(cluster, "groups describe reader")).containsPattern("held +0 +0 +- +unknown "));
+            await().during(Duration.ofSeconds(2))
+                    .atMost(Duration.ofSeconds(60))
+                    .untilAsserted(() -> assertThat(ask(cluster, "groups describe reader"))
+                            .containsPattern("held +0 +0 +- +unknown "));
             cluster.start(3);
             eventually(() -> assertThat(ask(cluster, "groups describe reader")).containsPattern("held +0 +0 +1 +1 "));
         }

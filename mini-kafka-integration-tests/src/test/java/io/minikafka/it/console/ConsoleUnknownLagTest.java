@@ -27,6 +27,8 @@ final class ConsoleUnknownLagTest {
             browser.awaitText("tr[data-key=counter] [data-title=Lag]", "unknown");
             browser.open(console + "groups/counter");
             browser.awaitText("#lag", "unknown");
+            browser.awaitText(".figures", "in 1 of 4 partitions");
+            browser.awaitText(".legend b", "–");
             browser.awaitText("#tasks [data-key='0_0'] [data-title=Lag]", "0");
             browser.awaitText("#tasks [data-key='0_1'] [data-title=Lag]", "unknown");
             browser.awaitText(".tile[data-state=behind]", "lag unknown");

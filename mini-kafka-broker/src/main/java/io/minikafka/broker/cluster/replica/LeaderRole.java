@@ -46,6 +46,7 @@ public final class LeaderRole implements PartitionRole {
     private final Map<Integer, Object> connections = new HashMap<>(); // the last one of each follower
     private LeaderState state; // null before the first epoch
     private Optional<BrokerException> refusal = Optional.empty(); // once another broker leads; guarded by the lock
+    private volatile long epochStart; // written by the metadata thread
     private volatile PartitionImage image; // written by the metadata thread; null before the first epoch
     private volatile HighWatermark highWatermark; // written under the lock
     private volatile Optional<ReplicationThrottle> throttle = Optional.empty(); // written by the metadata thread
@@ -81,6 +82,7 @@ public final class LeaderRole implements PartitionRole {
                     highWatermark,
                     context.lagTimeMax().toMillis(),
                     now());
+            epochStart = state.epochStart();
         } finally {
             lock.unlock();
         }
@@ -274,6 +276,11 @@ public final class LeaderRole implements PartitionRole {
 
     HighWatermark known() {
         return highWatermark;
+    }
+
+    @Override
+    public long epochStartOffset() {
+        return epochStart;
     }
 
     @Override

@@ -157,6 +157,10 @@ public final class LeaderState {
         highWatermark = highWatermark.advance(committed, image.leaderEpoch());
     }
 
+    long epochStart() {
+        return epochStart;
+    }
+
     public HighWatermark highWatermark() {
         return highWatermark;
     }
