@@ -58,15 +58,16 @@ final class GroupStart {
         @Override
         public Fetch.Offsets offsets(TopicPartition partition) {
             return registry.find(Access.BROKER, AclOperation.READ, partition.topic(), partition.partition())
-                    .map(Ends::ofLeader)
+                    .map(this::ofLeader)
                     .orElseGet(() -> partition.partition() < leaders.partitionCount(partition.topic())
                             ? UNKNOWN
                             : new Fetch.Offsets(0, 0, 0));
         }
 
-        private static Fetch.Offsets ofLeader(Partition partition) {
+        private Fetch.Offsets ofLeader(Partition partition) {
             Fetch.Offsets offsets = partition.offsets();
-            return offsets.highWatermark < partition.role().epochStartOffset() ? UNKNOWN : offsets;
+            boolean isCurrent = offsets.highWatermark >= partition.role().epochStartOffset();
+            return isCurrent && registry.leads(partition) ? offsets : UNKNOWN; // it may have just become a follower
         }
     }
 
