@@ -90,6 +90,21 @@ final class UnknownLagTest extends CliTestBase {
         }
     }
 
+    @Test
+    void aMirrorWaitsForTheLagOfAQueue() throws Exception {
+        try (TestCluster source = TestCluster.start(folder.resolve("source"), 3)) {
+            LeaderlessInput.createIn(source);
+            String delay = "the source does not know the lag of queue workers in words-1";
+
+            ok(run("mirror", "create", "move", "--from", source.bootstrap(), "--topics", "words", "--no-wait"));
+
+            eventually(() -> assertThat(run("mirror", "describe", "move").out()).contains(delay));
+            source.start(3);
+            eventually(() ->
+                    assertThat(ok(run("mirror", "describe", "move")).out()).doesNotContain(delay));
+        }
+    }
+
     private static void assertCommandsSayUnknown(TestCluster cluster) {
         assertThat(ask(cluster, "groups describe counter"))
                 .contains("subtopology 0: 2 tasks, lag unknown", "subtopology 1: 2 tasks, lag 0")
