@@ -11,25 +11,34 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class PeersTest {
     /** The request's timeout does not help, because it ends with the event loop. */
-    @Test
-    void anUnansweredRequestFailsWhenTheEventLoopEnds() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anUnansweredRequestFailsWhenTheEventLoopEnds(boolean asksFirst) throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 ClientThread thread = new ClientThread("cluster")) {
             InetSocketAddress address = new InetSocketAddress(silent.getInetAddress(), silent.getLocalPort());
             Peers peers = TestPeers.on(thread, Optional.of(address));
 
-            CompletableFuture<?> answer =
-                    thread.loop().submit(() -> stopAndAsk(peers, thread)).get();
+            CompletableFuture<?> answer = thread.loop()
+                    .submit(() -> asksFirst ? askAndStop(peers, thread) : stopAndAsk(peers, thread))
+                    .get();
 
             assertThat(answer)
                     .failsWithin(Duration.ofSeconds(10))
                     .withThrowableThat()
                     .withMessageContaining("NETWORK_EXCEPTION");
         }
+    }
+
+    private static CompletableFuture<?> askAndStop(Peers peers, ClientThread thread) {
+        CompletableFuture<?> answer = peers.ask(2, new DescribeLag.Request(List.of()), Duration.ofMinutes(1));
+        thread.loop().execute(thread::close);
+        return answer;
     }
 
     private static CompletableFuture<?> stopAndAsk(Peers peers, ClientThread thread) {
