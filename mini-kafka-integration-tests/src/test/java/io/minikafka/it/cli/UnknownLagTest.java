@@ -91,17 +91,19 @@ final class UnknownLagTest extends CliTestBase {
     }
 
     @Test
-    void aMirrorWaitsForTheLagOfAQueue() throws Exception {
-        try (TestCluster source = TestCluster.start(folder.resolve("source"), 3)) {
-            LeaderlessInput.createIn(source);
-            String delay = "the source does not know the lag of queue workers in words-1";
+    void aQueueAtItsFirstRecordKeepsItsStartOffsetWithoutALeader() throws Exception {
+        try (TestCluster cluster = TestCluster.start(folder.resolve("unread"), 3);
+                Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
+            LeaderlessInput.createIn(cluster, 0);
 
-            ok(run("mirror", "create", "move", "--from", source.bootstrap(), "--topics", "words", "--no-wait"));
+            var offsets = admin.listShareGroupOffsets(Map.of("workers", new ListShareGroupOffsetsSpec()))
+                    .partitionsToOffsetInfo("workers")
+                    .get();
 
-            eventually(() -> assertThat(run("mirror", "describe", "move").out()).contains(delay));
-            source.start(3);
-            eventually(() ->
-                    assertThat(ok(run("mirror", "describe", "move")).out()).doesNotContain(delay));
+            assertThat(offsets.get(new TopicPartition("words", 1))).isNotNull().satisfies(offset -> {
+                assertThat(offset.startOffset()).isZero();
+                assertThat(offset.lag()).isEmpty();
+            });
         }
     }
 

@@ -25,6 +25,11 @@ public final class LeaderlessInput {
     private LeaderlessInput() {}
 
     public static void createIn(TestCluster cluster) throws Exception {
+        createIn(cluster, 1);
+    }
+
+    /** The same, with another start offset for the queue. */
+    public static void createIn(TestCluster cluster, long queueOffset) throws Exception {
         Map<String, Object> config = Map.of("bootstrap.servers", cluster.bootstrap());
         try (Admin admin = Admin.create(config);
                 var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
@@ -38,7 +43,9 @@ public final class LeaderlessInput {
             admin.alterConsumerGroupOffsets("counter", Map.of(OFFLINE, new OffsetAndMetadata(1)))
                     .all()
                     .get();
-            admin.alterShareGroupOffsets("workers", Map.of(OFFLINE, 1L)).all().get();
+            admin.alterShareGroupOffsets("workers", Map.of(OFFLINE, queueOffset))
+                    .all()
+                    .get();
             int port = admin.describeConsumerGroups(List.of("counter"))
                     .all()
                     .get()

@@ -199,18 +199,17 @@ record OffsetCopy(
     }
 
     /**
-     * Reports how many finished records a queue will deliver again. Skips a partition that has grown during this sync, because its
-     * lag was read before its end offset.
+     * Reports an upper bound for the finished records that a queue will deliver again. Each record from the start offset on counts,
+     * unless the source has reported it as lag. So records that arrived after the lag was read count, too.
      */
     private void noteRepeats(String id, Source.Group theirs, Map<TopicPartition, OffsetAndMetadata> wanted) {
         long finished = 0;
         for (TopicPartition partition : wanted.keySet()) {
-            CopyStatus log = logs.get(partition);
-            if (theirs.lags().containsKey(partition)
-                    && log.sourceEndOffset() == now.ends().get(partition)) {
-                long start = Math.max(log.startOffset(), wanted.get(partition).offset());
-                finished += Math.max(
-                        0, log.sourceEndOffset() - start - theirs.lags().get(partition));
+            if (theirs.isShare() && theirs.offsets().containsKey(partition)) {
+                long start = Math.max(
+                        logs.get(partition).startOffset(), wanted.get(partition).offset());
+                long unfinished = theirs.lags().getOrDefault(partition, 0L);
+                finished += Math.max(0, now.ends().get(partition) - start - unfinished);
             }
         }
         if (finished > 0) {

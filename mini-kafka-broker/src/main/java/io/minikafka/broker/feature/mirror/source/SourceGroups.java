@@ -287,10 +287,6 @@ final class SourceGroups {
                         if ((each.lag > 0 || (each.lag == 0 && hasShareCoordinator))
                                 && draft.offsets.containsKey(partition)) {
                             draft.lags.put(partition, each.lag);
-                        } else if (each.lag < 0 && !hasShareCoordinator && draft.offsets.containsKey(partition)) {
-                            // Without the lag, a promotion could not report how many jobs it repeats.
-                            missing.add(
-                                    "the source does not know the lag of queue " + group.groupId + " in " + partition);
                         }
                     }));
                 }

@@ -116,7 +116,8 @@ final class ShareOffsetsApi {
             DescribeQueues.Progress progress = known.get(new TopicPartition(name, index));
             // As in Kafka, a partition that has never had a record has no start offset. The group's position is stored
             // nevertheless.
-            boolean hasBegun = progress != null && progress.startOffset >= 0 && progress.endOffset > 0;
+            boolean hasBegun =
+                    progress != null && progress.startOffset >= 0 && (progress.endOffset > 0 || progress.lagUnknown);
             var partition = new DescribeShareGroupOffsetsResponsePartition();
             partition.partitionIndex = index;
             partition.startOffset = hasBegun ? progress.startOffset : -1;

@@ -1,0 +1,131 @@
+package io.minikafka.it.kafka;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.minikafka.admin.MiniKafkaAdmin;
+import io.minikafka.broker.Broker;
+import io.minikafka.common.mirror.MirrorChange;
+import io.minikafka.common.mirror.MirrorDescription;
+import io.minikafka.common.mirror.MirrorState;
+import io.minikafka.common.mirror.NewMirror;
+import io.minikafka.doubles.RawClient;
+import io.minikafka.it.TestBroker;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData;
+import org.apache.kafka.common.message.ListOffsetsResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The bound on repeated jobs if the source's lag is missing or outdated. The queue starts at the second of three records. */
+@Timeout(120)
+@Tag("slow")
+final class MirroredQueueRepeatsTest {
+    private static final String REPEATS = "queue mail repeats jobs that were finished at the source: up to ";
+
+    private Broker source;
+    private Broker target;
+    private MiniKafkaAdmin here;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        source = TestBroker.start(folder.resolve("source"), "offsets.topic.num.partitions=1");
+        target = TestBroker.start(folder.resolve("target"), "offsets.topic.num.partitions=1");
+        here = new MiniKafkaAdmin(Map.of("bootstrap.servers", TestBroker.addressOf(target)));
+        try (RawClient there = new RawClient(source.address())) {
+            there.call("createTopics", "{topics:[{name:'jobs',partitions:1}]}").result();
+            String records = "[{value:'a'},{value:'b'},{value:'c'}]";
+            there.call("produce", "{partitions:[{topic:'jobs',partition:0,records:" + records + "}]}")
+                    .result();
+            String reset = "{share:true,groupId:'mail',partitions:[{topic:'jobs',partition:0,to:{offset:1}}]}";
+            eventually(() -> assertThat(
+                            there.call("alterOffsets", reset).envelope().findValues("error"))
+                    .isEmpty());
+        }
+    }
+
+    @AfterEach
+    void stop() {
+        here.close();
+        target.close();
+        source.close();
+    }
+
+    @Test
+    void allRecordsCountIfTheLagIsUnknown() throws Exception {
+        assertThatAPromotionCountsAllRecords(response -> {
+            if (response instanceof DescribeShareGroupOffsetsResponseData described) {
+                described.groups().stream()
+                        .flatMap(group -> group.topics().stream())
+                        .flatMap(topic -> topic.partitions().stream())
+                        .forEach(partition -> partition.setLag(-1));
+            }
+        });
+    }
+
+    @Test
+    void allRecordsCountIfTheSourceIsTooOldToReportLag() throws Exception {
+        assertThatAPromotionCountsAllRecords(response -> {
+            if (response instanceof ApiVersionsResponseData versions) {
+                versions.apiKeys().stream()
+                        .filter(api -> api.apiKey() == ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS.id)
+                        .forEach(api -> api.setMaxVersion((short) 0));
+            }
+        });
+    }
+
+    @Test
+    void aPartitionThatGrowsDuringASyncCounts() throws Exception {
+        try (EditingRelay relay = new EditingRelay(source.address(), (header, response) -> addOneRecord(response))) {
+            here.createMirror(new NewMirror("move", relay.address())).get();
+
+            eventually(() -> assertThat(mirror().missing).contains(REPEATS + 1));
+        }
+    }
+
+    private void assertThatAPromotionCountsAllRecords(Consumer<ApiMessage> edit) throws Exception {
+        try (EditingRelay relay = new EditingRelay(source.address(), (header, response) -> edit.accept(response));
+                RawClient queues = new RawClient(target.address())) {
+            here.createMirror(new NewMirror("move", relay.address())).get();
+
+            here.alterMirror("move", new MirrorChange(MirrorChange.Action.PROMOTE))
+                    .get();
+
+            eventually(() -> assertThat(mirror().state).isEqualTo(MirrorState.PROMOTED));
+            assertThat(mirror().missing).containsExactly(REPEATS + 2);
+            assertThat(queues.call("describeQueues", "{groups:['mail']}")
+                            .result()
+                            .findPath("startOffset")
+                            .asLong())
+                    .isEqualTo(1);
+        }
+    }
+
+    private MirrorDescription mirror() throws Exception {
+        return here.describeMirrors().get().get(0);
+    }
+
+    private static void addOneRecord(ApiMessage response) {
+        if (response instanceof ListOffsetsResponseData listed) {
+            listed.topics().stream()
+                    .flatMap(topic -> topic.partitions().stream())
+                    .filter(partition -> partition.offset() == 3)
+                    .forEach(partition -> partition.setOffset(4));
+        }
+    }
+
+    private static void eventually(ThrowingRunnable assertion) {
+        await().atMost(Duration.ofSeconds(40)).untilAsserted(assertion);
+    }
+}
