@@ -123,7 +123,7 @@ final class MirroredQueuesTest extends MirrorTestBase {
 
         promote("");
 
-        awaitMirror("/missing", "queue mail repeats jobs that were finished at the source: up to 1");
+        awaitMirror("/missing", "queue mail may repeat jobs that were finished at the source: up to 1");
         assertThat(QueueCalls.receive(here, "mail", 2)).containsOnlyKeys("c", "d");
     }
 

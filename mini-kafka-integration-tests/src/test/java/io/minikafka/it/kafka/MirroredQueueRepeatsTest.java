@@ -13,8 +13,12 @@ import io.minikafka.doubles.RawClient;
 import io.minikafka.it.TestBroker;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
@@ -32,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 @Tag("slow")
 final class MirroredQueueRepeatsTest {
-    private static final String REPEATS = "queue mail repeats jobs that were finished at the source: up to ";
+    private static final String REPEATS = "queue mail may repeat jobs that were finished at the source: up to ";
 
     private Broker source;
     private Broker target;
@@ -64,56 +68,98 @@ final class MirroredQueueRepeatsTest {
 
     @Test
     void allRecordsCountIfTheLagIsUnknown() throws Exception {
-        assertThatAPromotionCountsAllRecords(response -> {
-            if (response instanceof DescribeShareGroupOffsetsResponseData described) {
-                described.groups().stream()
-                        .flatMap(group -> group.topics().stream())
-                        .flatMap(topic -> topic.partitions().stream())
-                        .forEach(partition -> partition.setLag(-1));
-            }
-        });
+        assertThat(promote(response -> setLag(response, -1))).containsExactly(REPEATS + 2);
+        assertThat(startOffsetHere()).isEqualTo(1);
     }
 
     @Test
     void allRecordsCountIfTheSourceIsTooOldToReportLag() throws Exception {
-        assertThatAPromotionCountsAllRecords(response -> {
-            if (response instanceof ApiVersionsResponseData versions) {
-                versions.apiKeys().stream()
-                        .filter(api -> api.apiKey() == ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS.id)
-                        .forEach(api -> api.setMaxVersion((short) 0));
-            }
-        });
+        assertThat(promote(MirroredQueueRepeatsTest::offerNoLag)).containsExactly(REPEATS + 2);
+        assertThat(startOffsetHere()).isEqualTo(1);
     }
 
     @Test
-    void aPartitionThatGrowsDuringASyncCounts() throws Exception {
+    void aDeletedRecordInTheLagOfKafkaHidesNoFinishedJob() throws Exception {
+        deleteTwoRecords();
+
+        List<String> messages = promote(response -> {
+            offerAShareCoordinator(response);
+            setLag(response, 1);
+        });
+
+        assertThat(messages).containsExactly(REPEATS + 1);
+    }
+
+    @Test
+    void aDeletedRecordOfMiniKafkaIsNoFinishedJob() throws Exception {
+        deleteTwoRecords();
+
+        assertThat(promote(response -> {})).isEmpty();
+    }
+
+    /** The fourth record never arrives, so the offset here stays at 0. */
+    @Test
+    void aNewRecordCountsAndSoDoesAJobWhoseOffsetIsNotCopiedYet() throws Exception {
         try (EditingRelay relay = new EditingRelay(source.address(), (header, response) -> addOneRecord(response))) {
             here.createMirror(new NewMirror("move", relay.address())).get();
 
-            eventually(() -> assertThat(mirror().missing).contains(REPEATS + 1));
+            eventually(() -> assertThat(mirror().missing).contains(REPEATS + 2));
         }
     }
 
-    private void assertThatAPromotionCountsAllRecords(Consumer<ApiMessage> edit) throws Exception {
-        try (EditingRelay relay = new EditingRelay(source.address(), (header, response) -> edit.accept(response));
-                RawClient queues = new RawClient(target.address())) {
-            here.createMirror(new NewMirror("move", relay.address())).get();
+    private void deleteTwoRecords() throws Exception {
+        try (Admin there = Admin.create(Map.of("bootstrap.servers", TestBroker.addressOf(source)))) {
+            there.deleteRecords(Map.of(new TopicPartition("jobs", 0), RecordsToDelete.beforeOffset(2)))
+                    .all()
+                    .get();
+        }
+    }
 
+    private List<String> promote(Consumer<ApiMessage> edit) throws Exception {
+        try (EditingRelay relay = new EditingRelay(source.address(), (header, response) -> edit.accept(response))) {
+            here.createMirror(new NewMirror("move", relay.address())).get();
             here.alterMirror("move", new MirrorChange(MirrorChange.Action.PROMOTE))
                     .get();
-
             eventually(() -> assertThat(mirror().state).isEqualTo(MirrorState.PROMOTED));
-            assertThat(mirror().missing).containsExactly(REPEATS + 2);
-            assertThat(queues.call("describeQueues", "{groups:['mail']}")
-                            .result()
-                            .findPath("startOffset")
-                            .asLong())
-                    .isEqualTo(1);
+            return mirror().missing;
+        }
+    }
+
+    private long startOffsetHere() throws Exception {
+        try (RawClient client = new RawClient(target.address())) {
+            return client.call("describeQueues", "{groups:['mail']}")
+                    .result()
+                    .findPath("startOffset")
+                    .asLong();
         }
     }
 
     private MirrorDescription mirror() throws Exception {
         return here.describeMirrors().get().get(0);
+    }
+
+    private static void setLag(ApiMessage response, long lag) {
+        if (response instanceof DescribeShareGroupOffsetsResponseData described) {
+            described.groups().stream()
+                    .flatMap(group -> group.topics().stream())
+                    .flatMap(topic -> topic.partitions().stream())
+                    .forEach(partition -> partition.setStartOffset(1).setLag(lag));
+        }
+    }
+
+    private static void offerNoLag(ApiMessage response) {
+        if (response instanceof ApiVersionsResponseData versions) {
+            versions.apiKeys().stream()
+                    .filter(api -> api.apiKey() == ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS.id)
+                    .forEach(api -> api.setMaxVersion((short) 0));
+        }
+    }
+
+    private static void offerAShareCoordinator(ApiMessage response) {
+        if (response instanceof ApiVersionsResponseData versions) {
+            versions.apiKeys()
+                    .add(new ApiVersionsResponseData.ApiVersion().setApiKey(ApiKeys.READ_SHARE_GROUP_STATE_SUMMARY.id));
+        }
     }
 
     private static void addOneRecord(ApiMessage response) {

@@ -42,6 +42,7 @@ record GroupSnapshot(Source.Groups groups, Map<TopicPartition, Long> ends, long 
                     group.hasMembers(),
                     offsets,
                     group.lags(),
+                    group.lagsIncludeDeleted(),
                     group.notBegun(),
                     group.readsOtherTopics(),
                     group.isComplete());

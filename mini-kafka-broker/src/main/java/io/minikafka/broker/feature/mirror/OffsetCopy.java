@@ -88,6 +88,7 @@ record OffsetCopy(
         if (isOtherType) {
             wanted.clear();
         }
+        Map<TopicPartition, OffsetAndMetadata> startsHere = new TreeMap<>(wanted);
         List<Change> changes = new ArrayList<>();
         Map<Verdict, TopicPartition> conflicts = new EnumMap<>(Verdict.class);
         note(
@@ -105,6 +106,7 @@ record OffsetCopy(
                         partition, decision.offset().offset(), decision.offset().metadata()));
             }
             if (!decision.isComplete()) {
+                startsHere.put(partition, decision.offset());
                 note(id, CopiedGroup.State.BEHIND);
                 problems.groupWaits.add("the offsets of group " + id + " wait for records that are not copied yet");
             }
@@ -126,7 +128,7 @@ record OffsetCopy(
             note(id, CopiedGroup.State.NOT_COPIED);
         }
         noteUnread(id, theirs, wanted);
-        noteRepeats(id, theirs, wanted);
+        noteRepeats(id, theirs, startsHere);
         return changes.isEmpty()
                 ? CompletableFuture.completedFuture(null)
                 : here.write(mirror, id, ours, ours.exists() ? ours.isShare() : theirs.isShare(), changes);
@@ -199,21 +201,21 @@ record OffsetCopy(
     }
 
     /**
-     * Reports an upper bound for the finished records that a queue will deliver again. Each record from the start offset on counts,
-     * unless the source has reported it as lag. So records that arrived after the lag was read count, too.
+     * Reports an upper bound for the finished records that a queue will deliver again. Each record from its start offset here on
+     * counts, unless the source has reported it as lag. So records that arrived after the lag was read count, too.
      */
-    private void noteRepeats(String id, Source.Group theirs, Map<TopicPartition, OffsetAndMetadata> wanted) {
+    private void noteRepeats(String id, Source.Group theirs, Map<TopicPartition, OffsetAndMetadata> startsHere) {
         long finished = 0;
-        for (TopicPartition partition : wanted.keySet()) {
+        for (TopicPartition partition : startsHere.keySet()) {
             if (theirs.isShare() && theirs.offsets().containsKey(partition)) {
-                long start = Math.max(
-                        logs.get(partition).startOffset(), wanted.get(partition).offset());
-                long unfinished = theirs.lags().getOrDefault(partition, 0L);
-                finished += Math.max(0, now.ends().get(partition) - start - unfinished);
+                long logStart = logs.get(partition).startOffset();
+                long start = Math.max(logStart, startsHere.get(partition).offset());
+                finished += Math.max(0, now.ends().get(partition) - start - theirs.minUnfinished(partition, logStart));
             }
         }
         if (finished > 0) {
-            problems.repeats.add("queue " + id + " repeats jobs that were finished at the source: up to " + finished);
+            problems.repeats.add(
+                    "queue " + id + " may repeat jobs that were finished at the source: up to " + finished);
         }
     }
 

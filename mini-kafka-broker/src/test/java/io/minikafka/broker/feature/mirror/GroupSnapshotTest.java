@@ -23,6 +23,7 @@ final class GroupSnapshotTest {
                 false,
                 Map.of(JOBS, new OffsetAndMetadata(2)),
                 Map.of(JOBS, lag),
+                true,
                 Set.of(),
                 false,
                 true);

@@ -247,8 +247,8 @@ final class PromoteSimulationTest {
 
             void copyOffsets() {
                 problems = new SyncProblems();
-                Source.Group group =
-                        new Source.Group(Source.Group.Type.CONSUMER, false, theirs, Map.of(), Set.of(), false, true);
+                Source.Group group = new Source.Group(
+                        Source.Group.Type.CONSUMER, false, theirs, Map.of(), false, Set.of(), false, true);
                 GroupSnapshot now = new GroupSnapshot(
                         new Source.Groups(Map.of("g", group), List.of(), Set.of(), true), ends(), nowMs);
                 Optional<GroupSnapshot> covered = progress.covered(now, reports, problems);

@@ -170,6 +170,7 @@ public interface Source extends AutoCloseable {
      * @param hasMembers false if the source does not say, as before Kafka 2.6
      * @param offsets in the wanted topics. Those of a share group are its start offsets
      * @param lags of a share group: how many records were unfinished, where the source says so
+     * @param lagsIncludeDeleted whether a lag counts from the start offset even if the log starts later, as in Apache Kafka
      * @param notBegun the partitions that a share group reads, and for which it has no start offset yet
      * @param readsOtherTopics whether it has offsets in further topics
      * @param isComplete false if some of its offsets cannot be read now
@@ -179,6 +180,7 @@ public interface Source extends AutoCloseable {
             boolean hasMembers,
             Map<TopicPartition, OffsetAndMetadata> offsets,
             Map<TopicPartition, Long> lags,
+            boolean lagsIncludeDeleted,
             Set<TopicPartition> notBegun,
             boolean readsOtherTopics,
             boolean isComplete) {
@@ -191,6 +193,12 @@ public interface Source extends AutoCloseable {
 
         public boolean isShare() {
             return type == Type.SHARE;
+        }
+
+        /** How many of the remaining records are known to be unfinished, in a partition for which the group has a start offset. */
+        public long minUnfinished(TopicPartition partition, long logStartOffset) {
+            long deleted = Math.max(0, logStartOffset - offsets.get(partition).offset());
+            return Math.max(0, lags.getOrDefault(partition, 0L) - (lagsIncludeDeleted ? deleted : 0));
         }
     }
 

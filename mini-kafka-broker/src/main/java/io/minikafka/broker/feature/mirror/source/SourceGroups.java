@@ -118,6 +118,7 @@ final class SourceGroups {
         int unanswered;
         Group.Type type = Group.Type.CONSUMER;
         boolean hasMembers;
+        boolean lagsIncludeDeleted;
         boolean readsOtherTopics;
         boolean isComplete = true;
 
@@ -195,6 +196,7 @@ final class SourceGroups {
                                     one.hasMembers,
                                     one.offsets,
                                     one.lags,
+                                    one.lagsIncludeDeleted,
                                     one.notBegun,
                                     one.readsOtherTopics,
                                     one.isComplete))));
@@ -278,6 +280,7 @@ final class SourceGroups {
                 for (var group : response.groups) {
                     Draft draft = drafts.computeIfAbsent(group.groupId, Draft::new);
                     draft.answered(group.errorCode);
+                    draft.lagsIncludeDeleted = hasShareCoordinator;
                     if (!group.topics.isEmpty()) {
                         draft.type = Group.Type.SHARE;
                     }

@@ -115,7 +115,7 @@ final class ShareOffsetsApi {
         for (int index : indexes) {
             DescribeQueues.Progress progress = known.get(new TopicPartition(name, index));
             // As in Kafka, a partition that has never had a record has no start offset. The group's position is stored
-            // nevertheless.
+            // nevertheless, and is reported while no leader says whether there are records.
             boolean hasBegun =
                     progress != null && progress.startOffset >= 0 && (progress.endOffset > 0 || progress.lagUnknown);
             var partition = new DescribeShareGroupOffsetsResponsePartition();
