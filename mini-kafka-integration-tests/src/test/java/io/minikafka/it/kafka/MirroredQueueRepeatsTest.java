@@ -52,11 +52,8 @@ final class MirroredQueueRepeatsTest {
             String records = "[{value:'a'},{value:'b'},{value:'c'}]";
             there.call("produce", "{partitions:[{topic:'jobs',partition:0,records:" + records + "}]}")
                     .result();
-            String reset = "{share:true,groupId:'mail',partitions:[{topic:'jobs',partition:0,to:{offset:1}}]}";
-            eventually(() -> assertThat(
-                            there.call("alterOffsets", reset).envelope().findValues("error"))
-                    .isEmpty());
         }
+        resetQueue(source, 1);
     }
 
     @AfterEach
@@ -104,6 +101,27 @@ final class MirroredQueueRepeatsTest {
             here.createMirror(new NewMirror("move", relay.address())).get();
 
             eventually(() -> assertThat(mirror().missing).contains(REPEATS + 2));
+        }
+    }
+
+    @Test
+    void aQueueWithItsOwnOffsetHereCountsFromThatOffset() throws Exception {
+        here.createMirror(new NewMirror("move", TestBroker.addressOf(source))).get();
+        eventually(() -> assertThat(startOffsetHere()).isEqualTo(1));
+
+        resetQueue(target, 0);
+
+        eventually(() -> assertThat(mirror().missing)
+                .contains(REPEATS + 1)
+                .anyMatch(one -> one.contains("has its own offsets here")));
+    }
+
+    private static void resetQueue(Broker broker, long offset) throws Exception {
+        String reset = "{share:true,groupId:'mail',partitions:[{topic:'jobs',partition:0,to:{offset:" + offset + "}}]}";
+        try (RawClient client = new RawClient(broker.address())) {
+            eventually(() -> assertThat(
+                            client.call("alterOffsets", reset).envelope().findValues("error"))
+                    .isEmpty());
         }
     }
 

@@ -176,7 +176,7 @@ final class SourceTest {
             assertThat(groups.missing()).isEmpty();
             assertThat(groups.byId().remove("gone"))
                     .isEqualTo(new Source.Group(
-                            Source.Group.Type.CONSUMER, false, Map.of(), Map.of(), Set.of(), false, true));
+                            Source.Group.Type.CONSUMER, false, Map.of(), Map.of(), false, Set.of(), false, true));
             assertThat(groups.byId().values())
                     .hasSize(GROUPS)
                     .containsOnly(new Source.Group(
@@ -184,6 +184,7 @@ final class SourceTest {
                             false,
                             Map.of(ORDERS, new OffsetAndMetadata(2, "note")),
                             Map.of(),
+                            false,
                             Set.of(),
                             true,
                             true));

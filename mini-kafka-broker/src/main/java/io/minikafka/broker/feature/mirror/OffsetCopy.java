@@ -105,6 +105,10 @@ record OffsetCopy(
                 changes.add(change(
                         partition, decision.offset().offset(), decision.offset().metadata()));
             }
+            if (decision.verdict() == Verdict.BEHIND) {
+                var own = ours.offsets().get(partition);
+                startsHere.put(partition, own == null ? FIRST : new OffsetAndMetadata(own.offset()));
+            }
             if (!decision.isComplete()) {
                 startsHere.put(partition, decision.offset());
                 note(id, CopiedGroup.State.BEHIND);
@@ -208,9 +212,11 @@ record OffsetCopy(
         long finished = 0;
         for (TopicPartition partition : startsHere.keySet()) {
             if (theirs.isShare() && theirs.offsets().containsKey(partition)) {
-                long logStart = logs.get(partition).startOffset();
-                long start = Math.max(logStart, startsHere.get(partition).offset());
-                finished += Math.max(0, now.ends().get(partition) - start - theirs.minUnfinished(partition, logStart));
+                CopyStatus log = logs.get(partition);
+                long start =
+                        Math.max(log.startOffset(), startsHere.get(partition).offset());
+                long unfinished = theirs.minUnfinished(partition, start, log.sourceStartOffset());
+                finished += Math.max(0, now.ends().get(partition) - start - unfinished);
             }
         }
         if (finished > 0) {

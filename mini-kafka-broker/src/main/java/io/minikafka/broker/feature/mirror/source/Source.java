@@ -195,10 +195,10 @@ public interface Source extends AutoCloseable {
             return type == Type.SHARE;
         }
 
-        /** How many of the remaining records are known to be unfinished, in a partition for which the group has a start offset. */
-        public long minUnfinished(TopicPartition partition, long logStartOffset) {
-            long deleted = Math.max(0, logStartOffset - offsets.get(partition).offset());
-            return Math.max(0, lags.getOrDefault(partition, 0L) - (lagsIncludeDeleted ? deleted : 0));
+        /** How many records from {@code offset} on are known to be unfinished, in a partition where the group has a start offset. */
+        public long minUnfinished(TopicPartition partition, long offset, long sourceLogStart) {
+            long lagStart = Math.max(offsets.get(partition).offset(), lagsIncludeDeleted ? 0 : sourceLogStart);
+            return Math.max(0, lags.getOrDefault(partition, 0L) - Math.max(0, offset - lagStart));
         }
     }
 
