@@ -5,12 +5,14 @@ import static org.awaitility.Awaitility.await;
 
 import io.minikafka.admin.MiniKafkaAdmin;
 import io.minikafka.broker.Broker;
+import io.minikafka.broker.TestCluster;
 import io.minikafka.common.mirror.MirrorChange;
 import io.minikafka.common.mirror.MirrorDescription;
 import io.minikafka.common.mirror.MirrorState;
 import io.minikafka.common.mirror.NewMirror;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.it.TestBroker;
+import io.minikafka.it.cluster.LeaderlessInput;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -114,6 +116,24 @@ final class MirroredQueueRepeatsTest {
         eventually(() -> assertThat(mirror().missing)
                 .contains(REPEATS + 1)
                 .anyMatch(one -> one.contains("has its own offsets here")));
+    }
+
+    @Test
+    void thereIsNoBoundWhileAPartitionHasNoLeader(@TempDir Path folder) throws Exception {
+        try (TestCluster cluster = TestCluster.start(folder, 3)) {
+            LeaderlessInput.createIn(cluster);
+            here.createMirror(new NewMirror("move", cluster.bootstrap())).get();
+
+            here.alterMirror("move", new MirrorChange(MirrorChange.Action.PROMOTE))
+                    .get();
+
+            eventually(() -> assertThat(mirror().missing)
+                    .anySatisfy(one -> assertThat(one).contains("queue workers may repeat", "the number is unknown")));
+            assertThat(mirror().state).isEqualTo(MirrorState.PROMOTING);
+            cluster.start(3);
+            eventually(() -> assertThat(mirror().state).isEqualTo(MirrorState.PROMOTED));
+            assertThat(mirror().missing).isEmpty();
+        }
     }
 
     private static void resetQueue(Broker broker, long offset) throws Exception {

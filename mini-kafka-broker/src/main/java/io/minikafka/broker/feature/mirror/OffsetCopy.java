@@ -132,7 +132,9 @@ record OffsetCopy(
             note(id, CopiedGroup.State.NOT_COPIED);
         }
         noteUnread(id, theirs, wanted);
-        noteRepeats(id, theirs, startsHere);
+        if (theirs.isShare()) {
+            noteRepeats(id, theirs, startsHere);
+        }
         return changes.isEmpty()
                 ? CompletableFuture.completedFuture(null)
                 : here.write(mirror, id, ours, ours.exists() ? ours.isShare() : theirs.isShare(), changes);
@@ -209,9 +211,14 @@ record OffsetCopy(
      * counts, unless the source has reported it as lag. So records that arrived after the lag was read count, too.
      */
     private void noteRepeats(String id, Source.Group theirs, Map<TopicPartition, OffsetAndMetadata> startsHere) {
+        String message = "queue " + id + " may repeat jobs that were finished at the source: ";
+        if (!theirs.isComplete() || !logs.keySet().containsAll(theirs.offsets().keySet())) {
+            problems.repeats.add(message + "the number is unknown, because some partitions could not be read");
+            return;
+        }
         long finished = 0;
         for (TopicPartition partition : startsHere.keySet()) {
-            if (theirs.isShare() && theirs.offsets().containsKey(partition)) {
+            if (theirs.offsets().containsKey(partition)) {
                 CopyStatus log = logs.get(partition);
                 long start =
                         Math.max(log.startOffset(), startsHere.get(partition).offset());
@@ -220,8 +227,7 @@ record OffsetCopy(
             }
         }
         if (finished > 0) {
-            problems.repeats.add(
-                    "queue " + id + " may repeat jobs that were finished at the source: up to " + finished);
+            problems.repeats.add(message + "up to " + finished);
         }
     }
 
