@@ -23,6 +23,7 @@ import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData;
+import org.apache.kafka.common.message.ListGroupsResponseData;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -127,13 +128,51 @@ final class MirroredQueueRepeatsTest {
             here.alterMirror("move", new MirrorChange(MirrorChange.Action.PROMOTE))
                     .get();
 
-            eventually(() -> assertThat(mirror().missing)
-                    .anySatisfy(one -> assertThat(one).contains("queue workers may repeat", "the number is unknown")));
+            awaitNoBound("workers");
             assertThat(mirror().state).isEqualTo(MirrorState.PROMOTING);
             cluster.start(3);
             eventually(() -> assertThat(mirror().state).isEqualTo(MirrorState.PROMOTED));
             assertThat(mirror().missing).isEmpty();
         }
+    }
+
+    @Test
+    void thereIsNoBoundForATopicThatIsNoLongerCopied() throws Exception {
+        here.createMirror(new NewMirror("move", TestBroker.addressOf(source))).get();
+        eventually(() -> assertThat(startOffsetHere()).isEqualTo(1));
+
+        try (RawClient there = new RawClient(source.address())) {
+            there.call("deleteTopics", "{topics:['jobs']}").result();
+            there.call("createTopics", "{topics:[{name:'jobs',partitions:1}]}").result();
+        }
+        resetQueue(source, 0);
+
+        awaitNoBound("mail");
+    }
+
+    @Test
+    void thereIsNoBoundIfTheOffsetsCannotBeStoredHere() throws Exception {
+        try (EditingRelay relay = new EditingRelay(source.address(), (header, response) -> {
+            if (response instanceof ListGroupsResponseData listed) {
+                listed.groups()
+                        .add(new ListGroupsResponseData.ListedGroup()
+                                .setGroupId("a\ttab")
+                                .setGroupType("share"));
+            } else if (response instanceof DescribeShareGroupOffsetsResponseData described) {
+                described.groups().removeIf(group -> !group.groupId().equals("mail"));
+                described.groups().forEach(group -> group.setGroupId("a\ttab"));
+            }
+        })) {
+            here.createMirror(new NewMirror("move", relay.address())).get();
+
+            awaitNoBound("a?tab");
+        }
+    }
+
+    private void awaitNoBound(String queue) {
+        eventually(() -> assertThat(mirror().missing)
+                .anySatisfy(
+                        one -> assertThat(one).contains("queue " + queue + " may repeat", "the number is unknown")));
     }
 
     private static void resetQueue(Broker broker, long offset) throws Exception {

@@ -40,6 +40,7 @@ record OffsetCopy(
         Optional<GroupSnapshot> covered,
         SyncProblems problems) {
     private static final OffsetAndMetadata FIRST = new OffsetAndMetadata(0);
+    private static final String UNKNOWN_REPEATS = "the number is unknown, because not all of its offsets were copied";
     private static final Set<Verdict> WITHOUT_CONFLICT = Set.of(Verdict.KEEP, Verdict.WRITE, Verdict.REMOVE);
 
     /** @param expected the groups that have offsets here */
@@ -74,6 +75,9 @@ record OffsetCopy(
 
     private void failed(String id, BrokerException failure) {
         note(id, CopiedGroup.State.NOT_COPIED);
+        if (now.groups().byId().get(id).isShare()) {
+            problems.mayRepeat(id, UNKNOWN_REPEATS);
+        }
         String what = "the offsets of group " + ShortLists.shown(id) + " are not copied";
         if (failure.code() == ErrorCode.INVALID_GROUP_ID) {
             problems.obstacle(what + ": " + failure.getMessage(), "delete the group at the source");
@@ -132,12 +136,10 @@ record OffsetCopy(
             note(id, CopiedGroup.State.NOT_COPIED);
         }
         noteUnread(id, theirs, wanted);
-        if (theirs.isShare()) {
-            noteRepeats(id, theirs, startsHere);
-        }
-        return changes.isEmpty()
+        CompletableFuture<?> written = changes.isEmpty()
                 ? CompletableFuture.completedFuture(null)
                 : here.write(mirror, id, ours, ours.exists() ? ours.isShare() : theirs.isShare(), changes);
+        return theirs.isShare() ? written.thenRun(() -> noteRepeats(id, theirs, ours, startsHere)) : written;
     }
 
     /** Where a share group has no start offset in one of its topics, it begins at the first record, so that no job is skipped. */
@@ -210,10 +212,13 @@ record OffsetCopy(
      * Reports an upper bound for the finished records that a queue will deliver again. Each record from its start offset here on
      * counts, unless the source has reported it as lag. So records that arrived after the lag was read count, too.
      */
-    private void noteRepeats(String id, Source.Group theirs, Map<TopicPartition, OffsetAndMetadata> startsHere) {
-        String message = "queue " + id + " may repeat jobs that were finished at the source: ";
-        if (!theirs.isComplete() || !logs.keySet().containsAll(theirs.offsets().keySet())) {
-            problems.repeats.add(message + "the number is unknown, because some partitions could not be read");
+    private void noteRepeats(
+            String id, Source.Group theirs, State ours, Map<TopicPartition, OffsetAndMetadata> startsHere) {
+        boolean hasAllPartitions = Stream.concat(theirs.offsets().keySet().stream(), ours.offsets().keySet().stream())
+                .filter(partition -> !problems.deleted.contains(partition.topic()))
+                .allMatch(logs::containsKey);
+        if (!theirs.isComplete() || !hasAllPartitions) {
+            problems.mayRepeat(id, UNKNOWN_REPEATS);
             return;
         }
         long finished = 0;
@@ -227,7 +232,7 @@ record OffsetCopy(
             }
         }
         if (finished > 0) {
-            problems.repeats.add(message + "up to " + finished);
+            problems.mayRepeat(id, "up to " + finished);
         }
     }
 

@@ -60,6 +60,11 @@ final class SyncProblems {
         obstacles.add(new Obstacle(fact, remedy));
     }
 
+    void mayRepeat(String queue, String howMany) {
+        repeats.add(
+                "queue " + ShortLists.shown(queue) + " may repeat jobs that were finished at the source: " + howMany);
+    }
+
     void skip(String topic, String fact, String remedy) {
         skipped.add(topic);
         obstacle(fact, remedy);
