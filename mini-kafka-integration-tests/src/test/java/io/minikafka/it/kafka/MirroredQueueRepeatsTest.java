@@ -34,6 +34,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The bound on repeated jobs if the source's lag is missing or outdated. The queue starts at the second of three records. */
 @Timeout(120)
@@ -167,6 +169,29 @@ final class MirroredQueueRepeatsTest {
 
             awaitNoBound("a?tab");
         }
+    }
+
+    /** The source may have finished more jobs between the last sync and the deletion. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void thereIsNoBoundForATopicThatTheSourceHasDeleted(boolean deletesQueue) throws Exception {
+        here.createMirror(new NewMirror("move", TestBroker.addressOf(source))).get();
+        eventually(() -> assertThat(startOffsetHere()).isEqualTo(1));
+        here.alterMirror("move", new MirrorChange(MirrorChange.Action.PAUSE)).get();
+        try (RawClient there = new RawClient(source.address())) {
+            there.call("deleteTopics", "{topics:['jobs']}").result();
+            if (deletesQueue) {
+                there.call("deleteGroups", "{groups:['mail']}").result();
+            }
+        }
+
+        here.alterMirror("move", new MirrorChange(MirrorChange.Action.PROMOTE)).get();
+
+        eventually(() -> assertThat(mirror().state).isEqualTo(MirrorState.PROMOTED));
+        assertThat(mirror().missing)
+                .singleElement()
+                .asString()
+                .contains("queue mail may repeat", "the number is unknown");
     }
 
     private void awaitNoBound(String queue) {

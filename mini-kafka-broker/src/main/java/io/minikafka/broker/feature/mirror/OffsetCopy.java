@@ -139,7 +139,10 @@ record OffsetCopy(
         CompletableFuture<?> written = changes.isEmpty()
                 ? CompletableFuture.completedFuture(null)
                 : here.write(mirror, id, ours, ours.exists() ? ours.isShare() : theirs.isShare(), changes);
-        return theirs.isShare() ? written.thenRun(() -> noteRepeats(id, theirs, ours, startsHere)) : written;
+        // The source reports no type for a queue that it has deleted.
+        boolean isQueue =
+                theirs.isShare() || (ours.isShare() && theirs.offsets().isEmpty());
+        return isQueue ? written.thenRun(() -> noteRepeats(id, theirs, ours, startsHere)) : written;
     }
 
     /** Where a share group has no start offset in one of its topics, it begins at the first record, so that no job is skipped. */
@@ -215,7 +218,6 @@ record OffsetCopy(
     private void noteRepeats(
             String id, Source.Group theirs, State ours, Map<TopicPartition, OffsetAndMetadata> startsHere) {
         boolean hasAllPartitions = Stream.concat(theirs.offsets().keySet().stream(), ours.offsets().keySet().stream())
-                .filter(partition -> !problems.deleted.contains(partition.topic()))
                 .allMatch(logs::containsKey);
         if (!theirs.isComplete() || !hasAllPartitions) {
             problems.mayRepeat(id, UNKNOWN_REPEATS);
