@@ -70,7 +70,7 @@ final class MirroredQueueRepeatsTest {
 
     @Test
     void allRecordsCountIfTheLagIsUnknown() throws Exception {
-        assertThat(promote(response -> setLag(response, -1))).containsExactly(REPEATS + 2);
+        assertThat(promote(response -> setProgress(response, 1, -1))).containsExactly(REPEATS + 2);
         assertThat(startOffsetHere()).isEqualTo(1);
     }
 
@@ -80,13 +80,25 @@ final class MirroredQueueRepeatsTest {
         assertThat(startOffsetHere()).isEqualTo(1);
     }
 
+    /** Apache Kafka also reports no start offset when its share coordinator has failed to read it. */
+    @Test
+    void allRecordsCountIfTheSourceReportsNoStartOffset() throws Exception {
+        try (RawClient there = new RawClient(source.address())) {
+            there.call("alterConfigs", "{groups:[{name:'mail',set:{'share.auto.offset.reset':'earliest'}}]}")
+                    .result();
+        }
+
+        assertThat(promote(response -> setProgress(response, -1, -1))).containsExactly(REPEATS + 3);
+        assertThat(startOffsetHere()).isZero();
+    }
+
     @Test
     void aDeletedRecordInTheLagOfKafkaHidesNoFinishedJob() throws Exception {
         deleteTwoRecords();
 
         List<String> messages = promote(response -> {
             offerAShareCoordinator(response);
-            setLag(response, 1);
+            setProgress(response, 1, 1);
         });
 
         assertThat(messages).containsExactly(REPEATS + 1);
@@ -240,12 +252,12 @@ final class MirroredQueueRepeatsTest {
         return here.describeMirrors().get().get(0);
     }
 
-    private static void setLag(ApiMessage response, long lag) {
+    private static void setProgress(ApiMessage response, long startOffset, long lag) {
         if (response instanceof DescribeShareGroupOffsetsResponseData described) {
             described.groups().stream()
                     .flatMap(group -> group.topics().stream())
                     .flatMap(topic -> topic.partitions().stream())
-                    .forEach(partition -> partition.setStartOffset(1).setLag(lag));
+                    .forEach(partition -> partition.setStartOffset(startOffset).setLag(lag));
         }
     }
 

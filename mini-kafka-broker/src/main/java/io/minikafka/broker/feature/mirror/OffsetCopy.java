@@ -225,13 +225,10 @@ record OffsetCopy(
         }
         long finished = 0;
         for (TopicPartition partition : startsHere.keySet()) {
-            if (theirs.offsets().containsKey(partition)) {
-                CopyStatus log = logs.get(partition);
-                long start =
-                        Math.max(log.startOffset(), startsHere.get(partition).offset());
-                long unfinished = theirs.minUnfinished(partition, start, log.sourceStartOffset());
-                finished += Math.max(0, now.ends().get(partition) - start - unfinished);
-            }
+            CopyStatus log = logs.get(partition);
+            long start = Math.max(log.startOffset(), startsHere.get(partition).offset());
+            long unfinished = theirs.minUnfinished(partition, start, log.sourceStartOffset());
+            finished += Math.max(0, now.ends().get(partition) - start - unfinished);
         }
         if (finished > 0) {
             problems.mayRepeat(id, "up to " + finished);

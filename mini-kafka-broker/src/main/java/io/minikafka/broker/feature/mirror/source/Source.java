@@ -195,8 +195,14 @@ public interface Source extends AutoCloseable {
             return type == Type.SHARE;
         }
 
-        /** How many records from {@code offset} on are known to be unfinished, in a partition where the group has a start offset. */
+        /**
+         * How many records from {@code offset} on are known to be unfinished. Without a start offset, none is: Apache Kafka also
+         * reports no start offset when its share coordinator has failed to read it.
+         */
         public long minUnfinished(TopicPartition partition, long offset, long sourceLogStart) {
+            if (!offsets.containsKey(partition)) {
+                return 0;
+            }
             long lagStart = Math.max(offsets.get(partition).offset(), lagsIncludeDeleted ? 0 : sourceLogStart);
             return Math.max(0, lags.getOrDefault(partition, 0L) - Math.max(0, offset - lagStart));
         }
