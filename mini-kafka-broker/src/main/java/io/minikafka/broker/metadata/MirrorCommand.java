@@ -97,12 +97,32 @@ public sealed interface MirrorCommand extends MetadataCommand {
      * Goes on to any state but PROMOTED. In SEALING, it can only set {@code forced} or {@code deleteWhenDone}.
      *
      * @param seenChangedMs of the mirror as the caller has seen it: a decision about an earlier promotion must not end a later one
+     * @param left what the mirror leaves behind if this command ends it. It is stored with the state, so that a crash cannot lose it
      */
     record ChangeState(
-            String mirror, long seenChangedMs, MirrorState next, boolean forced, boolean deleteWhenDone, long nowMs)
+            String mirror,
+            long seenChangedMs,
+            MirrorState next,
+            boolean forced,
+            boolean deleteWhenDone,
+            long nowMs,
+            List<String> left)
             implements MirrorCommand {
+        public ChangeState {
+            left = MirrorHistory.limited(left);
+        }
+
         public ChangeState(MirrorImage seen, MirrorState next, boolean forced, boolean deleteWhenDone, long nowMs) {
-            this(seen.name(), seen.changedMs(), next, forced, deleteWhenDone, nowMs);
+            this(seen.name(), seen.changedMs(), next, forced, deleteWhenDone, nowMs, List.of());
+        }
+
+        public ChangeState leaving(List<String> messages) {
+            return new ChangeState(mirror, seenChangedMs, next, forced, deleteWhenDone, nowMs, messages);
+        }
+
+        @Override
+        public int format() {
+            return left.isEmpty() ? MetadataFormat.MIRRORS : MetadataFormat.MIRROR_HISTORY;
         }
 
         @Override
@@ -128,7 +148,8 @@ public sealed interface MirrorCommand extends MetadataCommand {
                 throw refused(
                         "mirror " + mirror + " has become " + now.state() + " meanwhile; look at it, and try again");
             }
-            return image.with(now.in(next, force, delete, nowMs));
+            return image.with(
+                    now.in(next, force, delete, nowMs).with(now.history().withLeft(left)));
         }
     }
 

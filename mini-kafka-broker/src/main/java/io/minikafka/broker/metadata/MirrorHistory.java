@@ -46,18 +46,21 @@ public record MirrorHistory(Map<Kind, Set<Long>> copied, List<String> left, Mirr
     }
 
     MirrorHistory withLeft(List<String> sentences) {
-        List<String> all = Stream.concat(left.stream(), sentences.stream())
+        return new MirrorHistory(
+                copied, limited(Stream.concat(left.stream(), sentences.stream()).toList()), topics);
+    }
+
+    /** Cuts a list of what is left behind to the size that is stored. */
+    static List<String> limited(List<String> sentences) {
+        List<String> all = sentences.stream()
                 .map(text -> text.substring(0, Math.min(text.length(), MAX_SENTENCE_CHARS)))
                 .distinct()
                 .toList();
-        return new MirrorHistory(
-                copied,
-                all.size() <= MAX_SENTENCES
-                        ? all
-                        : Stream.concat(
-                                        all.stream().limit(MAX_SENTENCES),
-                                        Stream.of("more was left behind; the logs of the brokers name it"))
-                                .toList(),
-                topics);
+        return all.size() <= MAX_SENTENCES
+                ? all
+                : Stream.concat(
+                                all.stream().limit(MAX_SENTENCES),
+                                Stream.of("more was left behind; the logs of the brokers name it"))
+                        .toList();
     }
 }

@@ -204,7 +204,8 @@ final class MirrorJson {
                         in.oneOf("state", MirrorState.class),
                         in.bool("forced", false),
                         in.bool("deleteWhenDone", false),
-                        in.int64("nowMs"));
+                        in.int64("nowMs"),
+                        in.stringsOrEmpty("left"));
             case "reconfigure" ->
                 new MirrorCommand.Reconfigure(
                         mirror,
@@ -249,6 +250,9 @@ final class MirrorJson {
             out.writeNumberField("seenChangedMs", change.seenChangedMs());
             writeState(out, change.next(), change.forced(), change.deleteWhenDone());
             out.writeNumberField("nowMs", change.nowMs());
+            if (!change.left().isEmpty()) {
+                writeStrings(out, "left", change.left());
+            }
         } else if (command instanceof MirrorCommand.Reconfigure change) {
             out.writeStringField("action", "reconfigure");
             if (change.sourceConfig().isPresent()) {

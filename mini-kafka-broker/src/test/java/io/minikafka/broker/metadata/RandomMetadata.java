@@ -108,7 +108,13 @@ final class RandomMetadata {
             case 0 -> new MirrorCommand.Create(mirror(), number());
             case 1 ->
                 new MirrorCommand.ChangeState(
-                        text(), number(), one(MirrorState.class), random.nextBoolean(), random.nextBoolean(), number());
+                        text(),
+                        number(),
+                        one(MirrorState.class),
+                        random.nextBoolean(),
+                        random.nextBoolean(),
+                        number(),
+                        some(this::text).toList());
             case 2 ->
                 new MirrorCommand.Reconfigure(
                         text(),

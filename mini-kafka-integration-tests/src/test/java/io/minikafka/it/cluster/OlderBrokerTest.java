@@ -97,6 +97,24 @@ final class OlderBrokerTest {
         }
     }
 
+    @Test
+    void aFailoverDoesNotWaitForTheUpgrade() throws IOException {
+        try (Broker source = TestBroker.start(folder.resolve("source"));
+                TestCluster cluster = TestCluster.start(folder.resolve("cluster"), 1);
+                RawClient client = new RawClient(cluster.broker(1).address())) {
+            registerOlderBroker(client, cluster);
+            client.call("createMirror", "{name:'move',source:'" + TestBroker.addressOf(source) + "'}")
+                    .result();
+
+            JsonNode result = client.call("alterMirror", "{name:'move',action:'promote',force:true}")
+                    .result();
+
+            assertThat(result.get("warnings").toString()).contains("records and offsets may be missing");
+            assertThat(cluster.quorum().image().existingMirror("move").forced()).isTrue();
+            assertThat(cluster.quorum().image().format()).isEqualTo(MetadataFormat.MIRRORS);
+        }
+    }
+
     private static void registerOlderBroker(RawClient client, TestCluster cluster) throws IOException {
         Broker controller = cluster.broker(1);
         client.call(

@@ -48,10 +48,10 @@ final class Bookkeeping {
         return MetadataFormat.tooOld(metadata.image().brokers(), command).isEmpty();
     }
 
-    /** Logs and stores the messages that say what an ended mirror has not copied. */
-    static CompletableFuture<?> leave(MetadataStore metadata, MirrorImage mirror, List<String> messages) {
-        messages.forEach(message -> LOG.warn("Mirror {} ends: {}", mirror.name(), ShortLists.oneLine(message)));
-        return storeIfPossible(metadata, new MirrorCommand.Leave(mirror.name(), mirror.createdMs(), messages));
+    /** Logs what a mirror leaves behind. Call it before the change, because the metadata may keep only a part of the messages. */
+    static void logLeftovers(MirrorImage mirror, List<String> messages) {
+        messages.forEach(
+                message -> LOG.warn("Mirror {} is about to end: {}", mirror.name(), ShortLists.oneLine(message)));
     }
 
     void run(Collection<PartitionCopy> copies) {
@@ -105,7 +105,9 @@ final class Bookkeeping {
     private CompletableFuture<?> storeAborts(List<PartitionCopy> aborting) {
         List<String> messages = Leftovers.aborted(
                 aborting.stream().map(copy -> copy.partition.id()).toList());
-        return leave(metadata, aborting.get(0).mirror, messages)
+        MirrorImage mirror = aborting.get(0).mirror;
+        logLeftovers(mirror, messages);
+        return storeIfPossible(metadata, new MirrorCommand.Leave(mirror.name(), mirror.createdMs(), messages))
                 .thenRunAsync(() -> aborting.forEach(copy -> copy.isAbortStored = true), loop);
     }
 

@@ -231,16 +231,11 @@ final class MirrorController {
         }
 
         private CompletableFuture<Void> seal(SyncProblems problems) {
-            return cluster.submit(new MirrorCommand.ChangeState(
-                            mirror,
-                            MirrorState.SEALING,
-                            false,
-                            false,
-                            parts.clock().millis()))
-                    .thenCompose(image -> problems.repeats.isEmpty()
-                            ? CompletableFuture.completedFuture(null)
-                            : Bookkeeping.leave(cluster.metadata(), mirror, problems.repeats)
-                                    .thenAccept(stored -> {}));
+            Bookkeeping.logLeftovers(mirror, problems.repeats);
+            long nowMs = parts.clock().millis();
+            MirrorCommand.ChangeState seal =
+                    new MirrorCommand.ChangeState(mirror, MirrorState.SEALING, false, false, nowMs);
+            return cluster.submit(seal.leaving(problems.repeats)).thenAccept(image -> {});
         }
 
         private CompletableFuture<Void> finish() {

@@ -177,7 +177,7 @@ final class Mirrors implements AutoCloseable {
                             + "; allowed: force with PROMOTE, sourceConfig and bytesPerSecond with RESUME");
         }
         return cluster.metadata()
-                .check(image -> order(image.existingMirror(name), change))
+                .check(image -> order(image.existingMirror(name), change, List.of()))
                 .thenApply(image -> cluster.metadata().image())
                 .thenComposeAsync(
                         image -> {
@@ -191,8 +191,8 @@ final class Mirrors implements AutoCloseable {
                             return (reconfigures
                                             ? reconfigure(mirror, change)
                                             : CompletableFuture.completedFuture(null))
-                                    .thenCompose(done ->
-                                            cluster.metadata().decide(now -> order(now.existingMirror(name), change)))
+                                    .thenCompose(done -> cluster.metadata()
+                                            .decide(now -> order(now.existingMirror(name), change, List.of())))
                                     .thenApply(done -> new AlterMirror.Result(List.of()));
                         },
                         cluster.loop());
@@ -200,11 +200,12 @@ final class Mirrors implements AutoCloseable {
 
     /** Ends the mirror without waiting for the source, and stores what is not copied. The leaders add the transactions that they abort. */
     private CompletableFuture<AlterMirror.Result> endNow(MirrorImage mirror, MirrorChange change, Leftovers left) {
+        Bookkeeping.logLeftovers(mirror, left.messages());
+        // A failover cannot wait for the end of a rolling upgrade, so the messages are not stored during one.
+        List<String> stored = cluster.outdated().isEmpty() ? left.messages() : List.of();
         return cluster.metadata()
-                .decide(image -> order(image.existingMirror(mirror.name()), change))
-                .thenCompose(image -> Bookkeeping.leave(cluster.metadata(), mirror, left.messages())
-                        .exceptionally(failure -> null)) // the mirror has ended, and the response has the list
-                .thenApply(stored -> new AlterMirror.Result(left.preview()));
+                .decide(image -> order(image.existingMirror(mirror.name()), change, stored))
+                .thenApply(image -> new AlterMirror.Result(left.preview()));
     }
 
     private CompletableFuture<?> reconfigure(MirrorImage mirror, MirrorChange change) {
@@ -216,7 +217,7 @@ final class Mirrors implements AutoCloseable {
                         new MirrorCommand.Reconfigure(mirror.name(), change.sourceConfig, change.bytesPerSecond)));
     }
 
-    private MirrorCommand order(MirrorImage mirror, MirrorChange change) {
+    private MirrorCommand order(MirrorImage mirror, MirrorChange change, List<String> left) {
         boolean deletes = change.action == Action.DELETE;
         if (deletes && mirror.state() == MirrorState.PROMOTED) {
             return new MirrorCommand.Remove(mirror.name());
@@ -228,11 +229,12 @@ final class Mirrors implements AutoCloseable {
             case DELETE -> MirrorState.SEALING;
         };
         return new MirrorCommand.ChangeState(
-                mirror,
-                next,
-                change.force && !mirror.state().hasEnded(),
-                deletes,
-                parts.clock().millis());
+                        mirror,
+                        next,
+                        change.force && !mirror.state().hasEnded(),
+                        deletes,
+                        parts.clock().millis())
+                .leaving(left);
     }
 
     /** Stops the controllers and all copying. The caller then stops the mirror thread. */

@@ -91,7 +91,7 @@ final class MirrorCommandsTest {
         return image.existingMirror("move");
     }
 
-    private MetadataCommand to(MirrorState next) {
+    private ChangeState to(MirrorState next) {
         return new ChangeState(move(), next, false, false, 5);
     }
 
@@ -338,6 +338,46 @@ final class MirrorCommandsTest {
                 .last()
                 .asString()
                 .contains("logs");
+    }
+
+    @Test
+    void whatIsLeftIsStoredOnlyByTheCommandThatEndsTheMirror() {
+        apply(createMirror("move"));
+        apply(to(MirrorState.PROMOTING));
+        MetadataCommand stale = to(SEALING).leaving(List.of("of a cancelled promotion"));
+        apply(to(MirrorState.RUNNING));
+        assertThat(refusal(stale)).contains("has become RUNNING meanwhile");
+        history.clear();
+
+        apply(to(SEALING).leaving(List.of("three jobs")), stale);
+
+        assertThat(history)
+                .map(each -> each.existingMirror("move"))
+                .filteredOn(mirror -> mirror.state() == SEALING)
+                .isNotEmpty()
+                .allSatisfy(mirror -> assertThat(mirror.history().left()).containsExactly("three jobs"));
+        assertThat(image.format()).isEqualTo(MetadataFormat.MIRROR_HISTORY);
+    }
+
+    @Test
+    void whatIsLeftIsRefusedWhileAControllerCouldIgnoreIt() {
+        image = cluster(MetadataFormat.MIRRORS, 0);
+        apply(createMirror("move"));
+
+        assertThat(refusal(to(SEALING).leaving(List.of("three jobs")))).contains("have to be upgraded");
+        apply(to(SEALING));
+    }
+
+    @Test
+    void theCommandThatEndsAMirrorHasABoundedSize() {
+        apply(createMirror("move"));
+        List<String> messages =
+                IntStream.range(0, 10_000).mapToObj(i -> "queue " + i).toList();
+
+        ChangeState seal = to(SEALING).leaving(messages);
+        apply(seal);
+
+        assertThat(seal.left()).hasSize(201).isEqualTo(move().history().left());
     }
 
     @Test

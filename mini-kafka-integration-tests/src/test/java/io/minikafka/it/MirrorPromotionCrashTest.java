@@ -1,0 +1,59 @@
+package io.minikafka.it;
+
+import static io.minikafka.it.BrokerTestBase.createTopic;
+import static io.minikafka.it.BrokerTestBase.produceJson;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minikafka.broker.Broker;
+import io.minikafka.broker.clock.BrokerClock;
+import io.minikafka.broker.disk.FaultyDisk;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The destination stores that a mirror has ended, and then no further metadata until it restarts. */
+@Tag("slow")
+final class MirrorPromotionCrashTest extends MirrorTestBase {
+    private final FaultyDisk disk = new FaultyDisk();
+
+    @Override
+    Broker startBroker(String name, String... settings) throws IOException {
+        return name.equals("target")
+                ? TestBroker.start(disk, BrokerClock.system(), folder.resolve(name), settings)
+                : super.startBroker(name, settings);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theReportOfRepeatedJobsSurvives(boolean force) throws Throwable {
+        String repeats = "queue mail may repeat jobs that were finished at the source: up to 1";
+        setGroupConfigs(there, "mail", "set:{'share.auto.offset.reset':'earliest'}");
+        createTopic(there, "jobs", 1);
+        produceJson(there, "jobs", 0, "unfinished");
+        produceJson(there, "jobs", 0, "finished");
+        QueueCalls.accept(there, "mail", QueueCalls.receive(there, "mail", 2).get("finished"));
+        create();
+        awaitMirror("/missing", repeats);
+        disk.failRename(path -> path.getFileName().toString().startsWith("topics.json") && hasStoredTheEnd());
+
+        alter("promote", ",force:" + force);
+        awaitMirror("/state", "SEALING");
+        restartTarget(() -> disk.failRename(false));
+
+        awaitMirror("/state", "PROMOTED");
+        assertThat(mirror().get("missing").toString()).contains(repeats);
+    }
+
+    private boolean hasStoredTheEnd() {
+        Path metadata = folder.resolve("target").resolve("topics.json");
+        try {
+            return Files.readString(metadata).contains("\"sealing\"");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
