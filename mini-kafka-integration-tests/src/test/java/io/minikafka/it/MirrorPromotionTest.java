@@ -7,6 +7,7 @@ import static io.minikafka.it.BrokerTestBase.produceJson;
 import static io.minikafka.it.BrokerTestBase.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.broker.log.CapturedLog;
 import io.minikafka.it.compatibility.KafkaClients;
 import java.io.IOException;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -66,6 +67,26 @@ final class MirrorPromotionTest extends MirrorTestBase {
                 .contains(
                         "topic used is not copied: it has had records here",
                         "an open transaction was aborted in orders-0");
+    }
+
+    @Test
+    void withForceTheLogHasWhatALongListLeavesOut() throws IOException {
+        String last = "group g219 is further here";
+        create();
+        awaitOrders();
+        for (int group = 100; group < 220; group++) {
+            commit(here, "g" + group, 3);
+            commit(there, "g" + group, 2);
+        }
+        awaitMirror("/obstacles", "there are 70 more warnings");
+
+        try (CapturedLog log = new CapturedLog()) {
+            promote(",force:true");
+
+            assertThat(log.messages()).anyMatch(line -> line.contains(last));
+        }
+        assertThat(mirror().get("missing")).hasSize(101);
+        assertThat(mirror().get("missing").toString()).contains("more warnings").doesNotContain(last);
     }
 
     @Test

@@ -48,10 +48,9 @@ final class Bookkeeping {
         return MetadataFormat.tooOld(metadata.image().brokers(), command).isEmpty();
     }
 
-    /** Logs what a mirror leaves behind. Call it before the change, because the metadata may keep only a part of the messages. */
+    /** Logs what a mirror leaves behind, because the metadata may keep only a part of the messages. */
     static void logLeftovers(MirrorImage mirror, List<String> messages) {
-        messages.forEach(
-                message -> LOG.warn("Mirror {} is about to end: {}", mirror.name(), ShortLists.oneLine(message)));
+        messages.forEach(message -> LOG.warn("Mirror {} ends: {}", mirror.name(), ShortLists.oneLine(message)));
     }
 
     void run(Collection<PartitionCopy> copies) {

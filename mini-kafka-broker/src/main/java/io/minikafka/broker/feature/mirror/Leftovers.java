@@ -64,7 +64,7 @@ record Leftovers(List<String> messages, List<TopicPartition> withOpenTransaction
             }
         });
         return new Leftovers(
-                ShortLists.limited(all.stream().distinct().toList(), MAX_MESSAGES),
+                all.stream().distinct().toList(),
                 logs.stream()
                         .filter(CopyStatus::hasOpenTransaction)
                         .map(CopyStatus::partition)
@@ -80,11 +80,16 @@ record Leftovers(List<String> messages, List<TopicPartition> withOpenTransaction
         return naming("an open transaction was aborted in ", partitions);
     }
 
-    /** All messages, including the transactions that would be aborted, for an operator who decides whether to end the mirror. */
+    /** The first messages. In the stored list, they leave room for those about aborted transactions. */
+    List<String> shortened() {
+        return ShortLists.limited(messages, MAX_MESSAGES);
+    }
+
+    /** The messages, including the transactions that would be aborted, for an operator who decides whether to end the mirror. */
     List<String> preview() {
         List<String> aborts = ShortLists.limited(
                 naming("an open transaction will be aborted in ", withOpenTransactions), MAX_MESSAGES);
-        return Stream.concat(messages.stream(), aborts.stream()).toList();
+        return Stream.concat(shortened().stream(), aborts.stream()).toList();
     }
 
     private static List<String> naming(String start, Collection<TopicPartition> partitions) {

@@ -231,11 +231,11 @@ final class MirrorController {
         }
 
         private CompletableFuture<Void> seal(SyncProblems problems) {
-            Bookkeeping.logLeftovers(mirror, problems.repeats);
             long nowMs = parts.clock().millis();
             MirrorCommand.ChangeState seal =
                     new MirrorCommand.ChangeState(mirror, MirrorState.SEALING, false, false, nowMs);
-            return cluster.submit(seal.leaving(problems.repeats)).thenAccept(image -> {});
+            return cluster.submit(seal.leaving(problems.repeats))
+                    .thenRun(() -> Bookkeeping.logLeftovers(mirror, problems.repeats));
         }
 
         private CompletableFuture<Void> finish() {

@@ -200,11 +200,14 @@ final class Mirrors implements AutoCloseable {
 
     /** Ends the mirror without waiting for the source, and stores what is not copied. The leaders add the transactions that they abort. */
     private CompletableFuture<AlterMirror.Result> endNow(MirrorImage mirror, MirrorChange change, Leftovers left) {
+        // A failover cannot wait for the end of a rolling upgrade, during which the messages cannot be stored.
+        // They are logged first, so that a crash does not lose them even then.
         Bookkeeping.logLeftovers(mirror, left.messages());
-        // A failover cannot wait for the end of a rolling upgrade, so the messages are not stored during one.
-        List<String> stored = cluster.outdated().isEmpty() ? left.messages() : List.of();
         return cluster.metadata()
-                .decide(image -> order(image.existingMirror(mirror.name()), change, stored))
+                .decide(image -> order(
+                        image.existingMirror(mirror.name()),
+                        change,
+                        cluster.outdated().isEmpty() ? left.shortened() : List.of()))
                 .thenApply(image -> new AlterMirror.Result(left.preview()));
     }
 

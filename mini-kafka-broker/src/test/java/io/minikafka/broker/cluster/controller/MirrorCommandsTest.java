@@ -341,7 +341,7 @@ final class MirrorCommandsTest {
     }
 
     @Test
-    void whatIsLeftIsStoredOnlyByTheCommandThatEndsTheMirror() {
+    void whatIsLeftIsStoredWithTheStateAndNotByAStaleCommand() {
         apply(createMirror("move"));
         apply(to(MirrorState.PROMOTING));
         MetadataCommand stale = to(SEALING).leaving(List.of("of a cancelled promotion"));
