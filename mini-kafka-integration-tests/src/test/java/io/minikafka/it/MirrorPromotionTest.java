@@ -70,6 +70,17 @@ final class MirrorPromotionTest extends MirrorTestBase {
     }
 
     @Test
+    void withForceItWarnsOfRepeatedJobsIfARestartHasLostTheirNumber() throws Throwable {
+        create();
+        awaitOrders();
+        restartTarget(source::close);
+
+        promote(",force:true");
+
+        assertThat(mirror().get("missing").toString()).contains("any queue may repeat jobs", "the number is unknown");
+    }
+
+    @Test
     void withForceTheLogHasWhatALongListLeavesOut() throws IOException {
         String last = "group g219 is further here";
         create();

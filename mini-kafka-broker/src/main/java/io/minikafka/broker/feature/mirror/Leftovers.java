@@ -46,6 +46,7 @@ record Leftovers(List<String> messages, List<TopicPartition> withOpenTransaction
         if (!controllerReport.bool("hasLooked", false)) {
             all.add(
                     "this list may be incomplete, because the mirror has not examined the source since a broker here started");
+            all.add("any queue may repeat jobs that were finished at the source: the number is unknown");
         }
         all.addAll(controllerReport.stringsOrEmpty("facts"));
         topics.forEach(topic -> topic.mirror()
