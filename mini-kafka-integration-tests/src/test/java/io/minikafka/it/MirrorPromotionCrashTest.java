@@ -1,7 +1,5 @@
 package io.minikafka.it;
 
-import static io.minikafka.it.BrokerTestBase.createTopic;
-import static io.minikafka.it.BrokerTestBase.produceJson;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.Broker;
@@ -30,12 +28,7 @@ final class MirrorPromotionCrashTest extends MirrorTestBase {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void theReportOfRepeatedJobsSurvives(boolean force) throws Throwable {
-        String repeats = "queue mail may repeat jobs that were finished at the source: up to 1";
-        setGroupConfigs(there, "mail", "set:{'share.auto.offset.reset':'earliest'}");
-        createTopic(there, "jobs", 1);
-        produceJson(there, "jobs", 0, "unfinished");
-        produceJson(there, "jobs", 0, "finished");
-        QueueCalls.accept(there, "mail", QueueCalls.receive(there, "mail", 2).get("finished"));
+        String repeats = finishTheSecondOfTwoJobs();
         create();
         awaitMirror("/missing", repeats);
         disk.failRename(path -> path.getFileName().toString().startsWith("topics.json") && hasStoredTheEnd());

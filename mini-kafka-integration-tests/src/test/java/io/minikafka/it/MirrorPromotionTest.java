@@ -81,8 +81,9 @@ final class MirrorPromotionTest extends MirrorTestBase {
     }
 
     @Test
-    void withForceTheLogHasWhatALongListLeavesOut() throws IOException {
+    void withForceALongListKeepsTheRepeatedJobsAndTheLogHasTheRest() throws IOException {
         String last = "group g219 is further here";
+        String repeats = finishTheSecondOfTwoJobs();
         create();
         awaitOrders();
         for (int group = 100; group < 220; group++) {
@@ -90,6 +91,7 @@ final class MirrorPromotionTest extends MirrorTestBase {
             commit(there, "g" + group, 2);
         }
         awaitMirror("/obstacles", "there are 70 more warnings");
+        awaitMirror("/missing", repeats);
 
         try (CapturedLog log = new CapturedLog()) {
             promote(",force:true");
@@ -97,7 +99,9 @@ final class MirrorPromotionTest extends MirrorTestBase {
             assertThat(log.messages()).anyMatch(line -> line.contains(last));
         }
         assertThat(mirror().get("missing")).hasSize(101);
-        assertThat(mirror().get("missing").toString()).contains("more warnings").doesNotContain(last);
+        assertThat(mirror().get("missing").toString())
+                .contains(repeats, "more warnings")
+                .doesNotContain(last);
     }
 
     @Test

@@ -144,6 +144,16 @@ abstract class MirrorTestBase {
                 .isEmpty();
     }
 
+    /** Creates a queue at the source that will repeat one job here. Returns the message in which the mirror reports that. */
+    String finishTheSecondOfTwoJobs() throws IOException {
+        setGroupConfigs(there, "mail", "set:{'share.auto.offset.reset':'earliest'}");
+        createTopic(there, "jobs", 1);
+        produceJson(there, "jobs", 0, "unfinished");
+        produceJson(there, "jobs", 0, "finished");
+        QueueCalls.accept(there, "mail", QueueCalls.receive(there, "mail", 2).get("finished"));
+        return "queue mail may repeat jobs that were finished at the source: up to 1";
+    }
+
     /** Begins a round now. */
     void nudge() throws IOException {
         alter("pause", "");
