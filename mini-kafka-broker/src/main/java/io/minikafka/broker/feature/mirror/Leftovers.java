@@ -32,40 +32,42 @@ record Leftovers(List<String> messages, List<TopicPartition> withOpenTransaction
             Map<String, Long> lags,
             List<CopyStatus> logs,
             JsonObject controllerReport) {
-        List<String> all = new ArrayList<>();
-        all.add("records and offsets may be missing that the source has got since it was last reached");
+        List<String> general = new ArrayList<>();
+        general.add("records and offsets may be missing that the source has got since it was last reached");
         long offsetsMs = controllerReport.int64("offsetsCopiedMs", -1, Long.MAX_VALUE, -1);
-        all.add(
+        general.add(
                 offsetsMs < 0
                         ? "it is not known how old the offsets of groups are, and groups may be missing"
                         : "the offsets of groups are those of " + Instant.ofEpochMilli(offsetsMs)
                                 + ", so what was done after that is done again");
         if (!mirror.schemasFrom().isEmpty() || mirror.acls()) {
-            all.add("the latest changes of schemas or ACLs at the source may be missing");
+            general.add("the latest changes of schemas or ACLs at the source may be missing");
         }
         if (!controllerReport.bool("hasLooked", false)) {
-            all.add(
+            general.add(
                     "this list may be incomplete, because the mirror has not examined the source since a broker here started");
-            all.add("any queue may repeat jobs that were finished at the source: the number is unknown");
+            general.add("any queue may repeat jobs that were finished at the source: the number is unknown");
         }
-        all.addAll(controllerReport.stringsOrEmpty("facts"));
+        List<String> stops = new ArrayList<>();
         topics.forEach(topic -> topic.mirror()
                 .orElseThrow()
                 .stopped()
                 .keySet()
-                .forEach(number -> all.add(stopped(new TopicPartition(topic.name(), number)))));
+                .forEach(number -> stops.add(stopped(new TopicPartition(topic.name(), number)))));
+        List<String> behind = new ArrayList<>();
         lags.forEach((topic, lag) -> {
             if (lag != 0) {
-                all.add("topic " + topic + " is behind by " + (lag < 0 ? "an unknown number of" : lag) + " records");
+                behind.add("topic " + topic + " is behind by " + (lag < 0 ? "an unknown number of" : lag) + " records");
             }
         });
+        List<String> producers = new ArrayList<>();
         PromoteRules.writesByTopic(logs).forEach((topic, writes) -> {
             if (writes.expectedForMs(System.currentTimeMillis(), 0) > 0) {
-                all.add("a producer may still write to topic " + topic + " at the source");
+                producers.add("a producer may still write to topic " + topic + " at the source");
             }
         });
         return new Leftovers(
-                all.stream().distinct().toList(),
+                ShortLists.merged(List.of(general, controllerReport.stringsOrEmpty("facts"), stops, behind, producers)),
                 logs.stream()
                         .filter(CopyStatus::hasOpenTransaction)
                         .map(CopyStatus::partition)

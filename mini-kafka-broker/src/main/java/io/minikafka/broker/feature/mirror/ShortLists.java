@@ -4,12 +4,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Keeps the messages of a mirror short, however many topics and groups it has. */
 final class ShortLists {
     private static final int MAX_NAMES = 5;
     private static final int MAX_NAME_CHARS = 100;
     private static final int MAX_WARNINGS = 50;
+    private static final int FIRST_OF_EACH_KIND = 10;
     private static final int MAX_PART_CHARS = 800;
 
     private ShortLists() {}
@@ -38,6 +40,15 @@ final class ShortLists {
             first.add("there are " + (warnings.size() - most) + " more warnings");
         }
         return first;
+    }
+
+    /** Returns each message once. The first messages of each kind come first, so that a shortened list still has every kind. */
+    static List<String> merged(List<List<String>> kinds) {
+        return Stream.concat(
+                        kinds.stream().flatMap(kind -> kind.stream().distinct().limit(FIRST_OF_EACH_KIND)),
+                        kinds.stream().flatMap(List::stream))
+                .distinct()
+                .toList();
     }
 
     /** Splits all names into comma-separated lists, each short enough for one message. */

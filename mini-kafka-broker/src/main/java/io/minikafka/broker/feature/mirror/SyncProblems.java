@@ -23,9 +23,6 @@ final class SyncProblems {
             ErrorCode.UNSUPPORTED_VERSION,
             ErrorCode.OFFSET_METADATA_TOO_LARGE);
 
-    /** How many repeats precede the obstacles in {@link #facts}, so that a shortened list has both kinds. */
-    private static final int LEADING_REPEATS = 20;
-
     /**
      * Something that is not copied until an operator acts.
      *
@@ -104,11 +101,7 @@ final class SyncProblems {
 
     /** What would stay behind if the mirror ended now, without remedies. */
     List<String> facts() {
-        List<String> firstRepeats = repeats.stream().limit(LEADING_REPEATS).toList();
-        return Stream.of(firstRepeats, obstacles.stream().map(Obstacle::fact).toList(), delays, groupWaits, repeats)
-                .flatMap(List::stream)
-                .distinct()
-                .toList();
+        return ShortLists.merged(List.of(obstacles.stream().map(Obstacle::fact).toList(), delays, groupWaits, repeats));
     }
 
     List<String> all() {
