@@ -28,6 +28,14 @@ final class MirrorPromotionTest extends MirrorTestBase {
         return producer;
     }
 
+    private void createWithAClashingSubject() throws IOException {
+        there.call("registerSchema", "{subject:'s',schema:'\\\"int\\\"'}").result();
+        here.call("registerSchema", "{subject:'s',schema:'\\\"long\\\"'}").result();
+        create("move", source, ",schemasFrom:'http://" + TestBroker.addressOf(source) + "'")
+                .result();
+        awaitMirror("/obstacles", "subject s is not copied");
+    }
+
     @Test
     void itWaitsForAnOpenTransaction() throws IOException {
         try (KafkaProducer<String, String> producer = openTransaction()) {
@@ -81,16 +89,16 @@ final class MirrorPromotionTest extends MirrorTestBase {
     }
 
     @Test
-    void withForceALongListKeepsTheRepeatedJobsAndTheLogHasTheRest() throws IOException {
+    void withForceALongListKeepsEveryKindOfMessageAndTheLogHasTheRest() throws IOException {
         String last = "group g219 is further here";
         String repeats = finishTheSecondOfTwoJobs();
-        create();
+        createWithAClashingSubject();
         awaitOrders();
         for (int group = 100; group < 220; group++) {
             commit(here, "g" + group, 3);
             commit(there, "g" + group, 2);
         }
-        awaitMirror("/obstacles", "there are 70 more warnings");
+        awaitMirror("/obstacles", "there are 71 more warnings");
         awaitMirror("/missing", repeats);
 
         try (CapturedLog log = new CapturedLog()) {
@@ -100,7 +108,7 @@ final class MirrorPromotionTest extends MirrorTestBase {
         }
         assertThat(mirror().get("missing")).hasSize(101);
         assertThat(mirror().get("missing").toString())
-                .contains(repeats, "more warnings")
+                .contains(repeats, "subject s is not copied", "more warnings")
                 .doesNotContain(last);
     }
 
@@ -177,11 +185,7 @@ final class MirrorPromotionTest extends MirrorTestBase {
 
     @Test
     void theAdviceForAClashingSubjectSaysThatItsIdNeedsAnImportWithForce() throws IOException {
-        there.call("registerSchema", "{subject:'s',schema:'\\\"int\\\"'}").result();
-        here.call("registerSchema", "{subject:'s',schema:'\\\"long\\\"'}").result();
-        create("move", source, ",schemasFrom:'http://" + TestBroker.addressOf(source) + "'")
-                .result();
-        awaitMirror("/obstacles", "subject s is not copied");
+        createWithAClashingSubject();
         String advice = mirror().get("obstacles").toString();
 
         here.call("deleteSchemas", "{subject:'s'}").result();

@@ -66,6 +66,7 @@ record Leftovers(List<String> messages, List<TopicPartition> withOpenTransaction
                 producers.add("a producer may still write to topic " + topic + " at the source");
             }
         });
+        // The facts have several kinds, so they must precede the other long lists.
         return new Leftovers(
                 ShortLists.merged(List.of(general, controllerReport.stringsOrEmpty("facts"), stops, behind, producers)),
                 logs.stream()

@@ -15,7 +15,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -88,7 +87,7 @@ final class MirrorController {
     private List<String> both(Function<SyncProblems, List<String>> part) {
         return run.mirror.state().hasEnded()
                 ? List.of()
-                : Stream.of(last, ofSchemas).map(part).flatMap(List::stream).toList();
+                : ShortLists.merged(List.of(part.apply(last), part.apply(ofSchemas)));
     }
 
     private static long nowMs() {
