@@ -55,9 +55,12 @@ record Leftovers(List<String> messages, List<TopicPartition> withOpenTransaction
                 .keySet()
                 .forEach(number -> stops.add(stopped(new TopicPartition(topic.name(), number)))));
         List<String> behind = new ArrayList<>();
+        List<String> maybeBehind = new ArrayList<>();
         lags.forEach((topic, lag) -> {
-            if (lag != 0) {
-                behind.add("topic " + topic + " is behind by " + (lag < 0 ? "an unknown number of" : lag) + " records");
+            if (lag > 0) {
+                behind.add("topic " + topic + " is behind by " + lag + " records");
+            } else if (lag < 0) {
+                maybeBehind.add("topic " + topic + " is behind by an unknown number of records");
             }
         });
         List<String> producers = new ArrayList<>();
@@ -68,7 +71,8 @@ record Leftovers(List<String> messages, List<TopicPartition> withOpenTransaction
         });
         // The facts have several kinds, so they must precede the other long lists.
         return new Leftovers(
-                ShortLists.merged(List.of(general, controllerReport.stringsOrEmpty("facts"), stops, behind, producers)),
+                ShortLists.merged(List.of(
+                        general, controllerReport.stringsOrEmpty("facts"), stops, behind, maybeBehind, producers)),
                 logs.stream()
                         .filter(CopyStatus::hasOpenTransaction)
                         .map(CopyStatus::partition)

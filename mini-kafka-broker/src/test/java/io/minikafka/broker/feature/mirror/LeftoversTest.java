@@ -19,6 +19,7 @@ final class LeftoversTest {
             problems.delays.add("delay " + i);
             problems.groupWaits.add("wait " + i);
             problems.mayRepeat("q" + i, "up to 1");
+            lags.put("a" + i, -1L);
             lags.put("t" + i, 1L);
         }
 
@@ -30,7 +31,7 @@ final class LeftoversTest {
                 JsonObject.EMPTY.with("facts", problems.facts()));
 
         assertThat(left.preview()).hasSize(101);
-        for (String kind : List.of("obstacle ", "delay ", "wait ", "queue ", "topic ")) {
+        for (String kind : List.of("obstacle ", "delay ", "wait ", "queue ", "topic a", "topic t")) {
             assertThat(left.preview()).filteredOn(one -> one.startsWith(kind)).hasSizeGreaterThanOrEqualTo(10);
             assertThat(left.messages()).filteredOn(one -> one.startsWith(kind)).hasSize(120);
         }
