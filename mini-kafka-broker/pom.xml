@@ -140,6 +140,7 @@
                             <classifier>tests</classifier>
                             <classesDirectory>${project.build.testOutputDirectory}</classesDirectory>
                             <includes>
+                                <include>io/minikafka/broker/BrokerInternals.class</include>
                                 <include>io/minikafka/broker/TestCluster*.class</include>
                                 <include>io/minikafka/broker/clock/**</include>
                                 <include>io/minikafka/broker/cluster/*</include>
@@ -147,6 +148,7 @@
                                 <include>io/minikafka/broker/disk/**</include>
                                 <include>io/minikafka/broker/log/Batches*.class</include>
                                 <include>io/minikafka/broker/log/CapturedLog.class</include>
+                                <include>io/minikafka/broker/metadata/TestMirrors.class</include>
                                 <include>io/minikafka/broker/network/TestListener.class</include>
                             </includes>
                             <excludes>

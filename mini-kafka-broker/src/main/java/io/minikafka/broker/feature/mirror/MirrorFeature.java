@@ -32,6 +32,7 @@ public final class MirrorFeature implements Feature {
     private final OnDemand<Parts> parts = new OnDemand<>(Parts::new);
     private FeatureContext broker; // set by start, before any other thread calls
     private MetadataStore metadata; // set by start, too
+    private volatile MetadataImage applied; // written by the metadata thread; null before its first image
 
     /** @param schemas is called when a mirror first copies schemas */
     public MirrorFeature(Supplier<SchemaLeader> schemas) {
@@ -67,10 +68,10 @@ public final class MirrorFeature implements Feature {
         Handler<AlterMirror.Request, AlterMirror.Result> alter =
                 (request, exchange) -> exchange.replyWith(mirrors().alter(request.name, request.change));
         Handler<DescribeMirrors.Request, DescribeMirrors.Result> describe = (request, exchange) -> {
-            if (metadata.image().mirrors().isEmpty()) {
+            if (appliedImage().mirrors().isEmpty()) {
                 exchange.reply(new DescribeMirrors.Result(JsonObject.EMPTY.with("mirrors", List.of())));
             } else {
-                exchange.replyWith(mirrors().describe(request));
+                exchange.replyWith(mirrors().describe(request, this::appliedImage));
             }
         };
         Handler<MirrorOffsets.Request, MirrorOffsets.Result> offsets =
@@ -85,7 +86,17 @@ public final class MirrorFeature implements Feature {
                 .with(ApiMethod.DESCRIBE_MIRRORS, describe);
     }
 
+    /**
+     * The newest image that the partitions know. {@link MetadataStore#image} can be ahead of it, and would then show that a mirror has
+     * ended while its topics still refuse writes.
+     */
+    private MetadataImage appliedImage() {
+        MetadataImage image = applied;
+        return image == null ? metadata.image() : image;
+    }
+
     private void apply(MetadataImage image) {
+        applied = image;
         if (parts.ifBuilt().isPresent() || !image.mirrors().isEmpty()) {
             parts.ifOpen(built -> built.mirrors.apply(image));
         }

@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -133,12 +134,13 @@ final class Mirrors implements AutoCloseable {
                 new SecureRandom());
     }
 
-    public CompletableFuture<DescribeMirrors.Result> describe(DescribeMirrors.Request request) {
+    public CompletableFuture<DescribeMirrors.Result> describe(
+            DescribeMirrors.Request request, Supplier<MetadataImage> applied) {
         if (request.own) {
             return own();
         }
         return reports().thenApply(reports -> {
-            MetadataImage image = cluster.metadata().image();
+            MetadataImage image = applied.get();
             return new DescribeMirrors.Result(JsonObject.EMPTY.with(
                     "mirrors",
                     image.mirrors().values().stream()
