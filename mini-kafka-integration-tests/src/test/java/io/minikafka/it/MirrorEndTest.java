@@ -16,6 +16,7 @@ import io.minikafka.broker.metadata.TopicImage;
 import io.minikafka.broker.metadata.TopicMirror;
 import io.minikafka.common.mirror.MirrorState;
 import io.minikafka.doubles.RawClient;
+import io.minikafka.doubles.RawHttp;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A client that has seen a mirror end can write to its topics at once. */
+/** A client that a broker has told of the end of a mirror can write to the partitions of that broker at once. */
 @Timeout(60)
 final class MirrorEndTest {
     private static final String PRODUCE = "{partitions:[{topic:'orders',partition:0,records:[{value:'a'}]}]}";
@@ -52,6 +53,9 @@ final class MirrorEndTest {
                 assertThat(client.call("produce", PRODUCE).result().findValues("error"))
                         .isNotEmpty();
                 assertThat(state(client)).isEqualTo("SEALING");
+                try (RawHttp http = new RawHttp(broker.address())) {
+                    assertThat(http.get("/metrics").body()).containsPattern("mirror_state\\{.*state=\"sealing\".*} 1");
+                }
             } finally {
                 mayContinue.complete(null);
             }

@@ -87,8 +87,8 @@ public final class MirrorFeature implements Feature {
     }
 
     /**
-     * The newest image that the partitions know. {@link MetadataStore#image} can be ahead of it, and would then show that a mirror has
-     * ended while its topics still refuse writes.
+     * The newest image that this broker's partitions know. {@link MetadataStore#image} can be ahead of it, and would then show that a
+     * mirror has ended while its topics still refuse writes.
      */
     private MetadataImage appliedImage() {
         MetadataImage image = applied;
@@ -122,7 +122,7 @@ public final class MirrorFeature implements Feature {
                     broker.newBulkPeers().orElse(null),
                     thread.loop());
             Copier copier = new Copier(target);
-            broker.metrics().with(new MirrorMetrics(() -> metadata.image().mirrors(), copier::status));
+            broker.metrics().with(new MirrorMetrics(() -> appliedImage().mirrors(), copier::status));
             mirrors = new Mirrors(
                     new MirrorParts(
                             target,
