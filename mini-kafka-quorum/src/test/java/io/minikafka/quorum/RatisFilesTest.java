@@ -44,8 +44,28 @@ final class RatisFilesTest {
     }
 
     private void restart() throws IOException {
-        voter.log.close();
+        closeWithSnapshot();
         open();
+    }
+
+    /** Ratis takes no snapshot if the stop reaches its thread just after the check for one, so this may need another stop. */
+    private void closeWithSnapshot() throws IOException {
+        List<Path> before = snapshots();
+        voter.log.close();
+        while (before.containsAll(snapshots())) {
+            open();
+            voter.log.close();
+        }
+    }
+
+    private void closeWithoutSnapshot() throws IOException {
+        List<Path> before = snapshots();
+        voter.log.close();
+        for (Path snapshot : snapshots()) {
+            if (!before.contains(snapshot)) {
+                Files.delete(snapshot);
+            }
+        }
     }
 
     private void open() throws IOException {
@@ -68,7 +88,7 @@ final class RatisFilesTest {
         restart();
         voter.decide("b");
         MetadataImage before = voter.image();
-        voter.log.close();
+        closeWithSnapshot();
 
         List<Path> kept = snapshots();
         assertThat(kept).hasSize(2);
@@ -105,9 +125,7 @@ final class RatisFilesTest {
         MetadataImage before = voter.image();
         voter.decide("damaged");
         voter.decide("later");
-        voter.log.close();
-        List<Path> kept = snapshots();
-        Files.delete(kept.get(kept.size() - 1)); // as after a crash
+        closeWithoutSnapshot(); // as in a crash
         Path segment = openSegment();
         Files.writeString(segment, Files.readString(segment, ISO_8859_1).replace("damaged", "DAMAGED"), ISO_8859_1);
 
@@ -132,7 +150,7 @@ final class RatisFilesTest {
         voter.decide("a");
         restart();
         voter.decide("b");
-        voter.log.close();
+        closeWithSnapshot();
 
         assertThat(new RatisOpener().read(machines.folder(1))).isEqualTo(voter.image());
         List<Path> kept = snapshots();
