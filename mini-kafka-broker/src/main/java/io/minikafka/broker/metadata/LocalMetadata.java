@@ -269,8 +269,22 @@ public final class LocalMetadata implements MetadataStore {
         }
         image = after;
         partitions = after.partitionCount();
+        callListeners(before, after);
+    }
+
+    /** The change is stored, so every listener gets it. The first failure of a listener is thrown afterwards. */
+    private void callListeners(MetadataImage before, MetadataImage after) {
+        RuntimeException first = null;
         for (BiConsumer<MetadataImage, MetadataImage> listener : listeners) {
-            listener.accept(before, after);
+            try {
+                listener.accept(before, after);
+            } catch (RuntimeException e) {
+                LOG.error("A change of the metadata could not be applied completely", e);
+                first = first == null ? e : first;
+            }
+        }
+        if (first != null) {
+            throw first;
         }
     }
 }

@@ -90,6 +90,23 @@ final class LocalMetadataTest {
     }
 
     @Test
+    void aListenerThatFailsDoesNotHideTheChangeFromLaterOnes() {
+        LocalMetadata store = store();
+        RuntimeException failure = new IllegalStateException("the first listener fails");
+        List<MetadataImage> published = new ArrayList<>();
+        store.onChange((before, after) -> {
+            throw failure;
+        });
+        store.onChange((before, after) -> published.add(after));
+
+        assertThatThrownBy(() ->
+                        store.submit(new MetadataCommand.CreateTopic(ORDERS)).join())
+                .hasCause(failure);
+
+        assertThat(published).containsExactly(store.image());
+    }
+
+    @Test
     void aRefusedCommandChangesNothing() {
         LocalMetadata store = store();
         store.submit(new MetadataCommand.CreateTopic(
