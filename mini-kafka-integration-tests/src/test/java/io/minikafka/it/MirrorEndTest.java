@@ -23,6 +23,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,9 +55,7 @@ final class MirrorEndTest {
                 assertThat(client.call("produce", PRODUCE).result().findValues("error"))
                         .isNotEmpty();
                 assertThat(state(client)).isEqualTo("SEALING");
-                try (RawHttp http = new RawHttp(broker.address())) {
-                    assertThat(http.get("/metrics").body()).containsPattern("mirror_state\\{.*state=\"sealing\".*} 1");
-                }
+                assertThat(stateMetric(broker)).isEqualTo("sealing");
             } finally {
                 mayContinue.complete(null);
             }
@@ -63,6 +63,7 @@ final class MirrorEndTest {
             await().pollInSameThread().until(() -> state(client).equals(deletes ? "" : "PROMOTED"));
             assertThat(client.call("produce", PRODUCE).result().findValues("error"))
                     .isEmpty();
+            assertThat(stateMetric(broker)).isEqualTo(deletes ? "" : "promoted");
         }
     }
 
@@ -88,6 +89,16 @@ final class MirrorEndTest {
 
     private static TopicImage topic(String name, long id) {
         return new TopicImage(name, TopicIds.text(new UUID(1, id)), 1, 1, Map.of(), 0);
+    }
+
+    private static String stateMetric(Broker broker) throws IOException {
+        try (RawHttp http = new RawHttp(broker.address())) {
+            return Pattern.compile("mirror_state\\{.*state=\"(\\w+)\".*} 1")
+                    .matcher(http.get("/metrics").body())
+                    .results()
+                    .map(found -> found.group(1))
+                    .collect(Collectors.joining(","));
+        }
     }
 
     private static String state(RawClient client) throws IOException {

@@ -87,8 +87,8 @@ public final class MirrorFeature implements Feature {
     }
 
     /**
-     * The newest image that this broker's partitions know. {@link MetadataStore#image} can be ahead of it, and would then show that a
-     * mirror has ended while its topics still refuse writes.
+     * The newest image that this broker has applied to its partitions. {@link MetadataStore#image} can be ahead of it, and would
+     * then show that a mirror has ended while its topics still refuse writes.
      */
     private MetadataImage appliedImage() {
         MetadataImage image = applied;
