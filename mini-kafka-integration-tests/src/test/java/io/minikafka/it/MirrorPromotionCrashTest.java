@@ -10,8 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
 /** The destination stores that a mirror has ended, and then no further metadata until it restarts. */
 @Tag("slow")
@@ -25,15 +24,14 @@ final class MirrorPromotionCrashTest extends MirrorTestBase {
                 : super.startBroker(name, settings);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void theReportOfRepeatedJobsSurvives(boolean force) throws Throwable {
+    @Test
+    void theReportOfRepeatedJobsSurvives() throws Throwable {
         String repeats = finishTheSecondOfTwoJobs();
         create();
         awaitMirror("/missing", repeats);
         disk.failRename(path -> path.getFileName().toString().startsWith("topics.json") && hasStoredTheEnd());
 
-        alter("promote", ",force:" + force);
+        alter("promote", ",force:true");
         awaitMirror("/state", "SEALING");
         restartTarget(() -> disk.failRename(false));
 

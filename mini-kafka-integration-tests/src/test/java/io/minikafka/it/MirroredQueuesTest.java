@@ -8,10 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.metadata.GroupConfigs;
 import io.minikafka.doubles.RawClient;
+import io.minikafka.it.compatibility.KafkaClients;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,6 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Queues survive a move and a failover. */
 @Tag("slow")
 final class MirroredQueuesTest extends MirrorTestBase {
+    private static final String REPEATS_ONE = "queue mail may repeat jobs that were finished at the source: up to 1";
+
     @BeforeEach
     void createAQueue() throws IOException {
         createTopic(there, "jobs", 1, "{'retention.consumed.by':'mail,idle'}");
@@ -117,14 +122,54 @@ final class MirroredQueuesTest extends MirrorTestBase {
     }
 
     @Test
-    void aPromotionSaysHowManyFinishedJobsComeAgain() throws IOException {
+    void onlyAForcedPromotionRepeatsFinishedJobs() throws IOException {
         QueueCalls.accept(there, "mail", QueueCalls.receive(there, "mail", 2).get("d"));
         create();
 
-        promote("");
+        awaitMirror("/obstacles", REPEATS_ONE);
+        assertHoldsUpAPromotion(REPEATS_ONE);
+        promote(",force:true");
 
-        awaitMirror("/missing", "queue mail may repeat jobs that were finished at the source: up to 1");
+        assertThat(mirror().get("missing").toString()).contains(REPEATS_ONE).doesNotContain("--force");
         assertThat(QueueCalls.receive(here, "mail", 2)).containsOnlyKeys("c", "d");
+    }
+
+    @Test
+    void aPromotionContinuesWhenTheWorkersHaveDrainedTheQueue() throws IOException {
+        Map<String, String> receipts = QueueCalls.receive(there, "mail", 2);
+        QueueCalls.accept(there, "mail", receipts.get("d"));
+        create();
+        alter("promote", "");
+        awaitMirror("/waitingFor", REPEATS_ONE);
+
+        QueueCalls.accept(there, "mail", receipts.get("c"));
+
+        awaitMirror("/state", "PROMOTED");
+        assertThat(mirror().get("missing")).isEmpty();
+        produceJson(here, "jobs", 0, "e");
+        assertThat(QueueCalls.receive(here, "mail", 1)).containsOnlyKeys("e");
+    }
+
+    /** An operator answers this obstacle with --force, which would not wait for the transaction. */
+    @Test
+    void repeatedJobsAreAnObstacleOnlyWhenNothingElseHoldsUpThePromotion() throws IOException {
+        QueueCalls.accept(there, "mail", QueueCalls.receive(there, "mail", 2).get("d"));
+        try (KafkaProducer<String, String> producer =
+                new KafkaClients(TestBroker.addressOf(source)).producer("transactional.id=open")) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("orders", "d"));
+            producer.flush();
+            create();
+            alter("promote", "");
+
+            awaitMirror("/waitingFor", "a transaction is open");
+            assertThat(mirror().get("missing").toString()).contains(REPEATS_ONE);
+            assertThat(mirror().get("obstacles")).isEmpty();
+            producer.commitTransaction();
+        }
+
+        awaitMirror("/obstacles", REPEATS_ONE);
     }
 
     @Test

@@ -14,6 +14,8 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.streams.KafkaStreams;
@@ -104,11 +106,16 @@ final class MirrorGroupsTest {
             start = Integer.parseInt(group.offsets(admin).get(0).split(",", 2)[0]);
         }
 
-        String said = mirrorOf(topic).run("promote");
+        Mirror mirror = mirrorOf(topic);
+        if (start < 2) {
+            String repeats = "finished at the source: up to " + (2 - start);
+            assertThat(mirror.tryTo("promote").text()).contains(repeats, "is not promoted");
+            assertThat(mirror.run("promote", "--force")).contains(repeats);
+        } else {
+            assertThat(mirror.run("promote")).doesNotContain("may repeat");
+        }
 
         assertThat(workHere(topic, 5 - start)).endsWith("3#1", "4#1", "5#1").hasSize(5 - start);
-        assertThat(said.contains("finished at the source: up to " + (2 - start)))
-                .isEqualTo(start < 2);
         assertThat(configHere(topic, "share.record.lock.duration.ms")).isEqualTo("20000");
         assertThat(configHere(topic, "share.delivery.count.limit"))
                 .as("the source's default")
@@ -121,6 +128,26 @@ final class MirrorGroupsTest {
         try (KafkaShareConsumer<String, String> worker =
                 ShareGroup.of(source.clients(), topic).worker(ShareGroup.EXPLICIT)) {
             ShareGroup.accept(worker, 2);
+        }
+
+        mirrorOf(topic).run("promote");
+        target.clients().write(topic, 3, 3);
+
+        assertThat(workHere(topic, 1)).containsExactly("3#1");
+    }
+
+    /** The log ends with a transaction marker, which no worker acknowledges. */
+    @Test
+    void aShareGroupThatHasFinishedTheJobsOfATransactionRepeatsNone() throws Exception {
+        String topic = topic("transactional", 1);
+        try (KafkaProducer<String, String> producer = source.clients().producer("transactional.id=" + topic);
+                KafkaShareConsumer<String, String> worker =
+                        ShareGroup.of(source.clients(), topic).worker(ShareGroup.EXPLICIT)) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>(topic, "2"));
+            ShareGroup.accept(worker, 2);
+            producer.commitTransaction();
         }
 
         mirrorOf(topic).run("promote");

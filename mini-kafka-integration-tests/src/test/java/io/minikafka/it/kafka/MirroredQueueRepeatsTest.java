@@ -15,7 +15,6 @@ import io.minikafka.it.TestBroker;
 import io.minikafka.it.cluster.LeaderlessInput;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
@@ -70,13 +69,13 @@ final class MirroredQueueRepeatsTest {
 
     @Test
     void allRecordsCountIfTheLagIsUnknown() throws Exception {
-        assertThat(promote(response -> setProgress(response, 1, -1))).containsExactly(REPEATS + 2);
+        assertRefusedUnlessForced(response -> setProgress(response, 1, -1), 2);
         assertThat(startOffsetHere()).isEqualTo(1);
     }
 
     @Test
     void allRecordsCountIfTheSourceIsTooOldToReportLag() throws Exception {
-        assertThat(promote(MirroredQueueRepeatsTest::offerNoLag)).containsExactly(REPEATS + 2);
+        assertRefusedUnlessForced(MirroredQueueRepeatsTest::offerNoLag, 2);
         assertThat(startOffsetHere()).isEqualTo(1);
     }
 
@@ -88,7 +87,7 @@ final class MirroredQueueRepeatsTest {
                     .result();
         }
 
-        assertThat(promote(response -> setProgress(response, -1, -1))).containsExactly(REPEATS + 3);
+        assertRefusedUnlessForced(response -> setProgress(response, -1, -1), 3);
         assertThat(startOffsetHere()).isZero();
     }
 
@@ -96,19 +95,23 @@ final class MirroredQueueRepeatsTest {
     void aDeletedRecordInTheLagOfKafkaHidesNoFinishedJob() throws Exception {
         deleteTwoRecords();
 
-        List<String> messages = promote(response -> {
-            offerAShareCoordinator(response);
-            setProgress(response, 1, 1);
-        });
-
-        assertThat(messages).containsExactly(REPEATS + 1);
+        assertRefusedUnlessForced(
+                response -> {
+                    offerAShareCoordinator(response);
+                    setProgress(response, 1, 1);
+                },
+                1);
     }
 
     @Test
     void aDeletedRecordOfMiniKafkaIsNoFinishedJob() throws Exception {
         deleteTwoRecords();
+        here.createMirror(new NewMirror("move", TestBroker.addressOf(source))).get();
 
-        assertThat(promote(response -> {})).isEmpty();
+        promote(false);
+
+        awaitPromoted();
+        assertThat(mirror().missing).isEmpty();
     }
 
     /** The fourth record never arrives, so the offset here stays at 0. */
@@ -139,13 +142,12 @@ final class MirroredQueueRepeatsTest {
             LeaderlessInput.createIn(cluster);
             here.createMirror(new NewMirror("move", cluster.bootstrap())).get();
 
-            here.alterMirror("move", new MirrorChange(MirrorChange.Action.PROMOTE))
-                    .get();
+            promote(false);
 
             awaitNoBound("workers");
             assertThat(mirror().state).isEqualTo(MirrorState.PROMOTING);
             cluster.start(3);
-            eventually(() -> assertThat(mirror().state).isEqualTo(MirrorState.PROMOTED));
+            awaitPromoted();
             assertThat(mirror().missing).isEmpty();
         }
     }
@@ -197,13 +199,15 @@ final class MirroredQueueRepeatsTest {
             }
         }
 
-        here.alterMirror("move", new MirrorChange(MirrorChange.Action.PROMOTE)).get();
+        promote(false);
 
-        eventually(() -> assertThat(mirror().state).isEqualTo(MirrorState.PROMOTED));
-        assertThat(mirror().missing)
-                .singleElement()
-                .asString()
-                .contains("queue mail may repeat", "the number is unknown");
+        eventually(() -> assertThat(mirror().waitingFor)
+                .contains("queue mail may repeat", "the number is unknown", "delete that topic here"));
+        try (RawClient client = new RawClient(target.address())) {
+            client.call("deleteTopics", "{topics:['jobs']}").result();
+        }
+        awaitPromoted();
+        assertThat(mirror().missing).isEmpty();
     }
 
     private void awaitNoBound(String queue) {
@@ -229,14 +233,26 @@ final class MirroredQueueRepeatsTest {
         }
     }
 
-    private List<String> promote(Consumer<ApiMessage> edit) throws Exception {
+    private void assertRefusedUnlessForced(Consumer<ApiMessage> edit, long bound) throws Exception {
         try (EditingRelay relay = new EditingRelay(source.address(), (header, response) -> edit.accept(response))) {
             here.createMirror(new NewMirror("move", relay.address())).get();
-            here.alterMirror("move", new MirrorChange(MirrorChange.Action.PROMOTE))
-                    .get();
-            eventually(() -> assertThat(mirror().state).isEqualTo(MirrorState.PROMOTED));
-            return mirror().missing;
+            promote(false);
+            eventually(() -> assertThat(mirror().waitingFor).startsWith(REPEATS + bound + ";"));
+            assertThat(mirror().obstacles).containsExactly(mirror().waitingFor);
+
+            promote(true);
+            awaitPromoted();
+            assertThat(mirror().missing).containsOnlyOnce(REPEATS + bound);
         }
+    }
+
+    private void promote(boolean force) throws Exception {
+        here.alterMirror("move", new MirrorChange(MirrorChange.Action.PROMOTE).withForce(force))
+                .get();
+    }
+
+    private void awaitPromoted() {
+        eventually(() -> assertThat(mirror().state).isEqualTo(MirrorState.PROMOTED));
     }
 
     private long startOffsetHere() throws Exception {

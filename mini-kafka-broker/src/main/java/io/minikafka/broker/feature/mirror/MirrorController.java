@@ -158,6 +158,7 @@ final class MirrorController {
             Round round = new Round(parts, mirror, source, groups);
             return round.run(reports, () -> lastContactMs = parts.clock().millis())
                     .thenCompose(done -> round.problems.attempt("ACLs are not copied", copyAcls(round.problems)))
+                    .thenCompose(done -> checkPromotion(round))
                     .whenComplete((done, failure) -> {
                         // A failed sync must not replace a complete one.
                         if (run == this && (failure == null || !hasSynced)) {
@@ -187,9 +188,13 @@ final class MirrorController {
             return CompletableFuture.completedFuture(null);
         }
 
-        private CompletableFuture<Void> promote(Round round) {
+        /** Finds what a promotion waits for. A running mirror needs that only to decide whether repeated jobs are an obstacle. */
+        private CompletableFuture<Void> checkPromotion(Round round) {
             SyncProblems problems = round.problems;
-            if (!cluster.outdated().isEmpty()) {
+            if (run != this || (!isPromoting && problems.repeats.isEmpty())) {
+                return CompletableFuture.completedFuture(null);
+            }
+            if (isPromoting && !cluster.outdated().isEmpty()) {
                 problems.obstacle(
                         "the brokers " + cluster.outdated()
                                 + " are of an earlier release, which cannot tell all that would stay behind",
@@ -197,20 +202,26 @@ final class MirrorController {
             }
             long askedMs = nowMs();
             long epochMs = System.currentTimeMillis();
-            return round.ends().thenCompose(ends -> {
-                if (run != this) {
-                    return CompletableFuture.completedFuture(null);
-                }
+            return round.ends().thenAccept(ends -> {
                 promotion = promotion.next(new PromoteRules.SyncResult(
                         round.logs, problems.holdUps(), problems.groupWaits, ends, askedMs, nowMs(), epochMs));
-                if (!promotion.waitingFor().isEmpty()) {
-                    waitingFor = promotion.waitingFor();
-                    return copyNewSchemas(round);
+                if (promotion.waitingFor().isEmpty()) {
+                    problems.obstacles.addAll(problems.repeats);
                 }
-                return mirror.schemasFrom().isEmpty() || schemasComparedMs >= promotion.sinceMs()
-                        ? seal(problems)
-                        : compareSchemas(round);
             });
+        }
+
+        private CompletableFuture<Void> promote(Round round) {
+            if (!promotion.waitingFor().isEmpty()) {
+                waitingFor = promotion.waitingFor();
+            } else if (!mirror.schemasFrom().isEmpty() && schemasComparedMs < promotion.sinceMs()) {
+                return compareSchemas(round);
+            } else if (!round.problems.repeats.isEmpty()) {
+                waitingFor = round.problems.repeats.get(0).text();
+            } else {
+                return seal();
+            }
+            return copyNewSchemas(round);
         }
 
         /** Compares all schemas after the source got its last record. This can take minutes, so another sync precedes the seal. */
@@ -229,12 +240,10 @@ final class MirrorController {
                     });
         }
 
-        private CompletableFuture<Void> seal(SyncProblems problems) {
+        private CompletableFuture<Void> seal() {
             long nowMs = parts.clock().millis();
-            MirrorCommand.ChangeState seal =
-                    new MirrorCommand.ChangeState(mirror, MirrorState.SEALING, false, false, nowMs);
-            return cluster.submit(seal.leaving(problems.repeats))
-                    .thenRun(() -> Bookkeeping.logLeftovers(mirror, problems.repeats));
+            return cluster.submit(new MirrorCommand.ChangeState(mirror, MirrorState.SEALING, false, false, nowMs))
+                    .thenAccept(image -> {});
         }
 
         private CompletableFuture<Void> finish() {

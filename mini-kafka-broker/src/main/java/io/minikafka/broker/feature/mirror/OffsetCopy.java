@@ -40,7 +40,6 @@ record OffsetCopy(
         Optional<GroupSnapshot> covered,
         SyncProblems problems) {
     private static final OffsetAndMetadata FIRST = new OffsetAndMetadata(0);
-    private static final String UNKNOWN_REPEATS = "the number is unknown, because not all of its offsets were copied";
     private static final Set<Verdict> WITHOUT_CONFLICT = Set.of(Verdict.KEEP, Verdict.WRITE, Verdict.REMOVE);
 
     /** @param expected the groups that have offsets here */
@@ -76,7 +75,7 @@ record OffsetCopy(
     private void failed(String id, BrokerException failure) {
         note(id, CopiedGroup.State.NOT_COPIED);
         if (now.groups().byId().get(id).isShare()) {
-            problems.mayRepeat(id, UNKNOWN_REPEATS);
+            problems.mayRepeatAny(id);
         }
         String what = "the offsets of group " + ShortLists.shown(id) + " are not copied";
         if (failure.code() == ErrorCode.INVALID_GROUP_ID) {
@@ -220,7 +219,7 @@ record OffsetCopy(
         boolean hasAllPartitions = Stream.concat(theirs.offsets().keySet().stream(), ours.offsets().keySet().stream())
                 .allMatch(logs::containsKey);
         if (!theirs.isComplete() || !hasAllPartitions) {
-            problems.mayRepeat(id, UNKNOWN_REPEATS);
+            problems.mayRepeatAny(id);
             return;
         }
         long finished = 0;
@@ -231,7 +230,7 @@ record OffsetCopy(
             finished += Math.max(0, now.ends().get(partition) - start - unfinished);
         }
         if (finished > 0) {
-            problems.mayRepeat(id, "up to " + finished);
+            problems.mayRepeat(id, finished);
         }
     }
 

@@ -43,8 +43,11 @@ final class SyncProblems {
     final List<Obstacle> obstacles = new ArrayList<>();
     /** Why groups could not yet resume here at their position in the source. This is normal, but a promotion waits until it is empty. */
     final List<String> groupWaits = new ArrayList<>();
-    /** The finished jobs that queues are going to deliver again. No source says which they are, so a promotion only names them. */
-    final List<String> repeats = new ArrayList<>();
+    /**
+     * The finished jobs that queues would deliver again, because no source says which they are. This is normal while workers run.
+     * They become obstacles when nothing else holds up a promotion, so that an operator who accepts them loses nothing more.
+     */
+    final List<Obstacle> repeats = new ArrayList<>();
     /** The mirrored topics that the source no longer has. */
     final List<String> deleted = new ArrayList<>();
     /** The topics that match, and are not copied because of a topic here. */
@@ -60,9 +63,21 @@ final class SyncProblems {
         obstacles.add(new Obstacle(fact, remedy));
     }
 
-    void mayRepeat(String queue, String howMany) {
-        repeats.add(
-                "queue " + ShortLists.shown(queue) + " may repeat jobs that were finished at the source: " + howMany);
+    void mayRepeat(String queue, long most) {
+        mayRepeat(queue, "up to " + most, "let its workers finish all jobs at the source");
+    }
+
+    void mayRepeatAny(String queue) {
+        mayRepeat(
+                queue,
+                "the number is unknown, because not all of its offsets were copied",
+                "if the source has deleted one of its topics, delete that topic here");
+    }
+
+    private void mayRepeat(String queue, String howMany, String remedy) {
+        repeats.add(new Obstacle(
+                "queue " + ShortLists.shown(queue) + " may repeat jobs that were finished at the source: " + howMany,
+                remedy + ", or accept this with --force"));
     }
 
     void skip(String topic, String fact, String remedy) {
@@ -101,7 +116,11 @@ final class SyncProblems {
 
     /** What would stay behind if the mirror ended now, without remedies. */
     List<String> facts() {
-        return ShortLists.merged(List.of(obstacles.stream().map(Obstacle::fact).toList(), delays, groupWaits, repeats));
+        return ShortLists.merged(List.of(factsOf(obstacles), delays, groupWaits, factsOf(repeats)));
+    }
+
+    private static List<String> factsOf(List<Obstacle> obstacles) {
+        return obstacles.stream().map(Obstacle::fact).toList();
     }
 
     List<String> all() {

@@ -18,7 +18,7 @@ final class LeftoversTest {
             problems.obstacle("obstacle " + i, "");
             problems.delays.add("delay " + i);
             problems.groupWaits.add("wait " + i);
-            problems.mayRepeat("q" + i, "up to 1");
+            problems.mayRepeat("q" + i, 1);
             lags.put("a" + i, -1L);
             lags.put("t" + i, 1L);
         }
