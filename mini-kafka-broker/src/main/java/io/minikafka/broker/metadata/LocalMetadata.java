@@ -272,15 +272,18 @@ public final class LocalMetadata implements MetadataStore {
         callListeners(before, after);
     }
 
-    /** The change is stored, so every listener gets it. The first failure of a listener is thrown afterwards. */
+    /** The change is stored, so every listener gets it. Throws the first failure of a listener, and logs later ones. */
     private void callListeners(MetadataImage before, MetadataImage after) {
         RuntimeException first = null;
         for (BiConsumer<MetadataImage, MetadataImage> listener : listeners) {
             try {
                 listener.accept(before, after);
             } catch (RuntimeException e) {
-                LOG.error("A change of the metadata could not be applied completely", e);
-                first = first == null ? e : first;
+                if (first == null) {
+                    first = e;
+                } else {
+                    LOG.error("A change of the metadata could not be applied completely", e);
+                }
             }
         }
         if (first != null) {
