@@ -164,6 +164,19 @@ final class MirrorPromotionTest extends MirrorTestBase {
                 .doesNotContain("delete it");
     }
 
+    /** An operator answers that obstacle with --force, which would not wait for the schemas. */
+    @Test
+    void repeatedJobsAreNoObstacleWhileSchemasAreMissing() throws IOException {
+        String repeats = finishTheSecondOfTwoJobs();
+        createWithAClashingSubject();
+
+        alter("promote", "");
+        awaitMirror("/waitingFor", "subject s is not copied");
+
+        assertThat(mirror().get("missing").toString()).contains(repeats);
+        assertThat(mirror().get("obstacles").toString()).doesNotContain(repeats);
+    }
+
     @Test
     void aFurtherMirrorCopiesOnlyTheSchemas() throws IOException {
         there.call("registerSchema", "{subject:'orders-value',schema:'\\\"int\\\"'}")

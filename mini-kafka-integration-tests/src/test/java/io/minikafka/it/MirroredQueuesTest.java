@@ -154,13 +154,14 @@ final class MirroredQueuesTest extends MirrorTestBase {
     @Test
     void repeatedJobsAreAnObstacleOnlyWhenNothingElseHoldsUpThePromotion() throws IOException {
         QueueCalls.accept(there, "mail", QueueCalls.receive(there, "mail", 2).get("d"));
+        create();
+        awaitStart("mail", 2);
         try (KafkaProducer<String, String> producer =
                 new KafkaClients(TestBroker.addressOf(source)).producer("transactional.id=open")) {
             producer.initTransactions();
             producer.beginTransaction();
             producer.send(new ProducerRecord<>("orders", "d"));
             producer.flush();
-            create();
             alter("promote", "");
 
             awaitMirror("/waitingFor", "a transaction is open");

@@ -136,18 +136,24 @@ final class MirrorGroupsTest {
         assertThat(workHere(topic, 1)).containsExactly("3#1");
     }
 
-    /** The log ends with a transaction marker, which no worker acknowledges. */
+    /** The log ends with a transaction marker, which Kafka counts as lag until a worker has fetched it. */
     @Test
     void aShareGroupThatHasFinishedTheJobsOfATransactionRepeatsNone() throws Exception {
         String topic = topic("transactional", 1);
+        ShareGroup group = ShareGroup.of(source.clients(), topic);
         try (KafkaProducer<String, String> producer = source.clients().producer("transactional.id=" + topic);
-                KafkaShareConsumer<String, String> worker =
-                        ShareGroup.of(source.clients(), topic).worker(ShareGroup.EXPLICIT)) {
+                KafkaShareConsumer<String, String> worker = group.worker(ShareGroup.EXPLICIT);
+                Admin admin = source.clients().admin()) {
             producer.initTransactions();
             producer.beginTransaction();
             producer.send(new ProducerRecord<>(topic, "2"));
             ShareGroup.accept(worker, 2);
             producer.commitTransaction();
+            eventually(() -> {
+                assertThat(worker.poll(Duration.ofMillis(200))).isEmpty();
+                assertThat(Mirror.end(source, topic)).isEqualTo(3);
+                assertThat(group.offsets(admin).get(0)).endsWith("lag 0");
+            });
         }
 
         mirrorOf(topic).run("promote");

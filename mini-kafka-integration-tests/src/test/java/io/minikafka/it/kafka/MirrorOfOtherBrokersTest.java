@@ -87,7 +87,8 @@ final class MirrorOfOtherBrokersTest {
                     .get();
 
             await().atMost(Duration.ofSeconds(40))
-                    .until(() -> here.describeMirrors().get().get(0).state == MirrorState.PROMOTED);
+                    .untilAsserted(() -> assertThat(here.describeMirrors().get().get(0).waitingFor)
+                            .contains("queue mail may repeat jobs that were finished at the source: up to 1;"));
             assertThat(queues.call("describeQueues", "{groups:['mail']}")
                             .result()
                             .findPath("startOffset")

@@ -201,13 +201,13 @@ final class MirroredQueueRepeatsTest {
 
         promote(false);
 
-        eventually(() -> assertThat(mirror().waitingFor)
-                .contains("queue mail may repeat", "the number is unknown", "delete that topic here"));
-        try (RawClient client = new RawClient(target.address())) {
-            client.call("deleteTopics", "{topics:['jobs']}").result();
-        }
+        eventually(() ->
+                assertThat(mirror().waitingFor).contains("queue mail may repeat", "the number is unknown", "--force"));
+        promote(true);
         awaitPromoted();
-        assertThat(mirror().missing).isEmpty();
+        assertThat(mirror().missing)
+                .anySatisfy(one -> assertThat(one).contains("queue mail may repeat", "the number is unknown"));
+        assertThat(startOffsetHere()).isEqualTo(1);
     }
 
     private void awaitNoBound(String queue) {

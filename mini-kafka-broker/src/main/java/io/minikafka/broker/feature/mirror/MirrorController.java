@@ -205,7 +205,9 @@ final class MirrorController {
             return round.ends().thenAccept(ends -> {
                 promotion = promotion.next(new PromoteRules.SyncResult(
                         round.logs, problems.holdUps(), problems.groupWaits, ends, askedMs, nowMs(), epochMs));
-                if (promotion.waitingFor().isEmpty()) {
+                boolean hasSchemas =
+                        isPromoting ? hasComparedSchemas() : ofSchemas.holdUps().isEmpty();
+                if (promotion.waitingFor().isEmpty() && hasSchemas) {
                     problems.obstacles.addAll(problems.repeats);
                 }
             });
@@ -214,7 +216,7 @@ final class MirrorController {
         private CompletableFuture<Void> promote(Round round) {
             if (!promotion.waitingFor().isEmpty()) {
                 waitingFor = promotion.waitingFor();
-            } else if (!mirror.schemasFrom().isEmpty() && schemasComparedMs < promotion.sinceMs()) {
+            } else if (!hasComparedSchemas()) {
                 return compareSchemas(round);
             } else if (!round.problems.repeats.isEmpty()) {
                 waitingFor = round.problems.repeats.get(0).text();
@@ -222,6 +224,10 @@ final class MirrorController {
                 return seal();
             }
             return copyNewSchemas(round);
+        }
+
+        private boolean hasComparedSchemas() {
+            return mirror.schemasFrom().isEmpty() || schemasComparedMs >= promotion.sinceMs();
         }
 
         /** Compares all schemas after the source got its last record. This can take minutes, so another sync precedes the seal. */

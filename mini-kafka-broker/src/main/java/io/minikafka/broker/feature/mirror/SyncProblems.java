@@ -64,20 +64,20 @@ final class SyncProblems {
     }
 
     void mayRepeat(String queue, long most) {
-        mayRepeat(queue, "up to " + most, "let its workers finish all jobs at the source");
+        mayRepeat(queue, "up to " + most, "let its workers finish all jobs at the source, or accept this with --force");
     }
 
     void mayRepeatAny(String queue) {
         mayRepeat(
                 queue,
                 "the number is unknown, because not all of its offsets were copied",
-                "if the source has deleted one of its topics, delete that topic here");
+                "if the source has deleted one of its topics, accept this with --force, which keeps that topic here");
     }
 
     private void mayRepeat(String queue, String howMany, String remedy) {
         repeats.add(new Obstacle(
                 "queue " + ShortLists.shown(queue) + " may repeat jobs that were finished at the source: " + howMany,
-                remedy + ", or accept this with --force"));
+                remedy));
     }
 
     void skip(String topic, String fact, String remedy) {
