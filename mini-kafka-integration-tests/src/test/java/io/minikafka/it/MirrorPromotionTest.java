@@ -28,9 +28,13 @@ final class MirrorPromotionTest extends MirrorTestBase {
         return producer;
     }
 
-    private void createWithAClashingSubject() throws IOException {
-        there.call("registerSchema", "{subject:'s',schema:'\\\"int\\\"'}").result();
+    private void registerAClashingSubject() throws IOException {
         here.call("registerSchema", "{subject:'s',schema:'\\\"long\\\"'}").result();
+        there.call("registerSchema", "{subject:'s',schema:'\\\"int\\\"'}").result();
+    }
+
+    private void createWithAClashingSubject() throws IOException {
+        registerAClashingSubject();
         create("move", source, ",schemasFrom:'http://" + TestBroker.addressOf(source) + "'")
                 .result();
         awaitMirror("/obstacles", "subject s is not copied");
@@ -169,12 +173,33 @@ final class MirrorPromotionTest extends MirrorTestBase {
     void repeatedJobsAreNoObstacleWhileSchemasAreMissing() throws IOException {
         String repeats = finishTheSecondOfTwoJobs();
         createWithAClashingSubject();
+        awaitMirror("/missing", repeats);
+        long idleMs = System.currentTimeMillis() + 5000; // long enough to rule out a running producer
+        eventually(() -> assertThat(mirror().get("offsetsCopiedMs").asLong()).isGreaterThan(idleMs));
+        assertThat(mirror().get("obstacles").toString()).doesNotContain(repeats);
 
         alter("promote", "");
         awaitMirror("/waitingFor", "subject s is not copied");
 
         assertThat(mirror().get("missing").toString()).contains(repeats);
         assertThat(mirror().get("obstacles").toString()).doesNotContain(repeats);
+    }
+
+    @Test
+    void aSchemaThatClashesAfterTheLastComparisonStillHoldsItUp() throws IOException {
+        String repeats = finishTheSecondOfTwoJobs();
+        create("move", source, ",schemasFrom:'http://" + TestBroker.addressOf(source) + "'")
+                .result();
+        alter("promote", "");
+        awaitMirror("/waitingFor", repeats);
+
+        registerAClashingSubject();
+        awaitMirror("/obstacles", "subject s is not copied");
+        deleteGroup(there, "mail");
+
+        eventually(() -> assertThat(mirror().get("missing").toString()).doesNotContain(repeats));
+        awaitMirror("/waitingFor", "subject s is not copied");
+        assertThat(mirror().get("state").asText()).isEqualTo("PROMOTING");
     }
 
     @Test

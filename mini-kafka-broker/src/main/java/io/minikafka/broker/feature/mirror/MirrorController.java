@@ -205,9 +205,7 @@ final class MirrorController {
             return round.ends().thenAccept(ends -> {
                 promotion = promotion.next(new PromoteRules.SyncResult(
                         round.logs, problems.holdUps(), problems.groupWaits, ends, askedMs, nowMs(), epochMs));
-                boolean hasSchemas =
-                        isPromoting ? hasComparedSchemas() : ofSchemas.holdUps().isEmpty();
-                if (promotion.waitingFor().isEmpty() && hasSchemas) {
+                if (promotion.waitingFor().isEmpty() && hasAllSchemas()) {
                     problems.obstacles.addAll(problems.repeats);
                 }
             });
@@ -216,7 +214,7 @@ final class MirrorController {
         private CompletableFuture<Void> promote(Round round) {
             if (!promotion.waitingFor().isEmpty()) {
                 waitingFor = promotion.waitingFor();
-            } else if (!hasComparedSchemas()) {
+            } else if (!hasAllSchemas()) {
                 return compareSchemas(round);
             } else if (!round.problems.repeats.isEmpty()) {
                 waitingFor = round.problems.repeats.get(0).text();
@@ -226,8 +224,11 @@ final class MirrorController {
             return copyNewSchemas(round);
         }
 
-        private boolean hasComparedSchemas() {
-            return mirror.schemasFrom().isEmpty() || schemasComparedMs >= promotion.sinceMs();
+        /** A promotion needs a full comparison after the source's last record. Later copies can still find a problem. */
+        private boolean hasAllSchemas() {
+            boolean isCurrent = isPromoting ? schemasComparedMs >= promotion.sinceMs() : !copiesSchemas;
+            return mirror.schemasFrom().isEmpty()
+                    || (isCurrent && ofSchemas.holdUps().isEmpty());
         }
 
         /** Compares all schemas after the source got its last record. This can take minutes, so another sync precedes the seal. */
