@@ -24,23 +24,23 @@ import org.junit.jupiter.api.io.TempDir;
  * left when it has ended.
  */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
-abstract class BrokerTestBase {
+public abstract class BrokerTestBase {
     @TempDir
-    Path folder;
+    protected Path folder;
 
     private final List<RawClient> clients = new ArrayList<>();
     private Broker broker;
 
     /** Starts a broker whose few threads and partitions suit a test, with {@code key=value} settings over that. */
-    final void start(String... settings) throws IOException {
+    protected final void start(String... settings) throws IOException {
         start(FileSystem.local(), settings);
     }
 
-    final void start(FileSystem files, String... settings) throws IOException {
+    protected final void start(FileSystem files, String... settings) throws IOException {
         start(files, BrokerClock.system(), settings);
     }
 
-    final void start(FileSystem files, BrokerClock clock, String... settings) throws IOException {
+    protected final void start(FileSystem files, BrokerClock clock, String... settings) throws IOException {
         List<String> all = new ArrayList<>(List.of("num.network.threads=1", "offsets.topic.num.partitions=1"));
         all.addAll(List.of(settings));
         broker = TestBroker.start(files, clock, folder.resolve("data"), all.toArray(new String[0]));
@@ -50,22 +50,22 @@ abstract class BrokerTestBase {
     }
 
     /** A broker is ready before it has read its groups; until then their methods say so. */
-    static void awaitGroups(RawClient client) {
+    public static void awaitGroups(RawClient client) {
         await().until(() -> client.call("listGroups", "{}").envelope().has("result"));
     }
 
-    final Broker broker() {
+    protected final Broker broker() {
         return broker;
     }
 
     /** A new connection, closed after the test. */
-    final RawClient connect() throws IOException {
+    protected final RawClient connect() throws IOException {
         RawClient client = new RawClient(broker.address());
         clients.add(client);
         return client;
     }
 
-    final void stop() throws IOException {
+    protected final void stop() throws IOException {
         for (RawClient client : clients) {
             client.close();
         }
@@ -87,20 +87,20 @@ abstract class BrokerTestBase {
         LeakPresenceDetector.check();
     }
 
-    static void assertServes(RawClient client) throws IOException {
+    public static void assertServes(RawClient client) throws IOException {
         assertThat(client.call("apiVersions", "{}").result().get("brokerId").asInt())
                 .isEqualTo(1);
     }
 
-    static byte[] utf8(String text) {
+    public static byte[] utf8(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    static void createTopic(RawClient client, String name, int partitions) throws IOException {
+    public static void createTopic(RawClient client, String name, int partitions) throws IOException {
         createTopic(client, name, partitions, "{}");
     }
 
-    static void createTopic(RawClient client, String name, int partitions, String configs) throws IOException {
+    public static void createTopic(RawClient client, String name, int partitions, String configs) throws IOException {
         JsonNode topic = client.call(
                         "createTopics",
                         "{topics:[{name:'" + name + "',partitions:" + partitions + ",configs:" + configs + "}]}")
@@ -110,25 +110,25 @@ abstract class BrokerTestBase {
     }
 
     /** Fetches one partition as JSON without waiting: the element of the answer. */
-    static JsonNode fetchJson(RawClient client, String topic, int partition, long offset) throws IOException {
+    public static JsonNode fetchJson(RawClient client, String topic, int partition, long offset) throws IOException {
         String params = "{maxWaitMs:0,format:'json',partitions:[{topic:'" + topic + "',partition:" + partition
                 + ",offset:" + offset + "}]}";
         return client.call("fetch", params).result().at("/partitions/0");
     }
 
-    static List<String> values(JsonNode fetched) {
+    public static List<String> values(JsonNode fetched) {
         assertThat(fetched.has("error")).as(fetched.toString()).isFalse();
         return fetched.get("records").findValuesAsText("value");
     }
 
-    static void produceJson(RawClient client, String topic, int partition, String value) throws IOException {
+    public static void produceJson(RawClient client, String topic, int partition, String value) throws IOException {
         String params =
                 "{partitions:[{topic:'" + topic + "',partition:" + partition + ",records:[{value:'" + value + "'}]}]}";
         JsonNode written = client.call("produce", params).result().at("/partitions/0");
         assertThat(written.has("error")).as(written.toString()).isFalse();
     }
 
-    static long latestOffset(RawClient client, String topic, int partition) throws IOException {
+    public static long latestOffset(RawClient client, String topic, int partition) throws IOException {
         String params = "{partitions:[{topic:'" + topic + "',partition:" + partition + ",timestamp:'latest'}]}";
         return client.call("listOffsets", params)
                 .result()

@@ -11,17 +11,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** What our own {@code dump-log} said. */
-record Dump(int status, String out, String err) {
+public record Dump(int status, String out, String err) {
 
     /** Runs it within this process; not while a broker runs in this process too. */
-    static Dump run(String... args) {
+    public static Dump run(String... args) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         int status = DumpLog.run(args, out, new PrintStream(err, true, StandardCharsets.UTF_8));
         return new Dump(status, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 
-    List<JsonNode> lines(String type) {
+    public List<JsonNode> lines(String type) {
         return out.lines()
                 .map(Dump::parse)
                 .filter(line -> line.get("type").asText().equals(type))

@@ -52,7 +52,8 @@ public final class FaultyNetwork implements AutoCloseable {
     }
 
     /** {@code broker} is asked for each connection. */
-    static FaultyNetwork start(Supplier<InetSocketAddress> broker, Weather weather, long seed) throws IOException {
+    public static FaultyNetwork start(Supplier<InetSocketAddress> broker, Weather weather, long seed)
+            throws IOException {
         return start(broker, weather, seed, FaultyNetwork::withPort);
     }
 

@@ -7,16 +7,16 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 
 /** A broker to which tests speak HTTP. */
-abstract class HttpTestBase extends BrokerTestBase {
+public abstract class HttpTestBase extends BrokerTestBase {
     private final List<RawHttp> https = new ArrayList<>();
 
     /** A new connection, closed after the test. */
-    final RawHttp http() throws IOException {
+    protected final RawHttp http() throws IOException {
         return remembered(new RawHttp(broker().address()));
     }
 
     /** One that takes so many bytes before the test reads them. */
-    final RawHttp http(int receiveBytes) throws IOException {
+    protected final RawHttp http(int receiveBytes) throws IOException {
         return remembered(new RawHttp(broker().address(), receiveBytes));
     }
 

@@ -29,7 +29,7 @@ public final class NetworkFaults {
      */
     public record Weather(int drops, int duplicates, int cuts, int delays, int longestDelayMs) {
         /** Each fault is rare or frequent, independently of the others. */
-        static Weather of(Random random, int longestDelayMs) {
+        public static Weather of(Random random, int longestDelayMs) {
             return new Weather(
                     random.nextInt(4) * 8,
                     random.nextInt(4) * 25,
@@ -46,7 +46,7 @@ public final class NetworkFaults {
     }
 
     /** Those of neighbouring seeds would begin alike otherwise. */
-    static Random random(long seed) {
+    public static Random random(long seed) {
         return new Random(new Random(seed * 0x9E3779B97F4A7C15L).nextLong());
     }
 

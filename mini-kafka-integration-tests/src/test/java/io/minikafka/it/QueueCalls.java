@@ -11,13 +11,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** What a worker does with the topic {@code jobs}, over JSON-RPC. */
-final class QueueCalls {
-    static final Duration LIMIT = Duration.ofSeconds(40);
+public final class QueueCalls {
+    public static final Duration LIMIT = Duration.ofSeconds(40);
 
     private QueueCalls() {}
 
     /** Receives until it has {@code count} records. Returns their receipts by their values, in the order of arrival. */
-    static Map<String, String> receive(RawClient client, String group, int count) {
+    public static Map<String, String> receive(RawClient client, String group, int count) {
         Map<String, String> receipts = new LinkedHashMap<>();
         await().atMost(LIMIT).pollInSameThread().until(() -> {
             String params = "{group:'" + group + "',topics:['jobs'],maxWaitMs:1000,maxRecords:"
@@ -30,14 +30,14 @@ final class QueueCalls {
         return receipts;
     }
 
-    static void accept(RawClient client, String group, String... receipts) throws IOException {
+    public static void accept(RawClient client, String group, String... receipts) throws IOException {
         JsonNode result = client.call(
                         "acknowledge", "{group:'" + group + "',accept:['" + String.join("','", receipts) + "']}")
                 .result();
         assertThat(result.findValues("error")).isEmpty();
     }
 
-    static long startOffset(RawClient client) throws IOException {
+    public static long startOffset(RawClient client) throws IOException {
         JsonNode found = client.call("listOffsets", "{partitions:[{topic:'jobs',partition:0,timestamp:'earliest'}]}")
                 .result()
                 .at("/partitions/0");

@@ -14,21 +14,21 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Brokers in this process that keep their metadata log in files, in the folders {@code broker-1} and so on. */
-final class RatisCluster implements AutoCloseable {
+public final class RatisCluster implements AutoCloseable {
     private final Path folder;
     private final List<Integer> ports;
     private final List<String> settings;
     private final NavigableMap<Integer, Broker> running = new ConcurrentSkipListMap<>();
 
     /** @param settings of all brokers, of the form {@code key=value} */
-    RatisCluster(Path folder, List<Integer> ports, String... settings) {
+    public RatisCluster(Path folder, List<Integer> ports, String... settings) {
         this.folder = folder;
         this.ports = ports;
         this.settings = List.of(settings);
     }
 
     /** Starts these brokers at the same time, and returns when all run. */
-    void start(int... ids) {
+    public void start(int... ids) {
         CompletableFuture.allOf(IntStream.of(ids)
                         .mapToObj(id -> CompletableFuture.runAsync(
                                 () -> running.put(id, started(id)),
@@ -50,19 +50,19 @@ final class RatisCluster implements AutoCloseable {
         }
     }
 
-    Path dataFolder(int id) {
+    public Path dataFolder(int id) {
         return folder.resolve("broker-" + id);
     }
 
-    String address(int id) {
+    public String address(int id) {
         return TestBroker.addressOf(running.get(id));
     }
 
-    RawClient connect(int id) throws IOException {
+    public RawClient connect(int id) throws IOException {
         return new RawClient(running.get(id).address());
     }
 
-    void stop(int id) {
+    public void stop(int id) {
         running.remove(id).close();
     }
 

@@ -27,7 +27,7 @@ public final class TestBatches {
         return built(builder, RecordBatch.NO_PRODUCER_ID, RecordBatch.NO_PRODUCER_EPOCH, RecordBatch.NO_SEQUENCE);
     }
 
-    static byte[] built(RecordBatchBuilder builder, long producerId, short epoch, int sequence) {
+    public static byte[] built(RecordBatchBuilder builder, long producerId, short epoch, int sequence) {
         ByteBuffer batch = builder.build(producerId, epoch, sequence);
         byte[] bytes = new byte[batch.remaining()];
         batch.get(bytes);
@@ -35,7 +35,7 @@ public final class TestBatches {
     }
 
     /** The values of all records in some batches, by their offsets, in the order in which they lie there. */
-    static Map<Long, String> values(byte[] batches) {
+    public static Map<Long, String> values(byte[] batches) {
         Map<Long, String> values = new LinkedHashMap<>();
         ByteBuffer bytes = ByteBuffer.wrap(batches);
         for (int position = 0; position < batches.length; ) {

@@ -1,2 +1,2 @@
-/** Tests across modules: real sockets, real broker processes, crashes and full disks. */
+/** The fixtures that integration tests of several subjects share. Each subject has a package below this one. */
 package io.minikafka.it;

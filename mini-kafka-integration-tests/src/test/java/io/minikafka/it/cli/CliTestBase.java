@@ -33,11 +33,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** One broker for all tests of a class, so each uses topics and groups of its own. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
-abstract class CliTestBase {
-    static final Terminals PERSON = new Terminals(true, true, true);
+public abstract class CliTestBase {
+    public static final Terminals PERSON = new Terminals(true, true, true);
 
     @TempDir
-    static Path folder;
+    public static Path folder;
 
     private static Broker broker;
 
@@ -52,20 +52,20 @@ abstract class CliTestBase {
         LeakPresenceDetector.check();
     }
 
-    static String address() {
+    public static String address() {
         return "127.0.0.1:" + broker.address().getPort();
     }
 
     /** Without a terminal, as in a script. */
-    static Ran run(String... args) {
+    public static Ran run(String... args) {
         return run("", Terminals.NONE, args);
     }
 
-    static Ran run(String input, Terminals terminals, String... args) {
+    public static Ran run(String input, Terminals terminals, String... args) {
         return run(input, terminals, new Interrupts(), args);
     }
 
-    static Ran run(String input, Terminals terminals, Interrupts interrupts, String... args) {
+    public static Ran run(String input, Terminals terminals, Interrupts interrupts, String... args) {
         List<String> all = new ArrayList<>(List.of(args));
         boolean talks = !all.contains("--help") && !all.contains("completion") && !all.contains("--bootstrap-server");
         if (talks && all.size() > 1) {
@@ -75,21 +75,21 @@ abstract class CliTestBase {
     }
 
     /** At the end, but before the words that belong to the program of a worker. */
-    static void addOptions(List<String> args, String... options) {
+    public static void addOptions(List<String> args, String... options) {
         args.addAll(args.contains("--exec") ? args.indexOf("--exec") : args.size(), List.of(options));
     }
 
-    static Ran runAsIs(String input, Terminals terminals, Interrupts interrupts, String... args) {
+    public static Ran runAsIs(String input, Terminals terminals, Interrupts interrupts, String... args) {
         return runAsIs(input, terminals, interrupts, new ByteArrayOutputStream(), args);
     }
 
     /** Another thread may read {@code err} meanwhile. */
-    static Ran runAsIs(
+    public static Ran runAsIs(
             String input, Terminals terminals, Interrupts interrupts, ByteArrayOutputStream err, String... args) {
         return runAsIs(new ByteArrayInputStream(input.getBytes(UTF_8)), terminals, interrupts, err, args);
     }
 
-    static Ran runAsIs(
+    public static Ran runAsIs(
             InputStream input, Terminals terminals, Interrupts interrupts, ByteArrayOutputStream err, String... args) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         Streams streams = new Streams(
@@ -99,12 +99,12 @@ abstract class CliTestBase {
         return new Ran(status, out.toString(UTF_8), err.toString(UTF_8));
     }
 
-    interface Meanwhile {
+    public interface Meanwhile {
         void run() throws IOException;
     }
 
     /** On a terminal. Runs {@code meanwhile} when the command has asked its question, and then answers with yes. */
-    static Ran runWithYesAfter(Meanwhile meanwhile, String... args) throws IOException {
+    public static Ran runWithYesAfter(Meanwhile meanwhile, String... args) throws IOException {
         List<String> all = new ArrayList<>(List.of(args));
         addOptions(all, "--bootstrap-server", address());
         ByteArrayOutputStream screen = new ByteArrayOutputStream();
@@ -123,23 +123,23 @@ abstract class CliTestBase {
     }
 
     /** It worked, and had nothing to complain of. */
-    static Ran ok(Ran ran) {
+    public static Ran ok(Ran ran) {
         assertThat(ran.err()).isEmpty();
         assertThat(ran.status()).isZero();
         return ran;
     }
 
     /** It failed with this status and one line, which begins so. */
-    static void assertFails(Ran ran, int status, String beginning) {
+    public static void assertFails(Ran ran, int status, String beginning) {
         assertThat(ran.err()).startsWith("mini-kafka " + beginning).hasLineCount(1);
         assertThat(ran.status()).isEqualTo(status);
     }
 
-    static void create(String topic, int partitions) {
+    public static void create(String topic, int partitions) {
         ok(run("topics", "create", topic, "-p", Integer.toString(partitions)));
     }
 
-    static void produce(String topic, String lines, String... args) {
+    public static void produce(String topic, String lines, String... args) {
         List<String> all = new ArrayList<>(List.of("produce", topic));
         all.addAll(List.of(args));
         ok(run(lines, Terminals.NONE, all.toArray(new String[0])));

@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** What a command has ended with and written. */
-record Ran(int status, String out, String err) {
+public record Ran(int status, String out, String err) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Standard output, each line of which is JSON. */
-    List<JsonNode> json() {
+    public List<JsonNode> json() {
         List<JsonNode> lines = new ArrayList<>();
         for (String line : out.lines().toList()) {
             try {

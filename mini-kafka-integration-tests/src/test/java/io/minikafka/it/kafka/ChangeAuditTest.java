@@ -155,7 +155,7 @@ final class ChangeAuditTest extends KafkaTestBase {
     private long producerId;
 
     @Override
-    Map<String, String> brokerSettings() {
+    protected Map<String, String> brokerSettings() {
         return Map.of("authentication", "required", "authorization", "acl", "admin.password", PASSWORD);
     }
 

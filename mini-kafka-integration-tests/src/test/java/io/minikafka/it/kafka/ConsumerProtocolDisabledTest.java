@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 final class ConsumerProtocolDisabledTest extends KafkaTestBase {
     @Override
-    Map<String, String> brokerSettings() {
+    protected Map<String, String> brokerSettings() {
         return Map.of("group.coordinator.rebalance.protocols", "classic");
     }
 

@@ -37,7 +37,7 @@ final class DynamicConfigsTest extends KafkaTestBase {
     private Admin admin;
 
     @Override
-    Map<String, String> brokerSettings() {
+    protected Map<String, String> brokerSettings() {
         return Map.of("log.retention.ms", "4000000");
     }
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 final class EndsOfRangesTest extends KafkaTestBase {
     @Override
-    Map<String, String> brokerSettings() {
+    protected Map<String, String> brokerSettings() {
         return Map.of(
                 "group.min.session.timeout.ms", "0",
                 "connections.max.idle.ms", "-2",

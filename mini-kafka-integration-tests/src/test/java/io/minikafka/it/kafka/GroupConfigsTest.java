@@ -56,7 +56,7 @@ final class GroupConfigsTest extends KafkaTestBase {
     private Admin admin;
 
     @Override
-    Map<String, String> brokerSettings() {
+    protected Map<String, String> brokerSettings() {
         return Map.of(
                 "authentication",
                 "required",

@@ -53,7 +53,7 @@ final class KafkaAclsTest extends KafkaTestBase {
     private final Properties settings = new Properties();
 
     @Override
-    Map<String, String> brokerSettings() {
+    protected Map<String, String> brokerSettings() {
         return Map.of("authentication", "required", "authorization", "acl", "admin.password", PASSWORD);
     }
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** A broker whose ports are mapped tells clients the address at which they reach it. */
 final class KafkaAdvertisedTest extends KafkaTestBase {
     @Override
-    Map<String, String> brokerSettings() {
+    protected Map<String, String> brokerSettings() {
         return Map.of("advertised.host", "broker.example", "advertised.port", "19092");
     }
 

@@ -29,7 +29,7 @@ final class KafkaDeleteRecordsTest extends KafkaTestBase {
     private Admin kafkas;
 
     @Override
-    Map<String, String> brokerSettings() {
+    protected Map<String, String> brokerSettings() {
         return Map.of("log.cleanup.policy", "compact");
     }
 

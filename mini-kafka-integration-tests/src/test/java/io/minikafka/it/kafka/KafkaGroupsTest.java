@@ -35,7 +35,7 @@ final class KafkaGroupsTest extends KafkaTestBase {
     private final List<Consuming> consumers = new ArrayList<>();
 
     @Override
-    Map<String, String> brokerSettings() {
+    protected Map<String, String> brokerSettings() {
         return Map.of("num.partitions", Integer.toString(PARTITIONS), "group.consumer.heartbeat.interval.ms", "200");
     }
 

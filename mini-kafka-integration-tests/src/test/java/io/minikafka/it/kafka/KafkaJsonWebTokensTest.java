@@ -27,7 +27,7 @@ final class KafkaJsonWebTokensTest extends KafkaTestBase {
     private IdentityProvider identities;
 
     @Override
-    Map<String, String> brokerSettings() {
+    protected Map<String, String> brokerSettings() {
         try {
             identities = new IdentityProvider(provider);
         } catch (IOException e) {

@@ -36,7 +36,7 @@ final class KafkaLoginsTest extends KafkaTestBase {
     private static final String PASSWORD = "correct horse battery";
 
     @Override
-    Map<String, String> brokerSettings() {
+    protected Map<String, String> brokerSettings() {
         return Map.of("authentication", "required", "admin.password", PASSWORD);
     }
 

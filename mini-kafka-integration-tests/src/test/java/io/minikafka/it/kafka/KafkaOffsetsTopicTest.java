@@ -49,7 +49,7 @@ final class KafkaOffsetsTopicTest extends KafkaTestBase {
     private Admin admin;
 
     @Override
-    Map<String, String> brokerSettings() {
+    protected Map<String, String> brokerSettings() {
         return Map.of("offsets.topic.num.partitions", "2", "offset.metadata.max.bytes", "30000");
     }
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Invalid and oversized StreamsGroupHeartbeat requests, and the configs of streams groups. */
 final class KafkaStreamsHeartbeatTest extends KafkaTestBase {
     @Override
-    Map<String, String> brokerSettings() {
+    protected Map<String, String> brokerSettings() {
         return Map.of(
                 "group.streams.max.size",
                 "2",

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A broker inside this process, to which unchanged Kafka clients connect. */
 @Timeout(60)
-abstract class KafkaTestBase {
+public abstract class KafkaTestBase {
     @TempDir
     private Path data;
 
@@ -42,7 +42,7 @@ abstract class KafkaTestBase {
     }
 
     /** Starts it anew on its port and its data. */
-    final void restartBroker(Runnable whileItIsDown) throws IOException {
+    protected final void restartBroker(Runnable whileItIsDown) throws IOException {
         int port = broker.address().getPort();
         broker.close();
         whileItIsDown.run();
@@ -50,7 +50,7 @@ abstract class KafkaTestBase {
     }
 
     /** What a test wants its broker to do otherwise. */
-    Map<String, String> brokerSettings() {
+    protected Map<String, String> brokerSettings() {
         return Map.of();
     }
 
@@ -65,11 +65,11 @@ abstract class KafkaTestBase {
         LeakPresenceDetector.check();
     }
 
-    final Broker broker() {
+    protected final Broker broker() {
         return broker;
     }
 
-    final String bootstrapServers() {
+    protected final String bootstrapServers() {
         return "127.0.0.1:" + broker.address().getPort();
     }
 
@@ -92,7 +92,7 @@ abstract class KafkaTestBase {
     }
 
     /** Reads so many records of a partition from its beginning, and checks that no more follow. */
-    final List<String> read(String topic, int partition, int count) {
+    protected final List<String> read(String topic, int partition, int count) {
         Map<String, Object> settings = Map.of("bootstrap.servers", bootstrapServers(), "auto.offset.reset", "earliest");
         List<String> values = new ArrayList<>();
         try (KafkaConsumer<String, String> consumer =

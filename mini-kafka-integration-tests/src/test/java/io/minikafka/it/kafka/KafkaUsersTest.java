@@ -26,7 +26,7 @@ final class KafkaUsersTest extends KafkaTestBase {
     private static final ScramCredentialInfo SHA_512 = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 8192);
 
     @Override
-    Map<String, String> brokerSettings() {
+    protected Map<String, String> brokerSettings() {
         return Map.of("authentication", "required", "admin.password", PASSWORD);
     }
 

@@ -37,7 +37,7 @@ final class LoginFuzzTest extends KafkaTestBase {
     private static final int THREADS = 16;
 
     @Override
-    Map<String, String> brokerSettings() {
+    protected Map<String, String> brokerSettings() {
         return Map.of("authentication", "required", "admin.password", PASSWORD);
     }
 

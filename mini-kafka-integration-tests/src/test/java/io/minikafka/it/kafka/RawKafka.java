@@ -22,22 +22,22 @@ import org.apache.kafka.common.requests.ProduceResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 
 /** Sends what Kafka's clients never would, or no longer do. */
-final class RawKafka implements AutoCloseable {
+public final class RawKafka implements AutoCloseable {
     /** The last version of Produce that has the names of topics. */
     private static final short PRODUCE_VERSION = 12;
 
     private final Socket socket;
 
-    RawKafka(InetSocketAddress broker) throws IOException {
+    public RawKafka(InetSocketAddress broker) throws IOException {
         socket = new Socket(broker.getAddress(), broker.getPort());
     }
 
-    AbstractResponse call(AbstractRequest request) throws IOException {
+    public AbstractResponse call(AbstractRequest request) throws IOException {
         return call(List.of(request)).get(0);
     }
 
     /** Sends all requests together. Returns their answers, which have to come in the same order. */
-    List<AbstractResponse> call(List<AbstractRequest> requests) throws IOException {
+    public List<AbstractResponse> call(List<AbstractRequest> requests) throws IOException {
         List<AbstractResponse> responses = new ArrayList<>();
         for (RequestHeader header : send(requests)) {
             responses.add(AbstractResponse.parseResponse(readFrame(), header));
@@ -46,7 +46,7 @@ final class RawKafka implements AutoCloseable {
     }
 
     /** The heads of the requests, by which their answers are read. */
-    List<RequestHeader> send(List<AbstractRequest> requests) throws IOException {
+    public List<RequestHeader> send(List<AbstractRequest> requests) throws IOException {
         List<RequestHeader> headers = new ArrayList<>();
         ByteArrayOutputStream frames = new ByteArrayOutputStream();
         DataOutputStream out = new DataOutputStream(frames);
@@ -62,7 +62,7 @@ final class RawKafka implements AutoCloseable {
     }
 
     /** Sends a request of which there is no class, or one that no class would write. */
-    void send(ByteBuffer frame) throws IOException {
+    public void send(ByteBuffer frame) throws IOException {
         DataOutputStream out = new DataOutputStream(socket.getOutputStream());
         out.writeInt(frame.remaining());
         out.write(frame.array(), frame.arrayOffset() + frame.position(), frame.remaining());
@@ -79,11 +79,11 @@ final class RawKafka implements AutoCloseable {
     }
 
     /** A request that writes these bytes to partition 0. */
-    static AbstractRequest write(String topic, ByteBuffer records) {
+    public static AbstractRequest write(String topic, ByteBuffer records) {
         return write(new TopicProduceData().setName(topic), records, -1, PRODUCE_VERSION);
     }
 
-    static AbstractRequest write(TopicProduceData topic, ByteBuffer records, int acks, int version) {
+    public static AbstractRequest write(TopicProduceData topic, ByteBuffer records, int acks, int version) {
         PartitionProduceData data =
                 new PartitionProduceData().setIndex(0).setRecords(MemoryRecords.readableRecords(records));
         ProduceRequestData request = new ProduceRequestData()
@@ -94,7 +94,7 @@ final class RawKafka implements AutoCloseable {
         return new ProduceRequest(request, (short) version);
     }
 
-    PartitionProduceResponse produce(String topic, ByteBuffer records) throws IOException {
+    public PartitionProduceResponse produce(String topic, ByteBuffer records) throws IOException {
         ProduceResponse response = (ProduceResponse) call(write(topic, records));
         return response.data()
                 .responses()

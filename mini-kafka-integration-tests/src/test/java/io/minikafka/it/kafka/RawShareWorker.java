@@ -21,7 +21,7 @@ import org.apache.kafka.common.requests.ShareFetchRequest;
 
 /** A member of a share group on one connection, which sends the requests that a test gives it. */
 public final class RawShareWorker implements AutoCloseable {
-    static final int LONG_WAIT_MS = 40_000;
+    public static final int LONG_WAIT_MS = 40_000;
     private static final short VERSION = 2;
 
     private final RawKafka connection;
@@ -71,7 +71,7 @@ public final class RawShareWorker implements AutoCloseable {
     }
 
     /** The error of the whole request. */
-    Errors error(ShareFetchRequestData request) throws IOException {
+    public Errors error(ShareFetchRequestData request) throws IOException {
         return Errors.forCode(fetch(request).errorCode());
     }
 
@@ -80,13 +80,13 @@ public final class RawShareWorker implements AutoCloseable {
         return acquire(fetching(epoch, 0));
     }
 
-    List<String> acquire(ShareFetchRequestData request) throws IOException {
+    public List<String> acquire(ShareFetchRequestData request) throws IOException {
         return partition(fetch(request.setMaxWaitMs(LONG_WAIT_MS))).acquiredRecords().stream()
                 .map(range -> range.firstOffset() + "-" + range.lastOffset() + "#" + range.deliveryCount())
                 .toList();
     }
 
-    static ShareFetchResponseData.PartitionData partition(ShareFetchResponseData response) {
+    public static ShareFetchResponseData.PartitionData partition(ShareFetchResponseData response) {
         return response.responses().iterator().next().partitions().get(0);
     }
 
@@ -100,7 +100,7 @@ public final class RawShareWorker implements AutoCloseable {
     }
 
     /** Of partition 0. */
-    ShareAcknowledgeResponseData send(int epoch, AcknowledgementBatch... batches) throws IOException {
+    public ShareAcknowledgeResponseData send(int epoch, AcknowledgementBatch... batches) throws IOException {
         AcknowledgeTopic topic = new AcknowledgeTopic().setTopicId(topicId);
         topic.partitions().add(new AcknowledgePartition().setAcknowledgementBatches(List.of(batches)));
         ShareAcknowledgeRequestData request = new ShareAcknowledgeRequestData()

@@ -31,7 +31,7 @@ final class ReauthenticationTest extends KafkaTestBase {
     private static final MetadataRequest METADATA = new MetadataRequest.Builder(List.of(), false).build();
 
     @Override
-    Map<String, String> brokerSettings() {
+    protected Map<String, String> brokerSettings() {
         return Map.of(
                 "authentication",
                 "required",

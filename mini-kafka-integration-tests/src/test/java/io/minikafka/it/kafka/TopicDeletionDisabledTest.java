@@ -25,7 +25,7 @@ final class TopicDeletionDisabledTest extends KafkaTestBase {
     private static final String SETTING = "delete.topic.enable";
 
     @Override
-    Map<String, String> brokerSettings() {
+    protected Map<String, String> brokerSettings() {
         return Map.of(SETTING, "false");
     }
 

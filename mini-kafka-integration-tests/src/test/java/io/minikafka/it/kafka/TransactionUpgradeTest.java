@@ -30,7 +30,7 @@ final class TransactionUpgradeTest extends KafkaTestBase {
     }
 
     @Override
-    Map<String, String> brokerSettings() {
+    protected Map<String, String> brokerSettings() {
         return Map.of("advertised.port", network.address().replaceFirst(".*:", ""));
     }
 

@@ -1,2 +1,2 @@
-/** Programs that were written for a release work with every later one. */
+/** Programs and data of a release work with every later one. */
 package io.minikafka.it.upgrade;

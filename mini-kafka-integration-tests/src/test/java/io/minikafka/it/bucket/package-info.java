@@ -1,0 +1,2 @@
+/** The continuous backup, restores and tiered topics. */
+package io.minikafka.it.bucket;

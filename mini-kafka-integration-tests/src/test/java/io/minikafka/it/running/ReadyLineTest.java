@@ -1,0 +1,68 @@
+package io.minikafka.it.running;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.minikafka.doubles.BrokerProcess;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The line that a broker prints when it is ready tells a person more than a script. */
+@Timeout(120)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "it needs the script command of util-linux")
+@Tag("slow")
+final class ReadyLineTest {
+    @TempDir
+    Path folder;
+
+    @Test
+    void onATerminalItHasTheAddressOfTheConsole() throws Exception {
+        List<String> words = new ArrayList<>();
+        words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        words.addAll(BrokerProcess.classPathAndMain());
+        words.addAll(List.of(
+                "--broker-id",
+                "1",
+                "--port",
+                "0",
+                "--data-dir",
+                folder.resolve("data").toString()));
+        String command = words.stream()
+                .map(word -> "'" + word.replace("'", "'\\''") + "'")
+                .collect(Collectors.joining(" ", "exec ", ""));
+        ProcessBuilder builder = new ProcessBuilder("script", "-qec", command, "/dev/null").redirectErrorStream(true);
+        builder.environment().put("SHELL", "/bin/sh");
+
+        Process script = builder.start();
+        try (BufferedReader screen = script.inputReader(UTF_8)) {
+            try {
+                assertThat(screen.lines()
+                                .filter(line -> line.contains("mini-kafka ready"))
+                                .findFirst())
+                        .get()
+                        .asString()
+                        .matches(".* at 127\\.0\\.0\\.1:(\\d+), .*; console at http://127\\.0\\.0\\.1:\\1/");
+            } finally {
+                script.descendants().forEach(ProcessHandle::destroyForcibly);
+                script.waitFor();
+            }
+        }
+    }
+
+    @Test
+    void inAPipeItEndsWithTheTime() throws IOException {
+        try (BrokerProcess broker = BrokerProcess.start(folder.resolve("data"))) {
+            assertThat(broker.out().strip()).endsWith(" ms");
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** TLS, authentication and ACLs. */
+package io.minikafka.it.security;

@@ -1,0 +1,327 @@
+package io.minikafka.it.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.minikafka.broker.Broker;
+import io.minikafka.broker.cluster.FreePorts;
+import io.minikafka.doubles.RawClient;
+import io.minikafka.it.BrokerTestBase;
+import io.minikafka.it.QueueCalls;
+import io.minikafka.it.RatisCluster;
+import io.minikafka.it.TestBroker;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.GroupAuthorizationException;
+import org.apache.kafka.common.security.scram.ScramLoginModule;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** An upgrade: data folders that earlier versions have written, among the resources of this class. */
+@Timeout(180)
+final class OlderFoldersTest extends BrokerTestBase {
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final String[] WITHOUT_RETENTION = {
+        "log.retention.ms=-1",
+        "log.roll.ms=" + Long.MAX_VALUE, // the folders age, and a fetch reads only one segment
+        "offsets.retention.minutes=" + Integer.MAX_VALUE,
+        "transactional.id.expiration.ms=" + Long.MAX_VALUE
+    };
+
+    private static final String SOURCE_PASSWORD = "source-secret-1";
+
+    /** The metadata of the cluster has them. No other test takes these ports. */
+    private static final List<Integer> CLUSTER_PORTS = List.of(11391, 11392, 11393);
+
+    /** Written by commit 7656b216, whose broker was stopped. */
+    @Test
+    void topicsGroupsAndCompactedLogsAreAsTheyWere() throws IOException {
+        unpack("before-transactions.zip");
+        startWithoutRetention();
+        RawClient client = connect();
+
+        JsonNode orders = fetchJson(client, "orders", 2, 0);
+        assertThat(values(orders)).containsExactly("one none", "one gzip", "one snappy", "one lz4", "one zstd");
+        assertThat(values(fetchJson(client, "prices", 0, 0))).containsExactly("2.60", "3.50"); // the compacted segment
+        assertThat(values(fetchJson(client, "prices", 0, 4))).containsExactly("4.00");
+        assertThat(committed(client, "orders", 2)).isEqualTo(3);
+        assertThat(configs(client, "prices")).contains("\"compact\"");
+
+        produceJson(client, "orders", 2, "one more");
+        assertThat(values(fetchJson(client, "orders", 2, 5))).containsExactly("one more");
+        assertFormat(folder.resolve("data"), 1);
+    }
+
+    /** Written by commit 96ef53a3, whose broker was killed while a transaction was open. */
+    @Test
+    void transactionsGoOnWhereTheyWere() throws IOException {
+        Path bootId = Path.of("/proc/sys/kernel/random/boot_id");
+        assumeTrue(Files.isReadable(bootId), "only Linux says that the machine has not stopped since then");
+        unpack("before-clusters.zip");
+        Files.writeString(folder.resolve("data/.lock"), "process 5669, broker 1\n" + Files.readString(bootId));
+        startWithoutRetention();
+        RawClient client = connect();
+        String[] bills = {"bill for one coffee", "bill for one tea", "bill for one cake"};
+        assertThat(readCommitted(client)).containsExactly(bills);
+        assertThat(committed(client, "orders", 0)).isEqualTo(3);
+
+        await().untilAsserted(() -> assertThat(client.call("initProducerId", "{transactionalId:'copier'}")
+                        .envelope()
+                        .at("/result/producerId")
+                        .asInt())
+                .as("the same producer")
+                .isEqualTo(1));
+        produceJson(client, "bills", 0, "one more");
+        await().untilAsserted(() -> assertThat(readCommitted(client))
+                .startsWith(bills)
+                .endsWith("one more")
+                .hasSize(4));
+    }
+
+    /** Written by commit 26a612fe, whose broker was stopped. It left format 1, so commit 7656b216 would open the folder. */
+    @Test
+    void usersPermissionsAndTransactionsAreAsTheyWereAndRaiseTheFormat() throws Exception {
+        unpack("with-transactions-and-users.zip");
+        Path data = folder.resolve("data");
+        assertFormat(data, 1);
+
+        String[] secure = Stream.concat(
+                        Stream.of(WITHOUT_RETENTION), Stream.of("authentication=required", "authorization=acl"))
+                .toArray(String[]::new);
+        try (Broker broker = TestBroker.start(data, secure)) {
+            assertFormat(data, 3);
+            Map<String, Object> ann = login(broker, "ann", "ann-secret-12");
+            assertThat(readBills(ann, 2)).containsExactly("paid", "paid too");
+            assertThatThrownBy(() -> committed(ann)).hasCauseInstanceOf(GroupAuthorizationException.class);
+            assertBillsGoOn(login(broker, "admin", "admin-secret-1"));
+        }
+        startWithoutRetention();
+    }
+
+    /** Written by commit 26a612fe, whose brokers were stopped one after the other. */
+    @Test
+    @Tag("slow")
+    void aClusterGoesOnAndKeepsItsFormatUntilItStoresSomethingNewer() throws Exception {
+        unpack("cluster-of-three.zip");
+        await().atMost(LIMIT).ignoreExceptions().untilAsserted(OlderFoldersTest::requireFreePorts); // of another build
+
+        try (RatisCluster cluster = new RatisCluster(folder.resolve("data"), CLUSTER_PORTS, WITHOUT_RETENTION)) {
+            cluster.start(1, 2, 3);
+
+            assertBillsGoOn(Map.of("bootstrap.servers", cluster.address(3)));
+            IntStream.of(1, 2, 3).forEach(id -> assertFormat(cluster.dataFolder(id), 2));
+
+            try (RawClient client = cluster.connect(2)) {
+                createTopic(client, "audit", 1, "{'flush.ms':'0'}");
+            }
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> IntStream.of(1, 2, 3).forEach(id -> assertFormat(cluster.dataFolder(id), 3)));
+        }
+        Files.move(folder.resolve("data"), folder.resolve("cluster"));
+        start(); // each test of the base class ends with a broker
+    }
+
+    /** Written by commit 8d47a080, whose broker was stopped. */
+    @Test
+    void queuesSchemasAndAMirrorAreAsTheyWere() throws Exception {
+        unpack("with-queues-schemas-and-a-mirror.zip");
+        startWithoutRetention();
+        assertFormat(folder.resolve("data"), 3);
+
+        assertAllFeaturesGoOn(connect(), TestBroker.addressOf(broker()));
+
+        assertThat(folder.resolve("data/mirror-sources.json")).content().contains(SOURCE_PASSWORD);
+    }
+
+    /** The same from the only broker of a cluster without a key. It has another port now. */
+    @Test
+    @Tag("slow")
+    void aClusterWithQueuesSchemasAndAMirrorGoesOnAndKeepsItsSecrets() throws Exception {
+        unpack("cluster-with-a-mirror.zip");
+        Files.move(folder.resolve("data"), folder.resolve("broker-1"));
+
+        try (RatisCluster cluster = new RatisCluster(folder, FreePorts.choose(1), WITHOUT_RETENTION)) {
+            cluster.start(1);
+            assertFormat(cluster.dataFolder(1), 3);
+
+            try (RawClient client = cluster.connect(1)) {
+                assertAllFeaturesGoOn(client, cluster.address(1));
+
+                String id =
+                        "clusterId:" + client.call("apiVersions", "{}").result().get("clusterId");
+                assertThat(client.call("followMetadata", "{" + id + ",version:0,maxWaitMs:30000,withSecrets:true}")
+                                .result()
+                                .toString())
+                        .contains("SASL_PLAINTEXT")
+                        .doesNotContain(SOURCE_PASSWORD);
+                assertThat(client.call(
+                                        "registerBroker",
+                                        "{" + id + ",brokerId:2,folderId:'new',host:'127.0.0.1',port:"
+                                                + CLUSTER_PORTS.get(0) + ",format:3}")
+                                .message())
+                        .contains("upgrade the broker");
+            }
+        }
+        start(); // each test of the base class ends with a broker
+    }
+
+    /** Of the jobs, one was accepted, one rejected and one not yet delivered. The mirror is paused. */
+    private static void assertAllFeaturesGoOn(RawClient client, String address) throws Exception {
+        assertBillsGoOn(Map.of("bootstrap.servers", address));
+
+        assertThat(QueueCalls.receive(client, "mailers", 1)).containsOnlyKeys("open");
+        assertThat(values(fetchJson(client, "dlq.jobs", 0, 0)))
+                .startsWith("bad")
+                .endsWith("a worker rejected it");
+
+        String order = fetchJson(client, "orders", 0, 0).get("records").toString();
+        assertThat(client.call("decodeRecords", "{records:" + order + "}")
+                        .result()
+                        .at("/records/0/value/json")
+                        .asText())
+                .isEqualTo("{\"item\":\"tea\"}");
+        assertThat(client.call("getSchema", "{subject:'orders-value'}")
+                        .result()
+                        .get("id")
+                        .asInt())
+                .isEqualTo(1);
+
+        assertThat(values(fetchJson(client, "events", 0, 0))).containsExactly("signed up", "logged in");
+        assertThat(client.call("describeMirrors", "{}").result().toString())
+                .contains("\"move\"")
+                .containsIgnoringCase("paused");
+        assertThat(client.call("produce", "{partitions:[{topic:'events',partition:0,records:[{value:'a'}]}]}")
+                        .result()
+                        .toString())
+                .as("the topic is still read-only")
+                .contains("mirror move");
+    }
+
+    private static void requireFreePorts() throws IOException {
+        for (int port : CLUSTER_PORTS) {
+            new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+        }
+    }
+
+    /** Producer copier has committed, aborted and committed a record, and the classic group billing has read the first. */
+    private static void assertBillsGoOn(Map<String, Object> client) throws Exception {
+        assertThat(committed(client)).isEqualTo(2);
+
+        Map<String, Object> settings = new HashMap<>(client);
+        settings.put("transactional.id", "copier");
+        try (KafkaProducer<String, String> producer =
+                new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("bills", "one more"));
+            producer.commitTransaction();
+        }
+
+        assertThat(readBills(client, 3)).containsExactly("paid", "paid too", "one more");
+    }
+
+    private static List<String> readBills(Map<String, Object> client, int count) {
+        Map<String, Object> settings = new HashMap<>(client);
+        settings.putAll(Map.of("isolation.level", "read_committed", "auto.offset.reset", "earliest"));
+        List<String> values = new ArrayList<>();
+        try (KafkaConsumer<String, String> consumer =
+                new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            consumer.assign(List.of(new TopicPartition("bills", 0)));
+            await().pollInSameThread().atMost(LIMIT).until(() -> {
+                consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(record.value()));
+                return values.size() >= count;
+            });
+        }
+        return values;
+    }
+
+    private static long committed(Map<String, Object> client) throws Exception {
+        try (Admin admin = Admin.create(client)) {
+            return admin.listConsumerGroupOffsets("billing")
+                    .partitionsToOffsetAndMetadata()
+                    .get()
+                    .get(new TopicPartition("bills", 0))
+                    .offset();
+        }
+    }
+
+    private static Map<String, Object> login(Broker broker, String user, String password) {
+        return Map.of(
+                "bootstrap.servers",
+                TestBroker.addressOf(broker),
+                "security.protocol",
+                "SASL_PLAINTEXT",
+                "sasl.mechanism",
+                "SCRAM-SHA-256",
+                "sasl.jaas.config",
+                ScramLoginModule.class.getName() + " required username=\"" + user + "\" password=\"" + password
+                        + "\";");
+    }
+
+    private static void assertFormat(Path data, int format) {
+        assertThat(data.resolve("meta.json")).content().contains("\"formatVersion\" : " + format + ",");
+    }
+
+    private void unpack(String resource) throws IOException {
+        Path data = Files.createDirectory(folder.resolve("data"));
+        try (InputStream archive = OlderFoldersTest.class.getResourceAsStream("folders/" + resource);
+                ZipInputStream files = new ZipInputStream(archive)) {
+            for (ZipEntry entry = files.getNextEntry(); entry != null; entry = files.getNextEntry()) {
+                Path file = data.resolve(entry.getName());
+                Files.createDirectories(file.getParent());
+                Files.copy(files, file);
+            }
+        }
+    }
+
+    private void startWithoutRetention() throws IOException {
+        start(WITHOUT_RETENTION);
+    }
+
+    private static int committed(RawClient client, String topic, int partition) throws IOException {
+        for (JsonNode committed :
+                client.call("offsetFetch", "{groupId:'billing'}").result().get("partitions")) {
+            if (committed.get("topic").asText().equals(topic)
+                    && committed.get("partition").asInt() == partition) {
+                return committed.get("offset").asInt();
+            }
+        }
+        return -1;
+    }
+
+    private static String configs(RawClient client, String topic) throws IOException {
+        return client.call("describeConfigs", "{topics:['" + topic + "']}")
+                .result()
+                .toString();
+    }
+
+    private static List<String> readCommitted(RawClient client) throws IOException {
+        String params = "{maxWaitMs:0,format:'json',isolationLevel:'read_committed',"
+                + "partitions:[{topic:'bills',partition:0,offset:0}]}";
+        return values(client.call("fetch", params).result().at("/partitions/0"));
+    }
+}
