@@ -11,6 +11,7 @@
     <description>A small event broker with Kafka's model and protocol.</description>
 
     <modules>
+        <module>dev/test-support</module>
         <module>mini-kafka-common</module>
         <module>mini-kafka-test-doubles</module>
         <module>mini-kafka-wire-generator</module>
@@ -28,7 +29,6 @@
         <module>mini-kafka-cli</module>
         <module>mini-kafka-distribution</module>
         <module>mini-kafka-integration-tests</module>
-        <module>.mvn/result</module>
     </modules>
 
     <profiles>
@@ -57,12 +57,11 @@
             </build>
         </profile>
         <profile>
-            <!-- All tests, also the slow ones, and the slow checks: Error Prone and the code format. CI runs it. -->
+            <!-- All tests, and the slow checks: Error Prone and the code format. -->
             <id>full</id>
             <properties>
-                <excludedGroups/>
+                <minikafka.tags>any() | none()</minikafka.tags>
                 <minikafka.onlyTotals>false</minikafka.onlyTotals>
-                <minikafka.slowPackages>none</minikafka.slowPackages>
                 <minikafka.forks>2</minikafka.forks>
                 <spotless.phase>process-sources</spotless.phase>
             </properties>
@@ -77,7 +76,7 @@
                                     <arg>-XDcompilePolicy=simple</arg>
                                     <arg>--should-stop=ifError=FLOW</arg>
                                     <!-- FutureReturnValueIgnored: Netty's writes and closes report through the pipeline. -->
-                                    <arg>-Xplugin:ErrorProne -Xep:FutureReturnValueIgnored:OFF -XepDisableWarningsInGeneratedCode</arg>
+                                    <arg>-Xplugin:ErrorProne -Xep:FutureReturnValueIgnored:OFF -XepDisableWarningsInGeneratedCode -XepExcludedPaths:(?!${minikafka.linted}).*</arg>
                                 </compilerArgs>
                                 <annotationProcessorPaths>
                                     <path>
@@ -93,7 +92,7 @@
             </build>
         </profile>
         <profile>
-            <!-- A test that -Dtest names runs, also a slow one. -->
+            <!-- A test that -Dtest names runs, whatever its tags are. -->
             <id>named-tests</id>
             <activation>
                 <property>
@@ -101,8 +100,17 @@
                 </property>
             </activation>
             <properties>
-                <excludedGroups/>
+                <minikafka.tags>any() | none()</minikafka.tags>
                 <minikafka.onlyTotals>false</minikafka.onlyTotals>
+            </properties>
+        </profile>
+        <profile>
+            <!-- Leaves out the runnable jars and the archive. .ci/run runs Maven for each suite, and makes them only once. -->
+            <id>no-packaging</id>
+            <properties>
+                <minikafka.skipShade>true</minikafka.skipShade>
+                <assembly.skipAssembly>true</assembly.skipAssembly>
+                <maven.source.skip>true</maven.source.skip>
             </properties>
         </profile>
         <profile>
@@ -145,9 +153,14 @@
         <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
         <javadoc.phase>install</javadoc.phase>
         <spotless.phase>none</spotless.phase>
-        <!-- Only the profile "full" runs tests with @Tag("slow"), and the tests of these packages. -->
-        <excludedGroups>slow</excludedGroups>
-        <minikafka.slowPackages>**/it/attacks/**,**/it/containers/**,**/it/soak/**</minikafka.slowPackages>
+        <!-- A regular expression for the paths of the files that Error Prone and Spotless check. -->
+        <minikafka.linted>.*</minikafka.linted>
+        <minikafka.skipShade>false</minikafka.skipShade>
+        <!-- JUnit tag expressions: the tests of all suites, those of "mvn verify", and those that this build runs.
+             docs/internals/how-it-is-tested.md explains the tags. -->
+        <minikafka.suites>process | foreign | browser | container | install | soak | overload | mutant</minikafka.suites>
+        <minikafka.quick>!(slow | ${minikafka.suites})</minikafka.quick>
+        <minikafka.tags>${minikafka.quick}</minikafka.tags>
         <!-- No line for each test class. The results of a module name each failure, with its message and line. -->
         <minikafka.onlyTotals>true</minikafka.onlyTotals>
         <!-- Test processes for each module. A second one pays for its start only where tests run or wait for long. -->
@@ -228,6 +241,12 @@
                 <artifactId>mini-kafka-broker</artifactId>
                 <version>${project.version}</version>
                 <type>test-jar</type>
+                <scope>test</scope>
+            </dependency>
+            <dependency>
+                <groupId>io.minikafka</groupId>
+                <artifactId>mini-kafka-test-support</artifactId>
+                <version>${project.version}</version>
                 <scope>test</scope>
             </dependency>
             <dependency>
@@ -694,6 +713,9 @@
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-shade-plugin</artifactId>
                     <version>3.6.2</version>
+                    <configuration>
+                        <skip>${minikafka.skipShade}</skip>
+                    </configuration>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
@@ -719,6 +741,7 @@
                         <!-- Exact and immediate leak detection; it wants one test at a time in a JVM. Most code of tests runs a few
                              times only: with the second compiler they would take 1.7 times as much of the processor. -->
                         <argLine>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dio.netty.customResourceLeakDetector=io.netty.util.LeakPresenceDetector</argLine>
+                        <groups>${minikafka.tags}</groups>
                         <trimStackTrace>false</trimStackTrace>
                         <!-- What tests log goes to target/surefire-reports; the console has results and failures. -->
                         <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -735,6 +758,7 @@
                     <artifactId>spotless-maven-plugin</artifactId>
                     <version>3.11.0</version>
                     <configuration>
+                        <filePatterns>${minikafka.linted}</filePatterns>
                         <java>
                             <palantirJavaFormat>
                                 <version>${palantir.version}</version>
@@ -855,23 +879,6 @@
                                     </fileset>
                                 </copy>
                             </target>
-                        </configuration>
-                    </execution>
-                </executions>
-            </plugin>
-            <plugin>
-                <!-- One line for each module, in place of Maven's lines for each step, which .mvn/jvm.config turns off. -->
-                <groupId>com.github.ekryd.echo-maven-plugin</groupId>
-                <artifactId>echo-maven-plugin</artifactId>
-                <version>2.1.0</version>
-                <executions>
-                    <execution>
-                        <goals>
-                            <goal>echo</goal>
-                        </goals>
-                        <phase>verify</phase>
-                        <configuration>
-                            <message>${project.name} ... SUCCESS</message>
                         </configuration>
                     </execution>
                 </executions>

@@ -16,6 +16,9 @@
     <properties>
         <jmh.version>1.37</jmh.version>
         <xchart.version>3.8.8</xchart.version>
+        <!-- "mvn verify" does not build this module, so .ci/run runs its tests with the suite "standard". -->
+        <minikafka.quick>quick</minikafka.quick>
+        <minikafka.tags>any() | none()</minikafka.tags>
     </properties>
 
     <dependencyManagement>
@@ -197,7 +200,7 @@
                         <arg>-Werror</arg>
                         <arg>-XDcompilePolicy=simple</arg>
                         <arg>--should-stop=ifError=FLOW</arg>
-                        <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:FutureReturnValueIgnored:OFF</arg>
+                        <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.*|(?!${minikafka.linted}).* -Xep:FutureReturnValueIgnored:OFF</arg>
                     </compilerArgs>
                     <annotationProcessorPaths combine.self="override">
                         <path>

@@ -21,8 +21,6 @@
         <mockito.version>5.24.0</mockito.version>
         <!-- Not skipTests: with that one, a run of these tests skips those of the modules that it needs. -->
         <skipCompatibilityTests>false</skipCompatibilityTests>
-        <!-- Apache Kafka has to pass the slow tests too. -->
-        <excludedGroups/>
     </properties>
 
     <dependencyManagement>
@@ -287,6 +285,8 @@
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
                     <skipTests>${skipCompatibilityTests}</skipTests>
+                    <!-- The profiles of this module choose its tests, whatever their tags are. -->
+                    <groups>any() | none()</groups>
                     <systemPropertyVariables>
                         <!-- The extension in Kafka's jar would take part in every test. -->
                         <junit.jupiter.extensions.autodetection.exclude>org.apache.kafka.*</junit.jupiter.extensions.autodetection.exclude>

@@ -15,6 +15,7 @@
 
     <properties>
         <minikafka.forks>3</minikafka.forks>
+        <minikafka.quick>quick</minikafka.quick>
     </properties>
 
     <dependencies>
@@ -345,12 +346,27 @@
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
-                <configuration>
-                    <excludes>
-                        <exclude>**/*$*</exclude> <!-- Surefire's default -->
-                        <exclude>${minikafka.slowPackages}</exclude>
-                    </excludes>
-                </configuration>
+                <executions>
+                    <execution>
+                        <id>default-test</id>
+                        <configuration>
+                            <excludedGroups>soak | overload</excludedGroups>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <!-- These tests use the whole machine, and one that fails can leave buffers and threads behind. -->
+                        <id>alone</id>
+                        <goals>
+                            <goal>test</goal>
+                        </goals>
+                        <configuration>
+                            <groups>(${minikafka.tags}) &amp; (soak | overload)</groups>
+                            <forkCount>1</forkCount>
+                            <reuseForks>false</reuseForks>
+                            <reportsDirectory>${project.build.directory}/surefire-reports/alone</reportsDirectory>
+                        </configuration>
+                    </execution>
+                </executions>
             </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>

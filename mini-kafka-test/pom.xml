@@ -16,6 +16,8 @@
     <properties>
         <!-- As Spring Boot 3.5 has it: what is compiled with the older one runs with both. -->
         <spring.version>6.2.19</spring.version>
+        <!-- The shaded jar is this module's only jar. -->
+        <minikafka.skipShade>false</minikafka.skipShade>
     </properties>
 
     <dependencies>

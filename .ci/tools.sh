@@ -1,0 +1,71 @@
+# shellcheck shell=bash
+# Installs the programs that the tests need, and exports the variables by which the tests find them. .ci/run sources this file.
+
+have() {
+    command -v "$1" >/dev/null
+}
+
+install() {
+    if [ -z "${apt_is_up_to_date:-}" ]; then
+        as_root apt-get update -q
+        apt_is_up_to_date=yes
+    fi
+    as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends "$@"
+}
+
+as_root() {
+    if [ "$(id -u)" -eq 0 ]; then "$@"; else sudo "$@"; fi
+}
+
+have chromium || install chromium
+have chromedriver || install chromium-driver
+have promtool || install prometheus
+# Kafka's clients in other languages.
+have kcat || install kcat
+/usr/bin/python3 -c 'import confluent_kafka, kafka' 2>/dev/null || install python3-confluent-kafka python3-kafka
+[ -d /usr/share/gocode/src/github.com/Shopify/sarama ] || install golang-github-shopify-sarama-dev
+have go || install golang-go
+# Networks that are cut between the brokers of a cluster; only root can have them.
+have ip || install iproute2
+have nft || install nftables
+# The image and its base.
+have buildah || install buildah
+have debootstrap || install debootstrap
+have curl || install curl
+have shellcheck || install shellcheck
+have npm || install npm
+NODE_PATH=$(npm root --global)
+export NODE_PATH
+[ -d "$NODE_PATH/kafkajs-snappy" ] ||
+    as_root npm install --global --no-audit --no-fund kafkajs@2.2.4 kafkajs-snappy@1.1.0
+# Clients of the schema registry. Debian's confluent-kafka is too old for them.
+[ -d "$NODE_PATH/@kafkajs/confluent-schema-registry" ] ||
+    as_root npm install --global --no-audit --no-fund --ignore-scripts \
+        @confluentinc/schemaregistry@1.10.1 @kafkajs/confluent-schema-registry@4.1.0
+python=${XDG_CACHE_HOME:-$HOME/.cache}/mini-kafka/python
+export MINI_KAFKA_TEST_PYTHON=$python/bin/python
+if ! "$MINI_KAFKA_TEST_PYTHON" -c 'import confluent_kafka.schema_registry.protobuf' 2>/dev/null; then
+    rm -rf "$python"
+    if have micromamba; then
+        micromamba create -q -y -p "$python" -c conda-forge python-confluent-kafka=2.14 \
+            attrs authlib cachetools fastavro googleapis-common-protos httpx jsonschema orjson protobuf
+    else
+        install python3-venv
+        /usr/bin/python3 -m venv "$python"
+        "$python/bin/pip" install -q 'confluent-kafka[avro,json,protobuf]==2.14.*'
+    fi
+fi
+# The S3 store for the tests of the bucket.
+seaweedfs=${XDG_CACHE_HOME:-$HOME/.cache}/mini-kafka/seaweedfs
+export MINI_KAFKA_TEST_WEED=$seaweedfs/bin/weed
+if [ ! -x "$MINI_KAFKA_TEST_WEED" ]; then
+    if have micromamba; then
+        rm -rf "$seaweedfs"
+        micromamba create -q -y -p "$seaweedfs" -c conda-forge seaweedfs=4.18
+    elif have weed; then
+        MINI_KAFKA_TEST_WEED=weed
+    else
+        echo "The tests with SeaweedFS are skipped, because neither weed nor micromamba is on the PATH."
+        MINI_KAFKA_TEST_WEED=none
+    fi
+fi

@@ -1,0 +1,119 @@
+package io.minikafka.testing;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import org.w3c.dom.Element;
+import org.xml.sax.SAXException;
+
+/**
+ * Prints the end of {@code .ci/run}: the time of each suite, the slowest classes, and a command that repeats each failure. It runs from
+ * this source file, so that it also works after a failed build, and therefore uses only the JDK.
+ *
+ * <p>The argument is a directory with the file {@code suites.tsv}, and a subdirectory of Surefire's reports for each suite. A line of
+ * that file has a suite's name, "passed" or "failed", its seconds, and the command that repeats it.
+ */
+public final class Summary {
+    private static final int SLOWEST_CLASSES = 20;
+
+    private record TestClass(String suite, String name, double seconds, int passed, int failed, int skipped) {}
+
+    private record Suite(String name, boolean commandFailed, long seconds, String command, List<TestClass> classes) {
+        /** One command for each failed class, or one for the whole suite if it failed outside a test. */
+        List<String> repeats() {
+            List<String> ofClasses = classes.stream()
+                    .filter(test -> test.failed() > 0)
+                    .map(test -> command + " --test " + test.name())
+                    .distinct()
+                    .toList();
+            return ofClasses.isEmpty() && commandFailed ? List.of(command) : ofClasses;
+        }
+    }
+
+    private Summary() {}
+
+    public static void main(String[] args) throws IOException {
+        System.exit(print(Path.of(args[0]), System.out) ? 0 : 1);
+    }
+
+    /** Returns whether every suite has passed. */
+    static boolean print(Path results, PrintStream out) throws IOException {
+        List<Suite> suites = new ArrayList<>();
+        for (String line : Files.readAllLines(results.resolve("suites.tsv"))) {
+            suites.add(readSuite(results, line.split("\t", -1)));
+        }
+        List<TestClass> classes = suites.stream().flatMap(suite -> suite.classes().stream()).toList();
+        List<String> repeats = suites.stream().flatMap(suite -> suite.repeats().stream()).toList();
+
+        printSection(out, "The slowest classes (minutes:seconds):", classes.stream()
+                .sorted(Comparator.comparingDouble(TestClass::seconds).reversed())
+                .limit(SLOWEST_CLASSES)
+                .map(test -> row(Math.round(test.seconds()), test.suite(), test.name()))
+                .toList());
+        printSection(out, "The suites (minutes:seconds):", suites.stream()
+                .map(suite -> row(suite.seconds(), suite.name(), suite.repeats().isEmpty() ? "passed" : "FAILED"))
+                .toList());
+        out.println("  " + row(suites.stream().mapToLong(Suite::seconds).sum(), "total", repeats.isEmpty() ? "passed" : "FAILED"));
+        printSection(out, "The logs are in " + results + ". These commands repeat the failures:", repeats);
+        if (!classes.isEmpty()) {
+            out.printf("%nTests: %d passed, %d failed, %d skipped%n",
+                    sum(classes, TestClass::passed), sum(classes, TestClass::failed), sum(classes, TestClass::skipped));
+        }
+        return repeats.isEmpty();
+    }
+
+    private static Suite readSuite(Path results, String[] fields) throws IOException {
+        List<TestClass> classes = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(results.resolve(fields[0]))) {
+            for (Path file : files.sorted().toList()) {
+                if (file.getFileName().toString().matches("TEST-.*\\.xml")) {
+                    classes.add(readClass(fields[0], file));
+                }
+            }
+        }
+        return new Suite(fields[0], !fields[1].equals("passed"), Long.parseLong(fields[2]), fields[3], classes);
+    }
+
+    private static TestClass readClass(String suite, Path file) throws IOException {
+        String name = file.getFileName().toString().replaceAll("^TEST-|(\\$.*)?\\.xml$", "");
+        Element report;
+        try {
+            report = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(file.toFile()).getDocumentElement();
+        } catch (SAXException e) {
+            return new TestClass(suite, name, 0, 0, 1, 0); // a truncated report does not show that its tests passed
+        } catch (ParserConfigurationException e) {
+            throw new IllegalStateException(e);
+        }
+        int failed = count(report, "failure") + count(report, "error");
+        int skipped = count(report, "skipped");
+        int passed = count(report, "testcase") - failed - skipped;
+        return new TestClass(suite, name, Double.parseDouble(report.getAttribute("time")), passed, failed, skipped);
+    }
+
+    private static int count(Element report, String tag) {
+        return report.getElementsByTagName(tag).getLength();
+    }
+
+    private static int sum(List<TestClass> classes, ToIntFunction<TestClass> count) {
+        return classes.stream().mapToInt(count).sum();
+    }
+
+    private static String row(long seconds, String suite, String text) {
+        return "%3d:%02d  %-10s  %s".formatted(seconds / 60, seconds % 60, suite, text);
+    }
+
+    private static void printSection(PrintStream out, String title, List<String> lines) {
+        if (!lines.isEmpty()) {
+            out.printf("%n%s%n", title);
+            lines.forEach(line -> out.println("  " + line));
+        }
+    }
+}
