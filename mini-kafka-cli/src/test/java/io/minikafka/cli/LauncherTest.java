@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** How the launcher builds, trains in the foreground, and calls Java. */
 @Timeout(60)
@@ -32,21 +33,35 @@ final class LauncherTest extends LauncherFixture {
                         .filter(line -> line.matches("  [a-z-]+ .*"))
                         .map(line -> line.strip().substring(0, line.strip().indexOf(' '))))
                 .as("as many commands as the program has, and help")
-                .containsExactlyInAnyOrderElementsOf(Stream.concat(
-                                Commands.NAMES.stream().filter(name -> !name.startsWith("demo-")), Stream.of("help"))
-                        .toList());
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.concat(commandsOfTheHelp(), Stream.of("help")).toList());
         assertThat(ended.err()).isEmpty();
     }
 
-    @Test
-    void anUnknownCommandIsNamedAndEndsWithTwo() throws Exception {
+    static Stream<String> commandsOfTheHelp() {
+        return Commands.NAMES.stream().filter(name -> !name.startsWith("demo-"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("commandsOfTheHelp")
+    void eachCommandOfTheHelpStartsTheFirstBuild(String command) throws Exception {
+        Path home = project("#!/bin/sh\nexit 1\n");
+
+        Ended ended = run(home.resolve("mini-kafka"), folder, tools(), command);
+
+        assertThat(ended.err()).startsWith("building Mini Kafka");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"brokr", "schema", "lists", "prints", "top*", "'topics '"})
+    void anUnknownCommandIsNamedAndEndsWithTwo(String command) throws Exception {
         Path home = project(BUILDS);
 
-        Ended ended = run(home.resolve("mini-kafka"), folder, tools(), "brokr");
+        Ended ended = run(home.resolve("mini-kafka"), folder, tools(), command);
 
         assertThat(ended.status()).isEqualTo(2);
         assertThat(ended.err())
-                .startsWith("mini-kafka: there is no command brokr")
+                .startsWith("mini-kafka: there is no command " + command)
                 .contains("Usage:");
         assertThat(ended.out()).isEmpty();
     }
