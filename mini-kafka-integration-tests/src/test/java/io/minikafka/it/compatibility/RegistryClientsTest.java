@@ -94,6 +94,16 @@ final class RegistryClientsTest {
         }
     }
 
+    /** This client sends the name of a reference as a query parameter, which Confluent's API does not define. */
+    @Test
+    void theClientOfKafkajsUsesSchemasWithReferences() throws Exception {
+        Program kafkajs = Program.find(
+                List.of("node", OtherLanguagesTest.file("registry_references.js")),
+                List.of("-e", "require.resolve('@kafkajs/confluent-schema-registry')"));
+
+        assertThat(kafkajs.run("", clients.address(), prefix)).containsExactly("AVRO 250", "PROTOBUF 250", "JSON 250");
+    }
+
     private static Program node(String name, String library) throws Exception {
         return Program.find(
                 List.of("node", OtherLanguagesTest.file("registry_clients.js"), name),

@@ -47,8 +47,8 @@ final class RegistryFieldsTest {
                 POST /subjects/a/versions {$INT,schemaTagsToRemove:[{tags:['PII']}]} => !42210
                 POST /subjects/a/versions {$INT,references:[{name:'E',subject:'e',version:1,context:'.x'}]} => !42210
                 POST /subjects/a/versions?new=1 {$INT} => !42210
-                POST /subjects/a {$INT,new:1} => !42210
-                POST /compatibility/subjects/a/versions {$INT,new:1} => !42210
+                POST /subjects/a {$INT,metadata:{properties:{owner:'ann'}}} => !42210
+                POST /compatibility/subjects/a/versions {$INT,ruleSet:{domainRules:[{type:'ENCRYPT'}]}} => !42210
                 PUT /config {compatibility:'NONE',new:1} => !42210
                 PUT /config {compatibility:'NONE',compatibilityPolicy:'LENIENT'} => !42210
                 PUT /config {compatibility:'NONE',validateFields:true} => !42210
@@ -64,7 +64,7 @@ final class RegistryFieldsTest {
                 GET /schemas/ids/1?format=ignore_extensions => !42210
                 GET /schemas?ruleType=ENCRYPT => !42210
                 GET /subjects?limit=1&limit=2 => !42210
-                GET /schemas/types?new=1 => !42210
+                PUT /config?new=1 {compatibility:'NONE'} => !42210
                 GET /subjects => []
                 GET /config => {compatibilityLevel:'BACKWARD'}
                 GET /mode => {mode:'READWRITE'}
@@ -74,6 +74,24 @@ final class RegistryFieldsTest {
                 .contains("body.mod is unknown; allowed: mode");
         assertThat(registry.send("DELETE", "/subjects/a?hard=true", "", "").body())
                 .contains("the parameter hard is unknown on this route; allowed: permanent");
+    }
+
+    @Test
+    void aRequestThatOnlyReadsIgnoresWhatIsUnknown() throws IOException {
+        registry.run("""
+                POST /subjects/a/versions {$INT} => {id:1}
+                GET /subjects/a/versions/1?name=money.proto => {id:1}
+                GET /subjects?new=1&new=2 => ['a']
+                GET /subjects?new=1&subjectPrefix=b => []
+                GET /schemas/ids/1?permanent=perhaps&deletedOnly=true => {$INT}
+                GET /schemas/types?new=1 => ['AVRO','JSON','PROTOBUF']
+                GET /contexts?new=1 => ['.']
+                GET /config?new=1 => {compatibilityLevel:'BACKWARD'}
+                GET /mode?new=1 => {mode:'READWRITE'}
+                POST /subjects/a?new=1 {$INT,new:1} => {id:1}
+                POST /compatibility/subjects/a/versions?new=1 {$INT,new:1} => {is_compatible:true}
+                POST /compatibility/subjects/a/versions/1?new=1 {$INT,new:1} => {is_compatible:true}
+                """);
     }
 
     @Test

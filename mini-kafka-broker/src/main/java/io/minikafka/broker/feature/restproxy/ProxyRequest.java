@@ -41,7 +41,8 @@ record ProxyRequest(
         if (!parts.matches()) {
             throw notServed();
         }
-        if (!parameters.isEmpty()) {
+        boolean onlyReads = method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
+        if (!onlyReads && !parameters.isEmpty()) {
             String name = parameters.iterator().next();
             throw ProxyException.badRequest(
                     "the query has the parameter \"" + ProxyException.shortened(name) + "\"; allowed: none");
@@ -57,7 +58,7 @@ record ProxyRequest(
         if (takesRecords && method.equals(HttpMethod.POST)) {
             return new ProduceSteps(topic, partition, EmbeddedFormat.of(contentType, contentEncoding), random).first();
         }
-        if (!method.equals(HttpMethod.GET) && !method.equals(HttpMethod.HEAD)) {
+        if (!onlyReads) {
             throw wrongMethod(takesRecords ? "GET, HEAD, POST" : "GET, HEAD");
         }
         if (topic == null) {

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * The query parameters and body fields that the registry knows. Any other is refused with 42210, because a dropped field can do harm:
- * without its rule for encryption, a client would write plain text. A field that is null counts as absent, since some clients send each
- * field of their classes.
+ * The query parameters and body fields that the registry knows. A request that changes something is refused with 42210 if it has any
+ * other, because a dropped field can do harm: without its rule for encryption, a client would write plain text. A request that only reads
+ * ignores unknown names. A field that is null counts as absent, since some clients send each field of their classes.
  */
 final class RegistryFields {
     /**
@@ -49,13 +49,18 @@ final class RegistryFields {
     private RegistryFields() {}
 
     /** @param own the parameters that the route reads */
+    static boolean isKnown(String parameter, List<String> own) {
+        return own.contains(parameter) || OF_ALL_ROUTES.contains(parameter) || HARMLESS.containsKey(parameter);
+    }
+
+    /** @param own the parameters that the route reads */
     static void checkQuery(Map<String, List<String>> query, List<String> own) {
         query.forEach((name, values) -> {
             String what = "the parameter " + HttpRefusal.shortened(name);
             List<String> allowed = name.equals("format") ? FORMATS : HARMLESS.get(name);
             if (allowed != null) {
                 values.forEach(value -> checkValue(what, value, allowed));
-            } else if (!own.contains(name) && !OF_ALL_ROUTES.contains(name)) {
+            } else if (!isKnown(name, own)) {
                 throw refusal(what + " is unknown on this route", own.isEmpty() ? "none" : String.join(", ", own));
             }
             if (values.stream().distinct().count() > 1) {
@@ -72,7 +77,7 @@ final class RegistryFields {
         }
     }
 
-    static void checkSchema(JsonObject body) {
+    static void checkNoContract(JsonObject body) {
         for (String name : OF_CONTRACT) {
             if (!body.isBlank(name)) {
                 throw refusal(
@@ -80,6 +85,9 @@ final class RegistryFields {
                         "null or empty, since this registry has no metadata, rules or tags");
             }
         }
+    }
+
+    static void checkSchema(JsonObject body) {
         checkNames(
                 "body",
                 body,

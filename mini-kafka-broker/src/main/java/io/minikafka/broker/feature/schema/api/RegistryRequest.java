@@ -55,20 +55,31 @@ final class RegistryRequest {
             SchemaOption.PERMANENT,
             SchemaOption.FORCE);
 
+    /** What a route does to the registry. The HTTP method does not tell, because lookups and compatibility checks use POST. */
+    enum Effect {
+        READS,
+        CHANGES
+    }
+
     private final HttpCall call;
+    private final Effect effect;
     private final List<String> pattern;
     private final List<String> path;
     private final Map<String, List<String>> query = new LinkedHashMap<>();
     private JsonObject body; // null until it is read
 
     /** @param parameters those that the route reads */
-    RegistryRequest(HttpCall call, List<String> pattern, List<String> path, List<String> parameters) {
+    RegistryRequest(HttpCall call, Effect effect, List<String> pattern, List<String> path, List<String> parameters) {
         this.call = call;
+        this.effect = effect;
         this.pattern = pattern;
         this.path = path;
         call.query()
                 .forEach((name, values) -> query.computeIfAbsent(usualName(name), first -> new ArrayList<>())
                         .addAll(values));
+        if (effect == Effect.READS) {
+            query.keySet().removeIf(name -> !RegistryFields.isKnown(name, parameters));
+        }
         RegistryFields.checkQuery(query, parameters);
     }
 
@@ -203,7 +214,10 @@ final class RegistryRequest {
 
     Schema schema() {
         return refusedAs(42201, () -> {
-            RegistryFields.checkSchema(body());
+            RegistryFields.checkNoContract(body());
+            if (effect == Effect.CHANGES) {
+                RegistryFields.checkSchema(body());
+            }
             return Schema.read(body());
         });
     }

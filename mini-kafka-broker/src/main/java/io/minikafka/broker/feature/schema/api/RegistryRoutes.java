@@ -11,6 +11,7 @@ import static io.netty.handler.codec.http.HttpMethod.POST;
 import static io.netty.handler.codec.http.HttpMethod.PUT;
 
 import io.minikafka.broker.feature.schema.api.RegistryOverHttp.Translation;
+import io.minikafka.broker.feature.schema.api.RegistryRequest.Effect;
 import io.minikafka.broker.http.HttpAnswer;
 import io.minikafka.broker.http.HttpCall;
 import io.minikafka.broker.http.HttpRefusal;
@@ -62,13 +63,15 @@ final class RegistryRoutes {
 
     private static final List<Row> ROWS = List.of(
             new Row(POST, "/subjects/{subject}/versions", "normalize", RegistryRoutes::register),
-            new Row(POST, "/subjects/{subject}", "normalize deleted format", RegistryRoutes::find),
-            new Row(POST, "/compatibility/subjects/{subject}/versions", "normalize verbose", RegistryRoutes::check),
+            new Row(POST, "/subjects/{subject}", "normalize deleted format", RegistryRoutes::find).readOnly(),
+            new Row(POST, "/compatibility/subjects/{subject}/versions", "normalize verbose", RegistryRoutes::check)
+                    .readOnly(),
             new Row(
-                    POST,
-                    "/compatibility/subjects/{subject}/versions/{version}",
-                    "normalize verbose",
-                    RegistryRoutes::check),
+                            POST,
+                            "/compatibility/subjects/{subject}/versions/{version}",
+                            "normalize verbose",
+                            RegistryRoutes::check)
+                    .readOnly(),
             new Row(GET, "/subjects/{subject}/versions/{version}", OF_A_VERSION, in -> get(in, found -> found)),
             new Row(
                     GET,
@@ -130,7 +133,7 @@ final class RegistryRoutes {
             RouteHandler handler = call -> call.answer(HttpAnswer.text(
                     HttpResponseStatus.OK,
                     RegistryApi.CONTENT_TYPE,
-                    Json.text(response.apply(new RegistryRequest(call, path, path, parameters)))));
+                    Json.text(response.apply(new RegistryRequest(call, Effect.READS, path, path, parameters)))));
             return Route.get("/*", Route.Senders.SAME_ORIGIN, handler);
         }
     }
@@ -141,15 +144,21 @@ final class RegistryRoutes {
      */
     private record Row(
             HttpMethod method,
+            Effect effect,
             List<String> pattern,
             List<String> parameters,
             Function<RegistryRequest, Translation<?>> translate) {
         Row(HttpMethod method, String pattern, String parameters, Function<RegistryRequest, Translation<?>> translate) {
             this(
                     method,
+                    method.equals(GET) ? Effect.READS : Effect.CHANGES,
                     RegistryRequest.segments(pattern),
                     parameters.isEmpty() ? List.of() : List.of(parameters.split(" ")),
                     translate);
+        }
+
+        Row readOnly() {
+            return new Row(method, Effect.READS, pattern, parameters, translate);
         }
 
         boolean matches(List<String> path) {
@@ -162,7 +171,7 @@ final class RegistryRoutes {
 
         Route route(JsonRpc rpc, List<String> path) {
             RouteHandler handler = call -> RegistryOverHttp.serve(
-                    rpc, call, () -> translate.apply(new RegistryRequest(call, pattern, path, parameters)));
+                    rpc, call, () -> translate.apply(new RegistryRequest(call, effect, pattern, path, parameters)));
             return Route.of(method, "/*", Route.Senders.SAME_ORIGIN, handler);
         }
     }
