@@ -1,4 +1,5 @@
 // @ts-check
+import { checkName, matchesNoTopic } from '../acl-names.js';
 import { BrokerError, call } from '../api.js';
 import { errorBox } from '../components/errors.js';
 import { formDialog } from '../components/form-dialog.js';
@@ -90,8 +91,10 @@ export function accessPage({ root, signal, title }) {
             { title: 'Who', text: who, sort: who },
             { title: 'From', text: (a) => a.host === ANY ? 'everywhere' : a.host, sort: (a) => a.host },
             {
-                title: 'Rule', create: (a) => h('span', { class: 'badge', 'data-kind': a.permission === 'DENY' ? 'bad' : 'good' },
-                    a.permission === 'DENY' ? 'must not' : 'may'),
+                title: 'Rule', create: (a) => matchesNoTopic(a)
+                    ? h('span', { class: 'badge', 'data-kind': 'warn' }, `${words(a.permission)}: matches no topic`)
+                    : h('span', { class: 'badge', 'data-kind': a.permission === 'DENY' ? 'bad' : 'good' },
+                        a.permission === 'DENY' ? 'must not' : 'may'),
             },
             { title: 'What', wide: true, text: what, sort: what },
             {
@@ -195,6 +198,7 @@ function allowDialog(acl, done) {
         submit: 'Allow',
         calls: () => ({ method: 'createAcls', params: { acls: [acl] } }),
         run: async ({ method, params }) => {
+            await checkName(acl);
             await call(method, params);
             notify(`${sentence(acl)} now.`);
             done();

@@ -12,6 +12,11 @@ import java.util.List;
 final class AclText {
     private AclText() {}
 
+    /** The resource name as {@code acls add} takes it. */
+    static String name(Acl acl) {
+        return acl.name + (acl.pattern == PatternType.PREFIXED ? Acl.ANY : "");
+    }
+
     static void print(Streams streams, List<Acl> acls, boolean json) {
         if (json) {
             acls.forEach(acl -> streams.out().json(out -> Acls.write(out, acl)));
@@ -25,7 +30,7 @@ final class AclText {
                     acl.permission == AclPermission.ALLOW ? "may" : "must not",
                     Permission.text(acl.operation),
                     Permission.text(acl.type),
-                    acl.name + (acl.pattern == PatternType.PREFIXED ? Acl.ANY : "")));
+                    name(acl)));
             table.printTo(streams.out());
         }
     }

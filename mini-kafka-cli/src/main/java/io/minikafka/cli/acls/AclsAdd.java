@@ -17,7 +17,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "add",
         description = "Adds an ACL that allows or denies an operation. A deny ACL overrides all allow ACLs. A "
-                + "resource name that ends with * matches all names with that prefix.",
+                + "resource name that ends with * matches all names with that prefix. There are no other wildcards, "
+                + "and a topic name that can match no topic is refused.",
         footer = "Example: mini-kafka acls add ann read 'orders*'")
 public final class AclsAdd implements Callable<Integer> {
     private final Streams streams;
@@ -30,6 +31,9 @@ public final class AclsAdd implements Callable<Integer> {
 
     @Option(names = "--deny", description = "Denies the operation.")
     private boolean deny;
+
+    @Option(names = "--force", description = "Accepts a name that can match no topic, for a future schema subject.")
+    private boolean force;
 
     public AclsAdd(Streams streams) {
         this.streams = streams;
@@ -45,7 +49,11 @@ public final class AclsAdd implements Callable<Integer> {
                 permission.type(),
                 permission.name());
         try (Session session = new Session(common)) {
+            if (!force) {
+                new AclNames(session).check(acl);
+            }
             AclText.print(streams, session.call(new CreateAcls.Request(List.of(acl))).acls, common.json());
+            AclNames.warn(streams, acl);
             permission.warnIfUnknown(session, streams);
         }
         return ExitCode.OK;

@@ -47,6 +47,9 @@ public final class AclsList implements Callable<Integer> {
         try (Session session = new Session(common)) {
             List<Acl> acls = session.call(new DescribeAcls.Request(filter)).acls;
             AclText.print(streams, acls, common.json());
+            if (!common.json()) {
+                acls.forEach(acl -> AclNames.warn(streams, acl));
+            }
         }
         return ExitCode.OK;
     }

@@ -4,11 +4,13 @@ import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
+import io.minikafka.cli.failure.ShellWord;
 import io.minikafka.cli.terminal.Confirmation;
 import io.minikafka.cli.terminal.Streams;
 import io.minikafka.common.acl.Acl;
 import io.minikafka.common.acl.AclFilter;
 import io.minikafka.common.acl.AclPermission;
+import io.minikafka.common.acl.PatternType;
 import io.minikafka.common.api.DeleteAcls;
 import io.minikafka.common.api.DescribeAcls;
 import java.util.List;
@@ -16,6 +18,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code acls remove}. */
 @Command(name = "remove", description = "Removes an ACL. Give the same arguments that added it.")
@@ -31,26 +34,43 @@ public final class AclsRemove implements Callable<Integer> {
     @Mixin
     private Permission permission;
 
+    @Option(names = "--allow", description = "Removes the allow ACL. Needed only if there is also a deny ACL.")
+    private boolean allow;
+
+    @Option(names = "--deny", description = "Removes the deny ACL. Needed only if there is also an allow ACL.")
+    private boolean deny;
+
+    @Option(
+            names = "--literal",
+            description = "Takes a final * as a part of the name. Kafka's tools can add such ACLs.")
+    private boolean literal;
+
     public AclsRemove(Streams streams) {
         this.streams = streams;
     }
 
+    /** The command line that removes exactly this topic ACL. */
+    public static String commandFor(Acl acl) {
+        String user = acl.principal.substring(Acl.USER.length());
+        return "mini-kafka acls remove --" + Permission.text(acl.permission)
+                + (acl.pattern == PatternType.LITERAL && acl.name.endsWith(Acl.ANY) ? " --literal" : "")
+                + (acl.host.equals(Acl.ANY) ? "" : " --host " + ShellWord.of(acl.host))
+                + (user.startsWith("-") || acl.name.startsWith("-") ? " -- " : " ")
+                + ShellWord.of(user) + " " + Permission.text(acl.operation) + " " + ShellWord.of(AclText.name(acl));
+    }
+
     @Override
     public Integer call() {
-        List<AclFilter> filters = Stream.of(AclPermission.values())
-                .map(kind -> AclFilter.of(Acl.of(
-                        kind,
-                        permission.principal(),
-                        permission.host(),
-                        permission.operation(),
-                        permission.type(),
-                        permission.name())))
+        boolean namesKind = allow || deny;
+        List<AclFilter> named = Stream.of(AclPermission.values())
+                .filter(kind -> !namesKind || (kind == AclPermission.ALLOW ? allow : deny))
+                .map(kind -> AclFilter.of(acl(kind)))
                 .toList();
         try (Session session = new Session(common)) {
+            List<AclFilter> filters = namesKind ? named : List.of(AclFilter.of(onlyOne(find(session, named))));
             List<Acl> removed = confirmation.isDryRun() ? find(session, filters) : remove(session, filters);
             if (removed.isEmpty()) {
-                throw new CliException(
-                        ExitCode.NOT_FOUND, "there is no such ACL", "mini-kafka acls list shows all of them");
+                throw notFound();
             }
             AclText.print(streams, removed, common.json());
             if (confirmation.isDryRun() && !common.json()) {
@@ -58,6 +78,41 @@ public final class AclsRemove implements Callable<Integer> {
             }
         }
         return ExitCode.OK;
+    }
+
+    private Acl acl(AclPermission kind) {
+        Acl acl = Acl.of(
+                kind,
+                permission.principal(),
+                permission.host(),
+                permission.operation(),
+                permission.type(),
+                permission.name());
+        return literal
+                ? new Acl(
+                        acl.type, PatternType.LITERAL, permission.name(), acl.principal, acl.host, acl.operation, kind)
+                : acl;
+    }
+
+    /** Removing a deny ACL together with an allow ACL could open the resource through a wider allow ACL. */
+    private Acl onlyOne(List<Acl> found) {
+        if (found.size() > 1) {
+            throw CliException.usage(
+                    permission.principal() + " has both an allow and a deny ACL to "
+                            + Permission.text(permission.operation()) + " " + permission.name()
+                            + "; nothing was changed",
+                    "add --allow or --deny");
+        }
+        return found.stream().findFirst().orElseThrow(this::notFound);
+    }
+
+    private CliException notFound() {
+        boolean isPrefix = acl(AclPermission.ALLOW).pattern == PatternType.PREFIXED;
+        return new CliException(
+                ExitCode.NOT_FOUND,
+                "there is no such ACL",
+                "mini-kafka acls list shows all of them"
+                        + (isPrefix ? "; a literal name that ends with * needs --literal" : ""));
     }
 
     private static List<Acl> find(Session session, List<AclFilter> filters) {

@@ -77,6 +77,9 @@ final class BrokerChecks {
         if (broker.methods.contains(ApiMethod.DESCRIBE_MIRRORS.wireName())) { // not in older brokers
             session.get(session.admin().describeMirrors()).forEach(mirror -> findings.addAll(MirrorChecks.of(mirror)));
         }
+        if (broker.methods.contains(ApiMethod.DESCRIBE_ACLS.wireName())) { // not in older brokers
+            findings.addAll(AclChecks.findings(session));
+        }
         findings.add(exposure());
     }
 

@@ -1,11 +1,17 @@
 package io.minikafka.cli.users;
 
+import io.minikafka.cli.acls.AclNames;
 import io.minikafka.cli.connection.CommonOptions;
 import io.minikafka.cli.connection.Session;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.acl.Acl;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.acl.AclPermission;
+import io.minikafka.common.acl.ResourceType;
 import io.minikafka.common.api.CreateUser;
 import io.minikafka.common.api.NewPassword;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -60,12 +66,28 @@ public final class UsersAdd implements Callable<Integer> {
     @Override
     public Integer call() {
         try (Session session = new Session(common)) {
+            List<Acl> grants = grants();
+            grants.forEach(new AclNames(session)::check);
             Optional<Namesake> namesake = Namesake.find(session, name);
             NewPassword result = session.call(new CreateUser.Request(
                     name, admin, new CreateUser.Grants(read, write, groups), password.read(streams)));
             PasswordInput.print(streams, name, result, "was added", common.json());
             namesake.ifPresent(found -> found.warn(streams));
+            grants.forEach(acl -> AclNames.warn(streams, acl));
         }
         return ExitCode.OK;
+    }
+
+    /** One ACL for each name in the options. */
+    private List<Acl> grants() {
+        List<Acl> acls = new ArrayList<>();
+        read.forEach(topic -> acls.add(grant(AclOperation.READ, ResourceType.TOPIC, topic)));
+        write.forEach(topic -> acls.add(grant(AclOperation.WRITE, ResourceType.TOPIC, topic)));
+        groups.forEach(group -> acls.add(grant(AclOperation.READ, ResourceType.GROUP, group)));
+        return acls;
+    }
+
+    private Acl grant(AclOperation operation, ResourceType type, String names) {
+        return Acl.of(AclPermission.ALLOW, Acl.principal(name), Acl.ANY, operation, type, names);
     }
 }

@@ -8,6 +8,7 @@ import io.minikafka.cli.terminal.Interrupts;
 import io.minikafka.cli.terminal.Terminals;
 import io.minikafka.it.TestBroker;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +40,12 @@ final class AccessCommandsTest extends CliTestBase {
         return runAsIs("", Terminals.NONE, new Interrupts(), all.toArray(new String[0]));
     }
 
+    private static Ran warned(Ran ran) {
+        assertThat(ran.status()).as(ran.err()).isZero();
+        assertThat(ran.err()).isNotEmpty();
+        return ran;
+    }
+
     @Test
     void explainsWhichRuleDecides() {
         assertThat(ok(call("acls", "explain", "ann", "read", "orders")).out()).isEqualTo("no: no ACL allows it\n");
@@ -66,6 +73,95 @@ final class AccessCommandsTest extends CliTestBase {
         ok(call("acls", "remove", "ann", "read", "ord*"));
         assertThat(call("acls", "remove", "ann", "read", "ord*").status()).isEqualTo(ExitCode.NOT_FOUND);
         assertThat(ok(call("acls", "list", "--user", "ann")).out().lines()).hasSize(1);
+    }
+
+    @Test
+    void aNameThatCanMatchNoTopicIsRefused() {
+        for (String name :
+                List.of("orders*-secret", "orders,payments", "*-secret", "**", "a b*", "a?", "..", "x".repeat(250))) {
+            String problem = "the name is \"" + name + "\", which can match no topic; allowed: ";
+
+            assertFails(call("acls", "add", "ann", "all", name, "--deny"), 2, "acls add: " + problem);
+            assertFails(call("users", "add", "ann", "--read", "orders", "--read", name), 2, "users add: " + problem);
+            assertFails(call("users", "add", "ann", "--write", name), 2, "users add: " + problem);
+        }
+        assertFails(call("acls", "add", "ann", "read", "orders/*", "--deny"), 2, "acls add: the name ");
+
+        assertThat(ok(call("acls", "list", "--json")).out()).isEmpty();
+        assertThat(ok(call("users", "list")).out()).doesNotContain("ann");
+    }
+
+    @Test
+    void namesOfTopicsSubjectsAndGroupsAreAccepted(@TempDir Path files) throws IOException {
+        ok(call(
+                "schemas",
+                "add",
+                "Order Event",
+                Files.writeString(files.resolve("a.avsc"), "\"int\"").toString()));
+
+        for (String name : List.of("*", ".*", "a.B_0-", "x".repeat(249) + "*")) {
+            assertThat(ok(call("acls", "add", "ann", "read", name)).err()).isEmpty();
+        }
+        for (String name : List.of("acme/common.proto", "acme/*", "Order Event", "Order E*")) {
+            assertThat(warned(call("acls", "add", "ann", "write", name)).err()).contains("only a schema subject");
+        }
+        assertThat(warned(call("acls", "add", "ann", "read", "--group", "a*-b")).err())
+                .contains("is no pattern or list");
+
+        assertThat(call("doctor").out()).contains("exposure").doesNotContain("ACL");
+    }
+
+    @Test
+    void doctorSaysNothingAboutAclsIfTheBrokerHasNone() throws IOException {
+        secure.close();
+        secure = TestBroker.start(data);
+
+        assertThat(call("doctor").out()).contains("exposure").doesNotContain("ACL");
+    }
+
+    @Test
+    void doctorNamesStoredAclsThatMatchNothingWithTheCommandsThatRemoveThem() {
+        String working =
+                ok(call("acls", "add", "ann", "read", "orders*", "--deny")).out();
+        warned(call("acls", "add", "ann", "read", "orders*-secret", "--deny", "--force"));
+        warned(call("acls", "add", "*", "write", "a,b*", "--host", "::1", "--force"));
+        ok(call("rpc", "createAcls", """
+                {"acls":[{"type":"TOPIC","name":"orders*","principal":"User:ann","operation":"READ","permission":"DENY"}]}"""));
+
+        Ran listed = warned(call("acls", "list"));
+        String findings = call("doctor").out();
+
+        assertThat(listed.out()).hasLineCount(5);
+        assertThat(listed.err()).hasLineCount(3).contains("the literal name \"orders*\" can match no topic");
+        assertThat(findings)
+                .contains("a deny ACL of User:ann protects nothing: no topic can have the name \"orders*-secret\"")
+                .contains("an allow ACL of User:* grants nothing: no topic can begin with \"a,b\"");
+        findings.lines()
+                .filter(line -> line.contains("acls remove"))
+                .map(line -> line.substring(line.indexOf("acls remove")).replace("'", ""))
+                .forEach(command -> ok(call(command.split(" ", -1))));
+        assertThat(ok(call("acls", "list")).out()).isEqualTo(working);
+    }
+
+    @Test
+    void removingNeedsTheKindOnlyWhereBothExist() {
+        String allow = ok(call("acls", "add", "ann", "read", "pii")).out();
+        String deny = ok(call("acls", "add", "ann", "read", "pii", "--deny")).out();
+        String both = "acls remove: User:ann has both an allow and a deny ACL to read pii";
+
+        assertFails(call("acls", "remove", "ann", "read", "pii", "--yes"), 2, both);
+        assertFails(call("acls", "remove", "ann", "read", "pii", "--dry-run"), 2, both);
+        assertThat(ok(call("acls", "remove", "ann", "read", "pii", "--deny", "--dry-run"))
+                        .out())
+                .startsWith(deny);
+        assertThat(ok(call("acls", "remove", "ann", "read", "pii", "--allow", "--deny", "--dry-run"))
+                        .out())
+                .contains("may", "must not");
+        assertThat(ok(call("acls", "remove", "ann", "read", "pii", "--allow")).out())
+                .isEqualTo(allow);
+        assertThat(call("acls", "remove", "ann", "read", "pii", "--allow").status())
+                .isEqualTo(ExitCode.NOT_FOUND);
+        assertThat(ok(call("acls", "remove", "ann", "read", "pii")).out()).isEqualTo(deny);
     }
 
     @Test

@@ -1,0 +1,40 @@
+// @ts-check
+import { call } from './api.js';
+
+/**
+ * Finds ACLs whose resource name matches nothing, by the rules of the command line's class `AclNames`.
+ *
+ * @typedef {import('./pages/access.js').Acl} Acl
+ */
+
+const TOPIC = /^[\w.-]{1,249}$/;
+const IMPORT_PATH = /^[\w.:-]*\/[\w.:/-]*$/;
+
+/** @param {Acl} acl */
+export function matchesNoTopic({ type, pattern, name }) {
+    if (type !== 'TOPIC') return false;
+    if (pattern === 'PREFIXED') return !TOPIC.test(name);
+    return name !== '*' && (!TOPIC.test(name) || name === '.' || name === '..');
+}
+
+/**
+ * Throws if a topic ACL applies to no possible topic, no import path and no existing schema subject.
+ *
+ * @param {Acl} acl allows an operation on a literal name
+ */
+export async function checkName(acl) {
+    if (!matchesNoTopic(acl) || (acl.operation !== 'READ' && IMPORT_PATH.test(acl.name)) || await namesSubject(acl.name)) return;
+    throw new Error(`The name "${acl.name}" can match no topic; allowed: 1 to 249 of the characters a-z, A-Z, 0-9, '.', '_' and '-'. `
+        + 'For a schema subject that does not exist yet, use mini-kafka acls add --force.');
+}
+
+/** @param {string} name */
+async function namesSubject(name) {
+    /** @type {{topics: {name: string}[]}} */
+    const { topics } = await call('metadata', {});
+    // A request to an unused registry would create its topic in a cluster.
+    if (!topics.some((topic) => topic.name === '__schemas')) return false;
+    /** @type {{versions: {subject: string}[]}} */
+    const { versions } = await call('listSchemas', { latestOnly: true, deleted: true });
+    return versions.some(({ subject }) => subject.replace(/-(key|value)$/, '') === name);
+}

@@ -1,0 +1,105 @@
+package io.minikafka.cli.acls;
+
+import io.minikafka.cli.connection.Session;
+import io.minikafka.cli.failure.CliException;
+import io.minikafka.cli.schemas.ParsedSchemas;
+import io.minikafka.cli.terminal.SafeText;
+import io.minikafka.cli.terminal.Streams;
+import io.minikafka.common.TopicName;
+import io.minikafka.common.acl.Acl;
+import io.minikafka.common.acl.AclOperation;
+import io.minikafka.common.acl.AclPermission;
+import io.minikafka.common.acl.PatternType;
+import io.minikafka.common.acl.ResourceType;
+import io.minikafka.common.error.BrokerException;
+import io.minikafka.common.schema.SchemaOption;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * Finds ACLs whose resource name matches nothing. The broker stores them, as Kafka does. A topic ACL can also name a schema subject,
+ * which may have characters that no topic has. The console has the same rules in {@code acl-names.js}.
+ */
+public final class AclNames {
+    /** Such as {@code acme/common.proto}. Its ACL may be needed before the subject exists. */
+    private static final Pattern IMPORT_PATH = Pattern.compile("[\\w.:-]*/[\\w.:/-]*");
+
+    private final Session session;
+    private List<String> subjects; // null until a name needs them
+
+    public AclNames(Session session) {
+        this.session = session;
+    }
+
+    /** @throws CliException if the ACL {@link #matchesNothing} */
+    public void check(Acl acl) {
+        if (matchesNothing(acl)) {
+            throw CliException.usage(
+                    "the name is \"" + AclText.name(acl) + "\", which can match no topic; allowed: one name of 1 to "
+                            + TopicName.MAX_LENGTH
+                            + " of the characters a-z, A-Z, 0-9, '.', '_' and '-', with * only at its end",
+                    "for a schema subject that does not exist yet, use mini-kafka acls add --force");
+        }
+    }
+
+    /** Whether a topic ACL applies to no possible topic, no import path and no existing subject. */
+    public boolean matchesNothing(Acl acl) {
+        if (!matchesNoTopic(acl)) {
+            return false;
+        }
+        if (acl.operation == AclOperation.READ) { // no subject needs READ, but allowing it implies DESCRIBE
+            return acl.permission == AclPermission.DENY || !matchesSubject(acl);
+        }
+        return !IMPORT_PATH.matcher(acl.name).matches() && !matchesSubject(acl);
+    }
+
+    /** Warns of a name that probably matches less than its author expects. Groups and transactional ids may have any character. */
+    public static void warn(Streams streams, Acl acl) {
+        String name = "the " + Permission.text(acl.pattern) + " name \"" + acl.name + "\"";
+        if (matchesNoTopic(acl)) {
+            streams.err().println(SafeText.of(name + " can match no topic, only a schema subject"));
+        } else if (!matchesAll(acl) && (acl.name.contains("*") || acl.name.contains(","))) {
+            streams.err().println(SafeText.of(name + " is no pattern or list: its * or comma matches only itself"));
+        }
+    }
+
+    private static boolean matchesAll(Acl acl) {
+        return acl.pattern == PatternType.LITERAL && acl.name.equals(Acl.ANY);
+    }
+
+    private static boolean matchesNoTopic(Acl acl) {
+        if (acl.type != ResourceType.TOPIC || matchesAll(acl)) {
+            return false;
+        }
+        try {
+            // "." and ".." are no topics, but a topic may begin with them.
+            TopicName.check(acl.pattern == PatternType.PREFIXED ? acl.name.replace('.', '_') : acl.name);
+            return false;
+        } catch (BrokerException e) {
+            return true;
+        }
+    }
+
+    private boolean matchesSubject(Acl acl) {
+        if (subjects == null) {
+            subjects = listSubjects();
+        }
+        return subjects.stream()
+                .map(subject -> subject.replaceFirst("-(key|value)$", ""))
+                .anyMatch(name ->
+                        acl.pattern == PatternType.PREFIXED ? name.startsWith(acl.name) : name.equals(acl.name));
+    }
+
+    /** A request to an unused registry would create its topic in a cluster. */
+    private List<String> listSubjects() {
+        if (session.get(session.admin().listTopics()).stream()
+                .noneMatch(topic -> topic.name().equals(ParsedSchemas.TOPIC))) {
+            return List.of();
+        }
+        return session
+                .get(session.admin().schemas().listSchemas(SchemaOption.LATEST_ONLY, SchemaOption.DELETED))
+                .stream()
+                .map(version -> version.subject)
+                .toList();
+    }
+}
