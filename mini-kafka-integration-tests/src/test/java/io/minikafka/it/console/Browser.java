@@ -2,94 +2,61 @@ package io.minikafka.it.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.logging.Level;
 import org.openqa.selenium.By;
 import org.openqa.selenium.JavascriptExecutor;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.WebElement;
+import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chrome.ChromeDriver;
-import org.openqa.selenium.chrome.ChromeDriverService;
-import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
-import org.openqa.selenium.logging.LoggingPreferences;
 import org.openqa.selenium.support.ui.ExpectedConditions;
 import org.openqa.selenium.support.ui.WebDriverWait;
 
-/** A browser without a window, with the operations that many tests need. It waits long for what a test expects. */
+/** A tab of the {@link SharedChromium}, with the operations that many tests need. It waits long for what a test expects. */
 final class Browser implements AutoCloseable {
     /** A browser on a machine that has other things to do takes its time. */
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    private static final int WIDTH = 1280;
-    private static final int HEIGHT = 860;
+    static final int WIDTH = 1280;
+    static final int HEIGHT = 860;
 
     private final ChromeDriver driver;
+    private final String blankTab;
+    private final Set<String> origins = new HashSet<>();
 
-    /** The browser and its driver, if this machine has both. */
-    record Programs(Path browser, Path driver) {
-        static Optional<Programs> find() {
-            return onPath("chromium", "chromium-browser", "google-chrome")
-                    .flatMap(browser -> onPath("chromedriver").map(driver -> new Programs(browser, driver)));
-        }
-
-        private static Optional<Path> onPath(String... names) {
-            List<String> folders = List.of(System.getenv("PATH").split(File.pathSeparator));
-            return Arrays.stream(names)
-                    .flatMap(name -> folders.stream().map(folder -> Path.of(folder, name)))
-                    .filter(Files::isExecutable)
-                    .findFirst();
-        }
+    private Browser(ChromeDriver driver, String blankTab) {
+        this.driver = driver;
+        this.blankTab = blankTab;
     }
 
-    /** @param profile a folder of this browser's own */
-    Browser(Programs programs, Path profile) {
-        ChromeOptions options = new ChromeOptions();
-        options.setBinary(programs.browser().toFile());
-        options.addArguments(
-                "--headless=new",
-                "--no-sandbox", // containers run tests as root, who has none
-                "--disable-gpu",
-                "--disable-dev-shm-usage",
-                "--disable-quic",
-                "--no-first-run",
-                "--disable-background-networking",
-                "--disable-component-update",
-                "--disable-sync",
-                "--hide-scrollbars",
-                "--no-proxy-server",
-                "--window-size=" + WIDTH + "," + HEIGHT,
-                "--user-data-dir=" + profile);
-        LoggingPreferences logs = new LoggingPreferences();
-        logs.enable(LogType.BROWSER, Level.ALL);
-        options.setCapability("goog:loggingPrefs", logs);
-        driver = new ChromeDriver(
-                new ChromeDriverService.Builder()
-                        .usingDriverExecutable(programs.driver().toFile())
-                        .usingAnyFreePort()
-                        .build(),
-                options);
-        screen(WIDTH, HEIGHT);
+    static Browser inNewTab(ChromeDriver driver, String blankTab) {
+        driver.switchTo().window(blankTab).switchTo().newWindow(WindowType.TAB);
+        Browser browser = new Browser(driver, blankTab);
+        browser.usualScreen();
+        return browser;
     }
 
     /** Loads the page anew, also where only what is after # differs. */
     void open(String address) {
         driver.get("about:blank");
-        driver.get(address);
+        visit(address);
     }
 
     /** As a link of the console does: without loading anything anew, if it is the console that is open. */
     void visit(String address) {
+        origins.add(address.replaceFirst("(//[^/]+).*", "$1"));
         driver.get(address);
     }
 
@@ -231,8 +198,16 @@ final class Browser implements AutoCloseable {
         assertThat(complaints()).isEmpty();
     }
 
+    /** History, emulation and blocked addresses end with the tab. This also clears what tabs share. */
     @Override
     public void close() {
-        driver.quit();
+        driver.close();
+        driver.switchTo().window(blankTab);
+        for (String origin : origins) {
+            driver.executeCdpCommand("Storage.clearDataForOrigin", Map.of("origin", origin, "storageTypes", "all"));
+        }
+        driver.executeCdpCommand("Network.clearBrowserCookies", Map.of());
+        driver.executeCdpCommand("Network.clearBrowserCache", Map.of());
+        complaints();
     }
 }

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The console of one broker shows all of its cluster. */
@@ -25,6 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
 final class ConsoleClusterTest {
     private static final int PARTITIONS = 6;
 
+    @RegisterExtension
+    static final SharedChromium CHROMIUM = new SharedChromium();
+
     @TempDir
     private static Path folder;
 
@@ -34,9 +38,8 @@ final class ConsoleClusterTest {
 
     @BeforeAll
     void startsClusterAndBrowser() {
-        Browser.Programs programs = Browser.Programs.find().orElseGet(ConsoleTestBase::without);
         cluster = TestCluster.start(folder, 3);
-        browser = new Browser(programs, folder.resolve("profile"));
+        browser = CHROMIUM.openTab();
         rpc = new Rpc(cluster.broker(1).address());
     }
 

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Counting, retrying and discarding dead letters in the console. It runs in a cluster, where the broker forwards the calls. */
@@ -38,6 +39,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class ConsoleDeadLettersTest {
     private static final String PASSWORD = "a long password";
+
+    @RegisterExtension
+    static final SharedChromium CHROMIUM = new SharedChromium();
 
     @TempDir
     private static Path directory;
@@ -48,9 +52,8 @@ final class ConsoleDeadLettersTest {
 
     @BeforeAll
     void startsClusterAndBrowser() {
-        Browser.Programs programs = Browser.Programs.find().orElseGet(ConsoleTestBase::without);
         cluster = TestCluster.start(directory, 3);
-        browser = new Browser(programs, directory.resolve("profile"));
+        browser = CHROMIUM.openTab();
         rpc = new Rpc(cluster.broker(1).address());
     }
 

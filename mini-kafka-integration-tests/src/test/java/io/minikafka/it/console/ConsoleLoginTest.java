@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The console of a broker with logins and ACLs. */
@@ -31,6 +32,9 @@ final class ConsoleLoginTest {
     private static final String ADMINS = "admins password";
     private static final String ANNS = "password of ann";
 
+    @RegisterExtension
+    static final SharedChromium CHROMIUM = new SharedChromium();
+
     @TempDir
     private static Path folder;
 
@@ -39,7 +43,6 @@ final class ConsoleLoginTest {
 
     @BeforeAll
     void startsBrokerAndBrowser() throws IOException {
-        Browser.Programs programs = Browser.Programs.find().orElseGet(ConsoleTestBase::without);
         broker = TestBroker.start(
                 folder.resolve("data"),
                 "authentication=required",
@@ -55,7 +58,7 @@ final class ConsoleLoginTest {
             admin.rpc("produce", "{\"partitions\":[{\"topic\":\"orders\",\"records\":[{\"value\":\"tea\"}]}]}")
                     .join();
         }
-        browser = new Browser(programs, folder.resolve("profile"));
+        browser = CHROMIUM.openTab();
     }
 
     @AfterAll

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
@@ -35,6 +36,9 @@ import org.openqa.selenium.Keys;
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("slow")
 final class ConsoleQueueActionsTest {
+    @RegisterExtension
+    static final SharedChromium CHROMIUM = new SharedChromium();
+
     @TempDir
     private static Path folder;
 
@@ -46,7 +50,6 @@ final class ConsoleQueueActionsTest {
 
     @BeforeAll
     void startsClusterAndBrowser() {
-        Browser.Programs programs = Browser.Programs.find().orElseGet(ConsoleTestBase::without);
         cluster = new TestCluster(
                 folder,
                 3,
@@ -56,7 +59,7 @@ final class ConsoleQueueActionsTest {
                         "auto.leader.rebalance.enable",
                         "false")); // the coordinator stays
         cluster.start(1, 2, 3);
-        browser = new Browser(programs, folder.resolve("profile"));
+        browser = CHROMIUM.openTab();
         int id = browser.await()
                 .ignoring(AssertionError.class)
                 .until(d ->

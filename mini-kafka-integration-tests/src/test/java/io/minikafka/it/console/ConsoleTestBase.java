@@ -1,8 +1,5 @@
 package io.minikafka.it.console;
 
-import static org.assertj.core.api.Assertions.fail;
-import static org.junit.jupiter.api.Assumptions.abort;
-
 import io.minikafka.broker.Broker;
 import io.minikafka.it.TestBroker;
 import io.netty.util.LeakPresenceDetector;
@@ -15,15 +12,16 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * All tests of a class share one browser, whose start takes seconds, and one broker; each has topics and groups of its own. A
- * machine without chromium and chromedriver skips them, unless {@code -Dminikafka.tools=required}.
- */
+/** All tests of a class share one tab of the browser and one broker; each has topics and groups of its own. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 abstract class ConsoleTestBase {
+    @RegisterExtension
+    static final SharedChromium CHROMIUM = new SharedChromium();
+
     @TempDir
     static Path folder;
 
@@ -34,17 +32,11 @@ abstract class ConsoleTestBase {
 
     @BeforeAll
     void startsBrokerAndBrowser() throws IOException {
-        Browser.Programs programs = Browser.Programs.find().orElseGet(ConsoleTestBase::without);
         startBroker(0);
         rpc = new Rpc(broker.address());
-        browser = new Browser(programs, folder.resolve("profile"));
+        browser = CHROMIUM.openTab();
         examples = new Examples(rpc);
         examples.create();
-    }
-
-    static Browser.Programs without() {
-        String missing = "there is no chromium and chromedriver on the PATH";
-        return System.getProperty("minikafka.tools", "").equals("required") ? fail(missing) : abort(missing);
     }
 
     final void startBroker(int port) throws IOException {

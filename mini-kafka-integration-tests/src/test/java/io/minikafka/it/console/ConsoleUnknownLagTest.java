@@ -6,17 +6,20 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The pages of groups and queues while one of their partitions has no leader. */
 @Timeout(300)
 @Tag("slow")
 final class ConsoleUnknownLagTest {
+    @RegisterExtension
+    static final SharedChromium CHROMIUM = new SharedChromium();
+
     @Test
     void noPageSaysThatTheyHaveCaughtUp(@TempDir Path folder) throws Exception {
-        Browser.Programs programs = Browser.Programs.find().orElseGet(ConsoleTestBase::without);
         try (TestCluster cluster = TestCluster.start(folder, 3);
-                Browser browser = new Browser(programs, folder.resolve("profile"))) {
+                Browser browser = CHROMIUM.openTab()) {
             LeaderlessInput.createIn(cluster);
             String console = "http://127.0.0.1:" + cluster.broker(1).address().getPort() + "/#/";
 
