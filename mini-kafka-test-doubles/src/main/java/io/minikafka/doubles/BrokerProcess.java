@@ -21,7 +21,7 @@ import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * A broker as a process of its own, with the smallest heap that it is made for. It runs from the test's class path, so
- * that no build step has to come first. Closing it leaves no process behind.
+ * that no build step has to come first. Closing it leaves no process behind, and fails if an assertion of the broker has failed.
  */
 public final class BrokerProcess implements AutoCloseable {
     /** What the log says of a response with an error that is not in the table of its API. No test may cause one. */
@@ -101,7 +101,8 @@ public final class BrokerProcess implements AutoCloseable {
      */
     public static BrokerProcess launch(List<String> wrapper, List<String> program, Path folder, List<String> words)
             throws IOException {
-        List<String> all = new ArrayList<>(program);
+        List<String> all = new ArrayList<>(JavaProcess.FATAL_ASSERTIONS);
+        all.addAll(program);
         all.addAll(words);
         return new BrokerProcess(wrapper, all, folder);
     }

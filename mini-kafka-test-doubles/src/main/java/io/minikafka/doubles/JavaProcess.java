@@ -1,5 +1,6 @@
 package io.minikafka.doubles;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedReader;
@@ -7,12 +8,14 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * A program in a small virtual machine of its own, which can be paused, resumed and killed.
@@ -20,13 +23,27 @@ import java.util.function.Consumer;
  * <p>Threads: {@code onLine} gets each line of its standard output on a thread of its own; standard error goes to a file.
  */
 public final class JavaProcess implements AutoCloseable {
+    /**
+     * Options that end Java at the first failed assertion, which {@link #close} then reports. A broker catches errors and goes on,
+     * and its clients retry, so a test would not notice the failure otherwise.
+     */
+    public static final List<String> FATAL_ASSERTIONS = List.of(
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:AbortVMOnException=java.lang.AssertionError",
+            "-XX:+ErrorFileToStderr",
+            "-XX:-CreateCoredumpOnCrash");
+
+    private static final String ABORTED = "Saw java.lang.AssertionError";
+    private static final int REPORTED_LINES = 60;
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
     private final Process process;
+    private final Path errors;
     private final Thread reader;
 
-    private JavaProcess(Process process, Consumer<String> onLine) {
+    private JavaProcess(Process process, Path errors, Consumer<String> onLine) {
         this.process = process;
+        this.errors = errors;
         this.reader = new Thread(() -> read(onLine), "output of " + process.pid());
     }
 
@@ -48,6 +65,7 @@ public final class JavaProcess implements AutoCloseable {
         List<String> command = new ArrayList<>(wrapper);
         command.addAll(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-ea",
                 "-Xmx64m",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
@@ -58,7 +76,7 @@ public final class JavaProcess implements AutoCloseable {
             Process process = new ProcessBuilder(command)
                     .redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile()))
                     .start();
-            JavaProcess started = new JavaProcess(process, onLine);
+            JavaProcess started = new JavaProcess(process, errors, onLine);
             started.reader.setDaemon(true);
             started.reader.start();
             return started;
@@ -141,7 +159,7 @@ public final class JavaProcess implements AutoCloseable {
     private void signal(String name) {
         try {
             Process kill = new ProcessBuilder("kill", name, Long.toString(process.pid())).start();
-            if (!kill.waitFor(10, TimeUnit.SECONDS)) {
+            if (!kill.waitFor(DEADLINE.toSeconds(), TimeUnit.SECONDS)) {
                 throw new AssertionError("kill " + name + " still runs");
             }
         } catch (IOException e) {
@@ -152,8 +170,23 @@ public final class JavaProcess implements AutoCloseable {
         }
     }
 
+    /** @throws AssertionError if {@link #FATAL_ASSERTIONS} ended this process, or an earlier one with the same file of errors */
     @Override
     public void close() {
         kill();
+        if (!Files.exists(errors)) {
+            return;
+        }
+        try (Stream<String> lines = Files.lines(errors, ISO_8859_1)) { // a kill may have cut a character
+            List<String> report = lines.dropWhile(line -> !line.contains(ABORTED))
+                    .filter(line -> !line.startsWith("Command Line:"))
+                    .limit(REPORTED_LINES)
+                    .toList();
+            if (!report.isEmpty()) {
+                throw new AssertionError("an assertion failed, says " + errors + ":\n" + String.join("\n", report));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

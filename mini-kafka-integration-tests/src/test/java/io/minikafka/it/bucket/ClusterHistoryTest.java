@@ -64,6 +64,7 @@ final class ClusterHistoryTest {
 
     @AfterEach
     void stopCluster() {
+        processes.values().forEach(BrokerProcess::kill); // first, because close may throw
         processes.values().forEach(BrokerProcess::close);
     }
 

@@ -46,6 +46,7 @@ public final class RestartedBroker implements AutoCloseable {
 
     /** Returns the milliseconds until it said that it is ready. */
     public long start() {
+        close(); // reports a failed assertion of the previous process
         long began = System.nanoTime();
         try {
             process = BrokerProcess.start(data, words.toArray(new String[0]));

@@ -39,6 +39,7 @@ final class KilledRegistryTest {
 
     @AfterEach
     void stop() {
+        brokers.values().forEach(BrokerProcess::kill); // first, because close may throw
         brokers.values().forEach(BrokerProcess::close);
     }
 

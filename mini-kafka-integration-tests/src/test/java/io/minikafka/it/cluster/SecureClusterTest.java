@@ -115,6 +115,7 @@ final class SecureClusterTest {
 
     @AfterAll
     static void stopCluster() {
+        BROKERS.values().forEach(BrokerProcess::kill); // first, because close may throw
         BROKERS.values().forEach(BrokerProcess::close);
     }
 

@@ -90,6 +90,9 @@ final class BrokerProcesses implements AutoCloseable {
     }
 
     private void launch(int id) {
+        if (running.containsKey(id)) {
+            running.remove(id).close(); // reports a failed assertion of the previous process
+        }
         List<String> program = new ArrayList<>(List.of("-Xmx192m"));
         program.addAll(BrokerProcess.classPathAndMain());
         List<String> words = List.of(
@@ -129,7 +132,9 @@ final class BrokerProcesses implements AutoCloseable {
 
     /** Waits until a broker that was removed from the cluster has ended, and deletes what it leaves. */
     void awaitRemoval(int id) throws IOException {
-        running.remove(id).awaitEnd();
+        try (BrokerProcess removed = running.remove(id)) {
+            removed.awaitEnd();
+        }
         BrokerFiles.delete(data(id));
     }
 
@@ -192,7 +197,8 @@ final class BrokerProcesses implements AutoCloseable {
 
     @Override
     public void close() {
-        running.values().forEach(BrokerProcess::close);
+        running.values().forEach(BrokerProcess::kill);
         smallDisk.ifPresent(SmallDisk::close);
+        running.values().forEach(BrokerProcess::close); // last, because it may throw
     }
 }

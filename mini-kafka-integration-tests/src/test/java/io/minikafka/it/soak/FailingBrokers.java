@@ -134,6 +134,7 @@ interface FailingBrokers extends AutoCloseable {
                     disk(cuts + 1).toString(),
                     "port=" + port,
                     "log.flush.policy=" + flushPolicy));
+            words.addAll(0, JavaProcess.FATAL_ASSERTIONS);
             words.addAll(List.of(Soak.BROKER));
             AtomicBoolean isReady = new AtomicBoolean();
             broker = JavaProcess.start(words, errors(), line -> isReady.compareAndSet(false, line.equals("ready")));
