@@ -8,6 +8,7 @@ import io.minikafka.broker.cluster.MemoryQuorum;
 import io.minikafka.broker.cluster.QuorumMetadata;
 import io.minikafka.broker.config.BrokerConfig;
 import io.minikafka.broker.metadata.BrokerImage;
+import io.minikafka.broker.request.RequestHook;
 import io.minikafka.broker.security.LoginPolicy;
 import io.minikafka.broker.storage.FileSystem;
 import java.io.IOException;
@@ -36,6 +37,7 @@ public final class TestCluster implements AutoCloseable {
     private final MemoryQuorum quorum = new MemoryQuorum();
     private final NavigableMap<Integer, CompletableFuture<Broker>> brokers = new TreeMap<>(); // that start or run
     private final Map<Integer, FileSystem> disks = new HashMap<>();
+    private final Map<Integer, RequestHook> hooks = new HashMap<>();
 
     /**
      * @param size how many addresses the list of brokers has. Nobody listens there yet
@@ -78,6 +80,12 @@ public final class TestCluster implements AutoCloseable {
         return this;
     }
 
+    /** The requests of the broker pass {@code hook} from its next start on. */
+    public TestCluster withHook(int id, RequestHook hook) {
+        hooks.put(id, hook);
+        return this;
+    }
+
     /** Starts these brokers at the same time, and returns when all run and each broker knows that. */
     public void start(int... ids) {
         List<CompletableFuture<Broker>> starting =
@@ -96,7 +104,7 @@ public final class TestCluster implements AutoCloseable {
                                 config(id),
                                 disks.getOrDefault(id, FileSystem.local()),
                                 BrokerClock.system(),
-                                Optional.empty(),
+                                Optional.ofNullable(hooks.get(id)),
                                 LoginPolicy.OPEN,
                                 () -> quorum));
                     } catch (Throwable t) {

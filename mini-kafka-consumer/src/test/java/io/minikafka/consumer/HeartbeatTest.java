@@ -251,17 +251,19 @@ final class HeartbeatTest extends GroupTestBase {
 
     @Test
     void aConsumerThatDoesNotPollInTimeLeavesTheGroupWithTheReason() {
+        broker.run(() -> broker.group.heartbeatIntervalMs = 20);
         broker.appendNumbers("orders", 0, 0, 20);
-        var consumer = member("max.poll.interval.ms", "150", "max.poll.records", "10");
+        var consumer = member("max.poll.interval.ms", "20000", "max.poll.records", "10");
         Journal journal = new Journal();
         consumer.subscribe(List.of("orders"), journal);
         pollValues(consumer, 10);
 
+        pausedNanos.addAndGet(Duration.ofSeconds(21).toNanos());
         await().until(() -> broker.on(() -> broker.group.memberIds()).isEmpty());
         assertThatThrownBy(consumer::commitSync)
                 .isInstanceOf(CommitFailedException.class)
                 .hasMessageContaining("max.poll.interval.ms")
-                .hasMessageContaining("150 ms");
+                .hasMessageContaining("20000 ms");
 
         assertThat(pollValues(consumer, 10)).isEqualTo(numbers(0, 10));
         assertThat(journal.calls.get(1)).startsWith("lost");

@@ -8,13 +8,14 @@ import io.minikafka.common.rpc.GrowingBuffer;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 final class ConnectionMemoryTest {
     private static final int KB = 1 << 10;
@@ -207,16 +208,18 @@ final class ConnectionMemoryTest {
     }
 
     @Test
-    @Timeout(5)
     void thousandsThatHaveToLeaveRoomDoNotSlowDownOthers() {
         Connection greedy = new Connection().answered();
         ByteBuf served = greedy.receive(150 * KB, 150 * KB).complete();
         MemoryPool pool = budget.shortRequests();
 
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        long startNanos = threads.getCurrentThreadCpuTime();
         for (int i = 0; i < 10_000; i++) { // each looks whether there is some now
             pool.add(new MemoryPool.Wait(greedy.memory, pool, KB, () -> {}));
         }
 
+        assertThat(threads.getCurrentThreadCpuTime() - startNanos).isLessThan(TimeUnit.SECONDS.toNanos(5));
         assertThat(pool.held()).isEqualTo(150 * KB);
         served.release();
     }

@@ -7,6 +7,8 @@ import io.minikafka.broker.group.Assignor.Claim;
 import io.minikafka.broker.group.Assignor.Input;
 import io.minikafka.broker.group.Assignor.Strength;
 import io.minikafka.common.TopicPartition;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -154,15 +156,16 @@ final class AssignorTest {
         Input input = new Input(members, counts, allWithOne);
         UNIFORM.assign(input);
 
-        long fastestNanos = Long.MAX_VALUE; // the machine may be busy during the others
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        long fastestNanos = Long.MAX_VALUE;
         for (int i = 0; i < 10; i++) {
-            long start = System.nanoTime();
+            long start = threads.getCurrentThreadCpuTime();
             UNIFORM.assign(input);
-            fastestNanos = Math.min(fastestNanos, System.nanoTime() - start);
+            fastestNanos = Math.min(fastestNanos, threads.getCurrentThreadCpuTime() - start);
         }
 
         System.out.println("uniform: 100 members, 1000 partitions, 980 moves: " + fastestNanos / 1000 + " us");
-        assertThat(fastestNanos).isLessThan(Duration.ofMillis(200).toNanos()); // a few on an idle machine
+        assertThat(fastestNanos).isLessThan(Duration.ofMillis(200).toNanos()); // it takes a few
     }
 
     private static Input randomInput(Random random, boolean sameTopics) {

@@ -4,6 +4,7 @@ import static io.minikafka.it.bucket.ClusterNodes.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.minikafka.broker.log.CapturedLog;
 import io.minikafka.broker.tls.ClusterKey;
 import io.minikafka.broker.tool.LeaveCluster;
 import io.minikafka.common.tls.TrustStore;
@@ -103,8 +104,15 @@ final class ClusterRoundsTest {
 
             for (int id : List.of(3, 1, 2)) {
                 long startNanos = System.nanoTime();
-                nodes.stop(id);
-                assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isLessThan(Duration.ofSeconds(10));
+                try (CapturedLog log = new CapturedLog()) {
+                    nodes.stop(id);
+                    assertThat(log.messages())
+                            .as("the last round ends before its timeout")
+                            .noneMatch(line -> line.matches("No restore point .*(\\d ms|TimeoutException).*"));
+                }
+                assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
+                        .as("the handover ends before its timeout")
+                        .isLessThan(Duration.ofSeconds(30));
             }
 
             assertThat(nodes.newestPoint().unsaved()).isEmpty();

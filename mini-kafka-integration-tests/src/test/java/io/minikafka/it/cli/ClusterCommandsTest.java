@@ -34,6 +34,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands that show and change a cluster. */
 final class ClusterCommandsTest extends CliTestBase {
+    /** A command that waits for this timeout fails its test. */
+    private static final String LONGER_THAN_THE_TEST = "--timeout=5m";
+
     private static TestCluster cluster;
 
     @BeforeAll
@@ -227,26 +230,28 @@ final class ClusterCommandsTest extends CliTestBase {
             three.quorum().cutOff(3);
             three.stop(2);
             three.stop(3);
-            await().atMost(Duration.ofSeconds(20))
-                    .until(() -> ask(three, "cluster", "describe").out().contains("do not answer"));
+            await().until(() -> ask(three, "cluster", "describe", LONGER_THAN_THE_TEST)
+                    .out()
+                    .contains("do not answer"));
 
-            long startNanos = System.nanoTime();
-            assertThat(ok(ask(three, "cluster", "describe")).out())
+            assertThat(ok(ask(three, "cluster", "describe", LONGER_THAN_THE_TEST))
+                            .out())
                     .contains("no controller")
                     .containsPattern("(?m)^ +1 +127\\.0\\.0\\.1:\\d+ +active ")
                     .containsPattern("(?m)^ +2 +127\\.0\\.0\\.1:\\d+ +unreachable ");
-            assertThat(ok(ask(three, "topics", "describe", "orders")).out())
+            assertThat(ok(ask(three, "topics", "describe", "orders", LONGER_THAN_THE_TEST))
+                            .out())
                     .containsPattern("(?m)^ +" + own + " +1 .* 0 +1 +1 ") // first and end offset, and records
                     .containsPattern("(?m)^ +" + leaders.indexOf(2) + " +2, does not answer ")
                     .containsPattern("broker 2 \\(.*\\) and broker 3 \\(.*\\) do not answer");
-            assertThat(ask(three, "consume", "orders"))
+            assertThat(ask(three, "consume", "orders", LONGER_THAN_THE_TEST))
                     .satisfies(refused -> assertThat(refused.status()).isEqualTo(ExitCode.UNREACHABLE))
                     .satisfies(refused -> assertThat(refused.err())
                             .contains("orders-" + leaders.indexOf(2), "cannot be read now", "-p " + own));
-            assertThat(ok(ask(three, "consume", "orders", "-p", "" + own)).out())
+            assertThat(ok(ask(three, "consume", "orders", "-p", "" + own, LONGER_THAN_THE_TEST))
+                            .out())
                     .isEqualTo("value\n");
             assertThat(write(three, "another", own).err()).contains("cannot be written now: broker 2");
-            assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isLessThan(Duration.ofSeconds(10));
         }
     }
 
@@ -259,6 +264,7 @@ final class ClusterCommandsTest extends CliTestBase {
                 "orders",
                 "-p",
                 Integer.toString(partition),
+                LONGER_THAN_THE_TEST,
                 "--bootstrap-server",
                 asked.bootstrap());
     }

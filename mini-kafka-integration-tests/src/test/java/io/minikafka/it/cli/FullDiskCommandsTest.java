@@ -10,7 +10,6 @@ import io.minikafka.cli.terminal.Terminals;
 import io.minikafka.it.TestBroker;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -18,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 final class FullDiskCommandsTest extends CliTestBase {
-    private static final int TIMEOUT_SECONDS = 4;
+    private static final int TIMEOUT_SECONDS = 8;
 
     private final FaultyDisk disk = new FaultyDisk();
     private Broker full;
@@ -41,11 +40,10 @@ final class FullDiskCommandsTest extends CliTestBase {
     }
 
     @Test
-    void producingGivesUpAfterTheTimeoutHoweverMuchIsBufferedAndSaysWhatWasWritten() {
+    void producingGivesUpAfterTheTimeoutAndSaysWhatWasWritten() {
         disk.leaveRoomFor(5_000_000);
         String lines = ("x".repeat(99) + "\n").repeat(400_000); // more than the producer's buffer
 
-        long startNanos = System.nanoTime();
         Ran ran = run(
                 lines,
                 Terminals.NONE,
@@ -56,8 +54,6 @@ final class FullDiskCommandsTest extends CliTestBase {
                 "--bootstrap-server",
                 address);
 
-        assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
-                .isLessThan(Duration.ofSeconds(2 * TIMEOUT_SECONDS)); // each buffered record had its own time once
         disk.makeRoom();
         long written = ok(run("topics", "describe", "orders", "--json", "--bootstrap-server", address))
                 .json()
@@ -67,16 +63,42 @@ final class FullDiskCommandsTest extends CliTestBase {
         assertThat(written).isPositive();
         assertFails(ran, 1, "produce: line " + (written + 1) + ": ");
         assertThat(ran.err())
-                .contains("KAFKA_STORAGE_ERROR", "mini-kafka doctor")
+                .contains("within " + TIMEOUT_SECONDS * 1000 + " ms", "KAFKA_STORAGE_ERROR", "mini-kafka doctor")
                 .contains("; " + Amount.count(written, "line") + " written, not acknowledged: all from line "
                         + (written + 1) + " on");
+    }
+
+    /** Their delivery timeout is longer than this test may take. */
+    @Test
+    void bufferedRecordsDoNotGetTheirOwnTimeAfterTheFirstFailure() {
+        disk.leaveRoomFor(0);
+        String lines = ("x".repeat(99) + "\n").repeat(20_000);
+
+        Ran ran = run(
+                lines,
+                Terminals.NONE,
+                "produce",
+                "orders",
+                "--timeout=" + TIMEOUT_SECONDS,
+                "--set=delivery.timeout.ms=600000",
+                "--set=buffer.memory=1MiB",
+                "--bootstrap-server",
+                address);
+
+        disk.makeRoom();
+        assertFails(ran, 3, "produce: line ");
+        assertThat(ran.err())
+                .contains(
+                        TIMEOUT_SECONDS * 1000 + " ms",
+                        "buffer.memory",
+                        "0 lines written, not acknowledged: all from line 1 on");
     }
 
     @Test
     void consumingInAGroupSaysThatItCannotJoin() {
         disk.leaveRoomFor(0);
 
-        Ran ran = run("consume", "orders", "--group", "billing", "--timeout", "2", "--bootstrap-server", address);
+        Ran ran = run("consume", "orders", "--group", "billing", "--timeout", "5", "--bootstrap-server", address);
 
         disk.makeRoom();
         assertFails(ran, 1, "consume: this consumer could not join the group");

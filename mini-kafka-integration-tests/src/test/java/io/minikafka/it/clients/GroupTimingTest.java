@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.minikafka.broker.Broker;
+import io.minikafka.consumer.MiniKafkaConsumer;
 import io.minikafka.it.TestBroker;
 import io.minikafka.producer.MiniKafkaProducer;
 import io.minikafka.producer.ProducerRecord;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 @Tag("slow")
 final class GroupTimingTest {
-    private static final Duration WELL_BELOW_A_HEARTBEAT = Duration.ofSeconds(10);
+    private static final Duration WELL_BELOW_A_HEARTBEAT = Duration.ofSeconds(40);
     private static final int PARTITIONS = 6;
     private static final int RUNS = 5;
 
@@ -57,10 +58,10 @@ final class GroupTimingTest {
             for (int run = 0; run < RUNS; run++) {
                 String group = "timing-" + run;
                 long began = System.nanoTime();
-                try (PollingConsumer first = new PollingConsumer(clients.consumer("group.id", group), "orders")) {
+                try (PollingConsumer first = new PollingConsumer(rarelyBeating(clients, group), "orders")) {
                     firstMs.add(millisFrom(began, () -> since(first, PARTITIONS)));
                     long joining = System.nanoTime();
-                    try (PollingConsumer second = new PollingConsumer(clients.consumer("group.id", group), "orders")) {
+                    try (PollingConsumer second = new PollingConsumer(rarelyBeating(clients, group), "orders")) {
                         handoverMs.add(millisFrom(joining, () -> since(second, PARTITIONS / 2)));
                         assertThat(first.owned()).doesNotContainAnyElementsOf(second.owned());
                     }
@@ -79,7 +80,7 @@ final class GroupTimingTest {
             createTopic(addressOf(broker), "orders");
             try (GroupMember crashing = new GroupMember(
                             "crashing", addressOf(broker), "timing", "orders", sessionMs, folder.resolve("errors"));
-                    PollingConsumer survivor = new PollingConsumer(clients.consumer("group.id", "timing"), "orders")) {
+                    PollingConsumer survivor = new PollingConsumer(rarelyBeating(clients, "timing"), "orders")) {
                 within(Duration.ofSeconds(30))
                         .until(() -> survivor.owned().size() == PARTITIONS / 2
                                 && crashing.owned().split(" ", -1).length == PARTITIONS / 2);
@@ -153,6 +154,11 @@ final class GroupTimingTest {
         }
     }
 
+    /** The heartbeat interval is at most a third of the session. */
+    private static MiniKafkaConsumer<String, String> rarelyBeating(Clients clients, String group) {
+        return clients.consumer("group.id", group, "session.timeout.ms", "300000");
+    }
+
     /** When it got so many partitions; -1 before that. */
     private static long since(PollingConsumer consumer, int partitions) {
         return consumer.owned().size() == partitions ? consumer.ownedSinceNanos() : -1;
@@ -168,7 +174,7 @@ final class GroupTimingTest {
     }
 
     private Broker startBroker() throws Exception {
-        return TestBroker.start(folder.resolve("data"), "group.consumer.heartbeat.interval.ms=15000");
+        return TestBroker.start(folder.resolve("data"), "group.consumer.heartbeat.interval.ms=100000");
     }
 
     private static String addressOf(Broker broker) {

@@ -6,6 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minikafka.broker.TestCluster;
+import io.minikafka.broker.metadata.PartitionImage;
+import io.minikafka.broker.request.Exchange;
+import io.minikafka.broker.request.RequestHook;
+import io.minikafka.common.api.Fetch;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.doubles.RawHttp;
 import java.io.EOFException;
@@ -15,8 +19,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -30,15 +37,40 @@ import org.junit.jupiter.api.io.TempDir;
 final class SimpleClientsTest {
     private static final int PARTITIONS = 6;
     private static final List<Integer> BROKERS = List.of(1, 2, 3);
+    private static final HeldFetches HELD = new HeldFetches();
 
     @TempDir
     private static Path folder;
 
     private static TestCluster cluster;
 
+    /**
+     * Holds the waiting fetches of the topic "weeks". A leader answers each after half a second, so they would pile up only on a
+     * machine that forwards a thousand in a second.
+     */
+    private static final class HeldFetches implements RequestHook {
+        final CompletableFuture<Void> released = new CompletableFuture<>();
+
+        @Override
+        public <R> void serve(String id, Object request, Exchange<R> exchange, Consumer<Exchange<R>> handler) {
+            if (request instanceof Fetch.Request fetch
+                    && fetch.json
+                    && fetch.maxWaitMs > 0
+                    && !released.isDone()
+                    && fetch.partitions.get(0).partition.topic().equals("weeks")) {
+                released.thenRunAsync(
+                        () -> handler.accept(exchange),
+                        exchange.client().channel().eventLoop());
+            } else {
+                handler.accept(exchange);
+            }
+        }
+    }
+
     @BeforeAll
     static void startCluster() {
-        cluster = TestCluster.start(folder, 3);
+        cluster = new TestCluster(folder, 3, Map.of()).withHook(2, HELD);
+        cluster.start(1, 2, 3);
     }
 
     @AfterAll
@@ -201,9 +233,13 @@ final class SimpleClientsTest {
     @Test
     void fetchesThatWaitForWeeksHoldUpNoOtherAddressAndEndWithTheirClients() throws IOException {
         createTopic("weeks");
-        String partitions = all("weeks", ",'offset':0");
-        String waiting = "{'format':'json','maxWaitMs':2000000000," + partitions + "}";
-        String quick = "{'format':'json','maxWaitMs':0," + partitions + "}";
+        int ofSecond = cluster.quorum().image().existing("weeks").replicas().stream()
+                .map(PartitionImage::leader)
+                .toList()
+                .indexOf(2);
+        String waiting = "{'format':'json','maxWaitMs':2000000000,'partitions':[{'topic':'weeks','partition':"
+                + ofSecond + ",'offset':0}]}";
+        String quick = "{'format':'json','maxWaitMs':0," + all("weeks", ",'offset':0") + "}";
         InetSocketAddress broker = cluster.broker(1).address();
         try (RawClient first = new RawClient(broker);
                 RawClient second = new RawClient(broker);
@@ -217,6 +253,8 @@ final class SimpleClientsTest {
                     .contains("too many fetches from 127.0.0.1", "allowed: 500");
 
             assertThat(values(other.rpc("fetch", quick).get("result"))).isEmpty();
+        } finally {
+            HELD.released.complete(null);
         }
 
         await().untilAsserted(() -> assertThat(values(http(1, "fetch", quick))).isEmpty());
