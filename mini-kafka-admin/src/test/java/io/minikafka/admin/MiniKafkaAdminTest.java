@@ -168,7 +168,7 @@ final class MiniKafkaAdminTest {
 
     @Test
     void aRequestThatIsNotAnsweredInTimeIsSentAgain() throws IOException {
-        start(Map.of("request.timeout.ms", 1000), SILENCE, topics(topic("a")));
+        start(Map.of("request.timeout.ms", 3000), SILENCE, topics(topic("a")));
 
         admin.deleteTopic("a").join();
 
@@ -182,7 +182,7 @@ final class MiniKafkaAdminTest {
             port = socket.getLocalPort();
         }
         try (MiniKafkaAdmin alone =
-                new MiniKafkaAdmin(Map.of("bootstrap.servers", "127.0.0.1:" + port, "default.api.timeout.ms", 300))) {
+                new MiniKafkaAdmin(Map.of("bootstrap.servers", "127.0.0.1:" + port, "default.api.timeout.ms", 3000))) {
             assertFails(alone.rpc("listGroups", "{}"), ErrorCode.NETWORK_EXCEPTION, "127.0.0.1:" + port);
             assertThatThrownBy(() -> alone.listGroups().join())
                     .cause()

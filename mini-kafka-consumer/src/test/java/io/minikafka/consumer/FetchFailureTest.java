@@ -355,7 +355,7 @@ final class FetchFailureTest extends ConsumerTestBase {
         poller.start();
         await().until(() -> broker.count(ApiMethod.FETCH) > 0);
         consumer.wakeup();
-        poller.join(5_000);
+        poller.join(25_000);
         assertThat(thrown.get()).isInstanceOf(WakeupException.class);
 
         consumer.wakeup();

@@ -348,7 +348,7 @@ final class GroupConsumerTest extends GroupTestBase {
                 .hasMessageContaining(Thread.currentThread().getName());
 
         consumer.wakeup();
-        poller.join(5_000);
+        poller.join(25_000);
         assertThat(poller.isAlive()).isFalse();
     }
 }

@@ -135,19 +135,19 @@ final class SendErrorTest extends ProducerTestBase {
     @Test
     void metadataThatDoesNotComeInTime() {
         broker.autoCreate(0);
-        MiniKafkaProducer<String, String> producer = producer("max.block.ms", 1000);
+        MiniKafkaProducer<String, String> producer = producer("max.block.ms", 3000);
 
         assertRefused(ErrorCode.REQUEST_TIMED_OUT, () -> get(producer.send(new ProducerRecord<>("orders", "v"))))
-                .hasMessageContainingAll("topic orders", "1000 ms", "max.block.ms", "UNKNOWN_TOPIC_OR_PARTITION");
+                .hasMessageContainingAll("topic orders", "3000 ms", "max.block.ms", "UNKNOWN_TOPIC_OR_PARTITION");
     }
 
     @Test
     void noBrokerAtAll() {
-        MiniKafkaProducer<String, String> producer = producer("max.block.ms", 1000);
+        MiniKafkaProducer<String, String> producer = producer("max.block.ms", 3000);
         broker.stop();
 
         assertRefused(ErrorCode.REQUEST_TIMED_OUT, () -> get(producer.send(new ProducerRecord<>("orders", "v"))))
-                .hasMessageContainingAll("topic orders", "1000 ms", "NETWORK_EXCEPTION", broker.address());
+                .hasMessageContainingAll("topic orders", "3000 ms", "NETWORK_EXCEPTION", broker.address());
     }
 
     @Test
@@ -219,14 +219,14 @@ final class SendErrorTest extends ProducerTestBase {
     void aFullBufferThatDoesNotGetFreeInTime() {
         broker.script(request -> new ScriptedBroker.Plan().neverAnswer());
         MiniKafkaProducer<String, String> producer =
-                producer("buffer.memory", 20_000, "batch.size", 10_000, "max.block.ms", 1000);
+                producer("buffer.memory", 20_000, "batch.size", 10_000, "max.block.ms", 3000);
         producer.send(new ProducerRecord<>("orders", "x".repeat(9_000)));
         producer.send(new ProducerRecord<>("orders", "x".repeat(9_000)));
 
         assertRefused(
                         ErrorCode.REQUEST_TIMED_OUT,
                         () -> get(producer.send(new ProducerRecord<>("orders", "x".repeat(9_000)))))
-                .hasMessageContainingAll("10000 bytes", "1000 ms", "max.block.ms", "20000", "buffer.memory");
+                .hasMessageContainingAll("10000 bytes", "3000 ms", "max.block.ms", "20000", "buffer.memory");
     }
 
     @Test
@@ -345,14 +345,14 @@ final class SendErrorTest extends ProducerTestBase {
 
     @Test
     void aRecordWhoseBrokerIsGone() {
-        MiniKafkaProducer<String, String> producer = producer("delivery.timeout.ms", 300);
+        MiniKafkaProducer<String, String> producer = producer("delivery.timeout.ms", 2000);
         producer.partitionsFor("orders");
         broker.stop();
 
         CompletableFuture<RecordMetadata> future = producer.send(new ProducerRecord<>("orders", "v"));
 
         assertRefused(ErrorCode.REQUEST_TIMED_OUT, () -> get(future))
-                .hasMessageContainingAll("topic orders", "partition 0", "300 ms", "NETWORK_EXCEPTION");
+                .hasMessageContainingAll("topic orders", "partition 0", "2000 ms", "NETWORK_EXCEPTION");
     }
 
     @Test

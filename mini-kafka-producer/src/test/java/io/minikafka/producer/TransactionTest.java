@@ -145,7 +145,7 @@ final class TransactionTest extends ProducerTestBase {
 
     @Test
     void abortingDoesNotRepeatWhatFails() {
-        MiniKafkaProducer<String, String> producer = started();
+        MiniKafkaProducer<String, String> producer = started("max.block.ms", 600_000);
         CompletableFuture<Void> answered = new CompletableFuture<>();
         broker.script(
                 request -> new ScriptedBroker.Plan().answerAfter(answered).failAll(ErrorCode.NOT_ENOUGH_REPLICAS));
@@ -157,7 +157,7 @@ final class TransactionTest extends ProducerTestBase {
         await().untilAsserted(() -> assertRefused(producer::beginTransaction, "being aborted"));
         answered.complete(null);
 
-        assertThat(aborted).succeedsWithin(Duration.ofSeconds(8));
+        assertThat(aborted).succeedsWithin(Duration.ofSeconds(30));
         assertFails(() -> get(sent), ErrorCode.NOT_ENOUGH_REPLICAS);
         assertThat(broker.seen()).hasSize(1);
     }

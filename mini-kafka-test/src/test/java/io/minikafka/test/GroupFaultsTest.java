@@ -95,7 +95,7 @@ final class GroupFaultsTest {
     @Test
     void aSilentMemberIsExpiredAndLearnsItWhenItCommits(MiniKafka kafka) throws Exception {
         try (Admin admin = Admin.create(kafka.properties());
-                KafkaConsumer<String, String> consumer = consumer(kafka, "classic", "session.timeout.ms", "500")) {
+                KafkaConsumer<String, String> consumer = consumer(kafka, "classic", "session.timeout.ms", "3000")) {
             kafka.client("billing-1").silence();
 
             while (hasMembers(admin)) {

@@ -25,7 +25,7 @@ final class MiniKafkaExtensionTest {
             producer.send(new ProducerRecord<>("orders", "ann", "one coffee")).get();
             consumer.subscribe(List.of("orders"));
 
-            assertThat(consumer.poll(Duration.ofSeconds(10)))
+            assertThat(consumer.poll(Duration.ofSeconds(25)))
                     .singleElement()
                     .satisfies(order -> assertThat(order.value()).isEqualTo("one coffee"));
             assertThat(producer.partitionsFor("orders")).hasSize(3);

@@ -77,7 +77,7 @@ final class RequestFaultsTest {
         try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(kafka.properties())) {
             consumer.assign(List.of(new TopicPartition("bills", 0)));
 
-            assertThatThrownBy(() -> consumer.poll(Duration.ofSeconds(10)))
+            assertThatThrownBy(() -> consumer.poll(Duration.ofSeconds(25)))
                     .isInstanceOf(TopicAuthorizationException.class)
                     .hasMessageContaining("bills");
         }
@@ -92,7 +92,7 @@ final class RequestFaultsTest {
                 new KafkaConsumer<>(kafka.properties("group.id", "billing", "group.protocol", protocol))) {
             consumer.subscribe(List.of("orders"));
 
-            assertThatThrownBy(() -> consumer.poll(Duration.ofSeconds(10)))
+            assertThatThrownBy(() -> consumer.poll(Duration.ofSeconds(25)))
                     .isInstanceOf(GroupAuthorizationException.class);
         }
     }

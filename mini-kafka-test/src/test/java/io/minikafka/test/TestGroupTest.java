@@ -26,7 +26,7 @@ final class TestGroupTest {
 
     @Test
     void aMemberThatIsGoneIsNotAwaited(MiniKafka kafka) {
-        String[] shortSession = {"group.id", "crash", "session.timeout.ms", "500", "heartbeat.interval.ms", "100"};
+        String[] shortSession = {"group.id", "crash", "session.timeout.ms", "3000", "heartbeat.interval.ms", "100"};
         try (Listener ended = Listener.thatStays(kafka, shortSession)) {
             kafka.awaitAssigned("crash");
             assertThat(ended.received).hasValue(0);

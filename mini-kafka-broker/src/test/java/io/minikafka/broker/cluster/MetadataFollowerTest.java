@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.minikafka.broker.log.CapturedLog;
 import io.minikafka.broker.metadata.MetadataImage;
 import io.minikafka.common.client.ClientThread;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -30,7 +29,7 @@ final class MetadataFollowerTest {
 
             thread.loop().execute(follower::follow);
 
-            await().atMost(Duration.ofSeconds(10)).until(() -> attempts.get() > 3);
+            await().until(() -> attempts.get() > 3);
             assertThat(said.warnings())
                     .singleElement()
                     .asString()

@@ -96,7 +96,7 @@ final class BucketCommandsTest extends CliTestBase {
 
         try (Broker broker = start()) {
             for (int attempt = 0; attempt < 2; attempt++) {
-                assertThat(ask(broker, "topics", "trim", "orders", "--before", "latest", "--yes", "--timeout", "1s")
+                assertThat(ask(broker, "topics", "trim", "orders", "--before", "latest", "--yes", "--timeout", "3s")
                                 .status())
                         .isNotZero();
             }

@@ -43,7 +43,7 @@ final class AdvertisedAddressCommandsTest extends CliTestBase {
         try (Broker broker = naming("group", 1)) {
             ok(run("topics", "create", "orders", "--bootstrap-server", reached(broker)));
 
-            Ran ran = run("consume", "orders", "-g", "g", "--timeout", "1", "--bootstrap-server", reached(broker));
+            Ran ran = run("consume", "orders", "-g", "g", "--timeout", "4", "--bootstrap-server", reached(broker));
 
             assertFails(ran, 3, "consume: ");
             assertThat(ran.err()).contains("no connection to 127.0.0.1:1", "mini-kafka doctor looks for the cause");
@@ -61,7 +61,7 @@ final class AdvertisedAddressCommandsTest extends CliTestBase {
                     "produce",
                     "orders",
                     "--timeout",
-                    "1",
+                    "4",
                     "--bootstrap-server",
                     reached(broker));
 

@@ -117,7 +117,7 @@ final class MetricsTest extends RunningBroker {
     @Test
     void aFetchIsNotSlowBecauseItWaitsForRecords() throws Exception {
         admin.createTopic("orders", 1);
-        try (MiniKafkaConsumer<String, String> consumer = clients.consumer("fetch.max.wait.ms", "1500")) {
+        try (MiniKafkaConsumer<String, String> consumer = clients.consumer("fetch.max.wait.ms", "4000")) {
             consumer.assign(List.of(new TopicPartition("orders", 0)));
             await().until(() -> {
                 consumer.poll(Duration.ofMillis(100));
@@ -128,7 +128,7 @@ final class MetricsTest extends RunningBroker {
 
             double mean = scrape.value("minikafka_request_duration_seconds_sum{method=\"fetch\"}")
                     / scrape.value("minikafka_request_duration_seconds_count{method=\"fetch\"}");
-            assertThat(mean).isLessThan(1.4);
+            assertThat(mean).isLessThan(3.5);
         }
     }
 

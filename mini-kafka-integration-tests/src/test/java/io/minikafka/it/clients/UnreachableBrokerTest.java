@@ -82,7 +82,7 @@ final class UnreachableBrokerTest {
     @Test
     void sendReturnsAFailedFutureAndCallsBackAsKafkaDoes() throws InterruptedException {
         List<List<String>> calledBack = new ArrayList<>();
-        Map<String, Object> settings = new HashMap<>(Map.of("bootstrap.servers", address, "max.block.ms", 1000));
+        Map<String, Object> settings = new HashMap<>(Map.of("bootstrap.servers", address, "max.block.ms", 3000));
 
         try (MiniKafkaProducer<String, String> ours =
                 new MiniKafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {

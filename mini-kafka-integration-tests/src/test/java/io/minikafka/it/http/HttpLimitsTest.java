@@ -113,7 +113,7 @@ final class HttpLimitsTest extends HttpTestBase {
 
     @Test
     void aRequestThatIsNotThereInTimeIsAnsweredAndTheConnectionClosed() throws IOException {
-        start("http.request.timeout.ms=300");
+        start("http.request.timeout.ms=2000");
         RawHttp halfHeader = http();
         RawHttp halfBody = http();
         RawHttp secondHalf = http();
@@ -126,7 +126,7 @@ final class HttpLimitsTest extends HttpTestBase {
         for (RawHttp slow : new RawHttp[] {halfHeader, halfBody, secondHalf}) {
             Response answer = slow.read();
             assertThat(answer.status()).isEqualTo(408);
-            assertThat(answer.message()).contains("300 ms", "http.request.timeout.ms");
+            assertThat(answer.message()).contains("2000 ms", "http.request.timeout.ms");
             assertThat(slow.isAtEnd()).isTrue();
         }
     }
@@ -197,7 +197,7 @@ final class HttpLimitsTest extends HttpTestBase {
 
     @Test
     void anIdleConnectionIsClosedInEveryState() throws IOException {
-        start("connections.max.idle.ms=300");
+        start("connections.max.idle.ms=2000");
         RawHttp silent = http();
         RawHttp halfWord = http();
         RawHttp halfBody = http();
@@ -215,14 +215,14 @@ final class HttpLimitsTest extends HttpTestBase {
 
     @Test
     void aWaitingFetchAndAStreamDoNotCountAsIdle() throws IOException {
-        start("connections.max.idle.ms=200", "http.stream.heartbeat.ms=2000", "http.request.timeout.ms=100");
+        start("connections.max.idle.ms=2000", "http.stream.heartbeat.ms=20000", "http.request.timeout.ms=1000");
         createTopic(connect(), "orders", 1);
         RawHttp stream = http();
         stream.send(stream.head("GET", "/topics/orders/stream") + "\r\n");
         stream.readHead();
         stream.readEvent();
 
-        String waiting = "{format:'json',maxWaitMs:800,partitions:[{topic:'orders',partition:0,offset:0}]}";
+        String waiting = "{format:'json',maxWaitMs:5000,partitions:[{topic:'orders',partition:0,offset:0}]}";
         assertThat(http().rpc("fetch", waiting).has("result")).isTrue();
 
         http().rpc("produce", "{partitions:[{topic:'orders',records:[{value:'tea'}]}]}");

@@ -55,7 +55,7 @@ final class KafkaOffsetsTest extends KafkaTestBase {
             consumer.assign(List.of(ORDERS));
             consumer.seek(ORDERS, 4);
             ConsumerRecord<String, String> record =
-                    consumer.poll(Duration.ofSeconds(10)).iterator().next();
+                    consumer.poll(Duration.ofSeconds(25)).iterator().next();
             assertThat(record.value()).isEqualTo("at 2000");
             assertThat(record.leaderEpoch()).isEqualTo(EPOCH);
         }

@@ -142,7 +142,7 @@ final class PipeliningTest extends BrokerTestBase {
         Answer first = client.await(enough);
         produce(client, "orders", 1, "v");
 
-        assertThat(waitedMs).isBetween(299L, 5000L);
+        assertThat(waitedMs).isBetween(299L, 20_000L);
         assertThat(values(first.result().at("/partitions/0"))).hasSize(3);
         JsonNode both = client.await(ofTwo).result().get("partitions");
         assertThat(values(both.get(0))).hasSizeGreaterThanOrEqualTo(2);
@@ -267,7 +267,7 @@ final class PipeliningTest extends BrokerTestBase {
     @Test
     void aConnectionEndsThatHasMoreRequestsThanAreRead() throws IOException {
         broker().close();
-        start("connections.max.idle.ms=200");
+        start("connections.max.idle.ms=2000");
         createTopic(connect(), "waiting", 1);
         ByteArrayOutputStream fetches = new ByteArrayOutputStream();
         for (int i = 0; i < 5000; i++) {

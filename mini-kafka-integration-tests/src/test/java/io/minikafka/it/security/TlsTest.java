@@ -352,7 +352,7 @@ final class TlsTest {
 
         produce(settings("ssl.keystore.location=" + keystoreOfBroker(), "ssl.keystore.password=secret"));
 
-        assertThatThrownBy(() -> produce(settings("max.block.ms=1000")))
+        assertThatThrownBy(() -> produce(settings("max.block.ms=4000")))
                 .as("without a certificate")
                 .hasStackTraceContaining("certificate");
     }

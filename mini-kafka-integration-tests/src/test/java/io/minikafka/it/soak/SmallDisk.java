@@ -12,7 +12,7 @@ import java.time.Duration;
 final class SmallDisk implements AutoCloseable {
     private static final String ROOM = "4g"; // uses no memory before it is written
     private static final int SLACK_BYTES = 64 << 10; // what is written until the size changes
-    private static final Duration LIMIT = Duration.ofSeconds(10);
+    private static final Duration LIMIT = Duration.ofMinutes(1);
 
     private final Path folder;
 

@@ -51,7 +51,7 @@ final class FreeRoomTest extends BrokerTestBase {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
-        return process.waitFor(10, TimeUnit.SECONDS) ? process.exitValue() : -1;
+        return process.waitFor(60, TimeUnit.SECONDS) ? process.exitValue() : -1;
     }
 
     private void fillAndFreeRoom(FileSystem disk) throws IOException {

@@ -114,7 +114,7 @@ final class FullDiskTest extends BrokerTestBase {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
-        return process.waitFor(10, TimeUnit.SECONDS) ? process.exitValue() : -1;
+        return process.waitFor(60, TimeUnit.SECONDS) ? process.exitValue() : -1;
     }
 
     private void serveThroughAFullDisk(Disk disk) throws IOException {

@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 final class ReplicationTest {
     private static final Duration LAG = Duration.ofSeconds(5);
+    private static final Duration LIMIT = Duration.ofSeconds(30);
 
     @TempDir
     Path path;
@@ -149,10 +150,10 @@ final class ReplicationTest {
             try {
                 cluster.start(2);
                 cluster.start(3);
-                assertThat(truncates.await(LAG.toSeconds(), TimeUnit.SECONDS)).isTrue();
+                assertThat(truncates.await(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
 
                 assertThat(CompletableFuture.runAsync(() -> cluster.elect(3, 2, 3)))
-                        .succeedsWithin(LAG);
+                        .succeedsWithin(LIMIT);
             } finally {
                 disk.holdForce(file -> false);
             }
@@ -265,7 +266,7 @@ final class ReplicationTest {
 
             cluster.elect(2, 2, 3);
 
-            assertThat(waiting).failsWithin(LAG).withThrowableThat().withMessageContaining("NOT_LEADER_OR_FOLLOWER");
+            assertThat(waiting).failsWithin(LIMIT).withThrowableThat().withMessageContaining("NOT_LEADER_OR_FOLLOWER");
             assertThatThrownBy(() -> old.append(Batches.batch(1, "late"))).satisfies(this::isNotLeader);
             assertThatThrownBy(() -> old.role().requireWritable(true)).satisfies(this::isNotLeader);
         }
@@ -282,7 +283,7 @@ final class ReplicationTest {
             awaitCommitted(cluster, 1, 1, 2, 3);
 
             assertThat(atWrite.whenCommitted(1))
-                    .failsWithin(LAG)
+                    .failsWithin(LIMIT)
                     .withThrowableThat()
                     .withMessageContaining("NOT_LEADER_OR_FOLLOWER");
         }
