@@ -1,6 +1,6 @@
 #!/bin/sh
 # Clients write and read for a long time while brokers are killed again and again. Prints one line of counts, and ends with 1 if a
-# record was lost, doubled or reordered.
+# record was lost, doubled or reordered. Each run draws a new seed unless one is given.
 #
 #   soak.sh [MINUTES [SEED]]                  topics of each kind on one broker; 10 minutes unless given
 #   soak.sh --transactions [MINUTES [SEED]]   clients that copy records in transactions, and are killed too
@@ -42,4 +42,5 @@ case ${1:-} in
 esac
 mvn -B -q -pl $module -am test-compile dependency:build-classpath \
     -Dmdep.includeScope=test -Dmdep.outputFile=target/classpath </dev/null
-exec java -cp "$module/target/test-classes:$module/target/classes:$(cat $module/target/classpath)" "$program" "$@"
+exec java "-Dminikafka.seed=$(od -An -N4 -tu4 /dev/urandom | tr -d ' ')" \
+    -cp "$module/target/test-classes:$module/target/classes:$(cat $module/target/classpath)" "$program" "$@"

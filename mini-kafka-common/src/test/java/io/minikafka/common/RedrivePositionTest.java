@@ -2,6 +2,7 @@ package io.minikafka.common;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.testing.Seeds;
 import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -58,7 +59,7 @@ final class RedrivePositionTest {
 
     @Test
     void exactlyTheChosenLettersAreSettledAtEachStep() {
-        long seed = new Random().nextLong();
+        long seed = Seeds.one();
         Random random = new Random(seed);
         for (int round = 0; round < 200; round++) {
             TreeSet<Long> own = new TreeSet<>();

@@ -12,6 +12,7 @@ import io.minikafka.common.api.OffsetCommit;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.doubles.ScriptedServer.Verdict;
+import io.minikafka.testing.Seeds;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -298,7 +299,7 @@ final class CommitTest extends ConsumerTestBase {
     /** Members come and go under a seed; every value is processed, and no commit is ahead of the processing. */
     @Test
     void nothingIsLostWhileMembersComeAndGo() {
-        long seed = System.nanoTime();
+        long seed = Seeds.one();
         Random random = new Random(seed);
         broker.topic("events", 6);
         int perPartition = 200;

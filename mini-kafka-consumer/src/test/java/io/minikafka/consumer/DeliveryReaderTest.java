@@ -9,6 +9,7 @@ import io.minikafka.common.record.Compression;
 import io.minikafka.common.record.RecordBatchBuilder;
 import io.minikafka.common.record.TimestampType;
 import io.minikafka.common.serialization.StringDeserializer;
+import io.minikafka.testing.Seeds;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -25,7 +26,7 @@ final class DeliveryReaderTest {
 
     @Test
     void theDeliveriesAreExactlyTheAcquiredOffsets() {
-        long seed = new Random().nextLong();
+        long seed = Seeds.one();
         Random random = new Random(seed);
         for (int round = 0; round < 500; round++) {
             ByteBuffer bytes = ByteBuffer.allocate(4096);

@@ -4,6 +4,7 @@ import io.minikafka.common.formats.FormatException;
 import io.minikafka.common.formats.Formats;
 import io.minikafka.common.formats.ParsedSchema;
 import io.minikafka.common.formats.SchemaType;
+import io.minikafka.testing.Seeds;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -36,15 +37,9 @@ public final class Samples {
         return IntStream.range(0, count).mapToObj(part).collect(Collectors.joining(","));
     }
 
-    /** Runs a property with the seeds from 0 on. {@code -Dminikafka.rounds=100} runs it 100 times as often. */
+    /** Runs a property with a range of {@link Seeds}. */
     public static void forSeeds(int count, Consumer<Random> property) {
-        for (int seed = 0; seed < count * Integer.getInteger("minikafka.rounds", 1); seed++) {
-            try {
-                property.accept(new Random(seed * 0x9E3779B97F4A7C15L));
-            } catch (RuntimeException | AssertionError e) {
-                throw new AssertionError("seed " + seed + ": " + e, e);
-            }
-        }
+        Seeds.range(count).forEach(seed -> property.accept(new Random(seed * 0x9E3779B97F4A7C15L)));
     }
 
     public static String oneOf(Random random, String... choices) {

@@ -1,7 +1,6 @@
 package io.minikafka.it;
 
 import java.util.Random;
-import java.util.stream.Stream;
 
 /**
  * What becomes of the frames on one way of a connection, as its seed says.
@@ -37,12 +36,6 @@ public final class NetworkFaults {
                     random.nextInt(4) * 50,
                     longestDelayMs);
         }
-    }
-
-    /** So many seeds, or as many as {@code minikafka.seeds} says, from {@code minikafka.seed} on. */
-    public static Stream<Long> seeds(int count) {
-        long first = Long.getLong("minikafka.seed", System.nanoTime() & 0xFFFFFF);
-        return Stream.iterate(first, seed -> seed + 1).limit(Integer.getInteger("minikafka.seeds", count));
     }
 
     /** Those of neighbouring seeds would begin alike otherwise. */

@@ -4,6 +4,7 @@ import static io.minikafka.producer.DefaultPartitioner.WINDOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.common.record.KeyHash;
+import io.minikafka.testing.Seeds;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -92,8 +93,7 @@ final class PartitionersTest {
 
     @Test
     void recordsOfAnySizeSpreadEvenlyOverManyPartitionsFromManyThreads() {
-        long seed = System.nanoTime();
-        System.out.println("seed " + seed);
+        long seed = Seeds.one();
         int partitions = 100;
         int[] counts = new int[partitions];
         try (DefaultPartitioner partitioner = new DefaultPartitioner(clock(0), 2000)) {

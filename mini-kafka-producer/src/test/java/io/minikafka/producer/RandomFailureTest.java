@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.producer.ScriptedBroker.Plan;
+import io.minikafka.testing.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.stream.Stream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -32,9 +33,8 @@ final class RandomFailureTest extends ProducerTestBase {
         ErrorCode.REQUEST_TIMED_OUT
     };
 
-    static Stream<Long> seeds() {
-        long first = Long.getLong("minikafka.seed", System.nanoTime() & 0xFFFFFF);
-        return Stream.iterate(first, seed -> seed + 1).limit(Integer.getInteger("minikafka.seeds", 30));
+    static LongStream seeds() {
+        return Seeds.range(30).stream();
     }
 
     @ParameterizedTest(name = "seed {0}")

@@ -6,11 +6,12 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.doubles.ScriptedServer.Verdict;
 import io.minikafka.producer.ScriptedBroker.Plan;
+import io.minikafka.testing.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.stream.Stream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,9 +29,8 @@ final class RandomTransactionTest extends ProducerTestBase {
 
     private final List<List<String>> committed = new ArrayList<>();
 
-    static Stream<Long> seeds() {
-        long first = Long.getLong("minikafka.seed", System.nanoTime() & 0xFFFFFF);
-        return Stream.iterate(first, seed -> seed + 1).limit(Integer.getInteger("minikafka.seeds", 8));
+    static LongStream seeds() {
+        return Seeds.range(8).stream();
     }
 
     @ParameterizedTest(name = "seed {0}")

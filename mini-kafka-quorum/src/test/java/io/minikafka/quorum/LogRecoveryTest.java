@@ -3,6 +3,7 @@ package io.minikafka.quorum;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minikafka.testing.Seeds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -34,9 +35,7 @@ final class LogRecoveryTest {
 
     @BeforeEach
     void write() throws IOException {
-        long seed = System.nanoTime();
-        System.out.println("LogRecoveryTest: seed " + seed);
-        random = new Random(seed);
+        random = new Random(Seeds.one());
         open = folder.resolve("log_inprogress_0");
         for (int index = -1; index < ENTRIES; index++) {
             try (SegmentedRaftLogOutputStream out = new SegmentedRaftLogOutputStream(

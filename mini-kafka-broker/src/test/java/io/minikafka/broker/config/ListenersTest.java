@@ -9,6 +9,7 @@ import io.minikafka.broker.tls.TlsConfig;
 import io.minikafka.broker.topic.ConfigSource;
 import io.minikafka.common.api.Endpoint;
 import io.minikafka.common.config.ConfigException;
+import io.minikafka.testing.Seeds;
 import io.netty.handler.ssl.ClientAuth;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -169,7 +170,7 @@ final class ListenersTest {
 
     @Test
     void anEndpointIsReadAsItIsWritten() {
-        long seed = new Random().nextLong();
+        long seed = Seeds.one();
         Random random = new Random(seed);
         List<String> hosts = List.of("kafka_1", "kafka-0.kafka.svc", "192.0.2.7", "::1", "2001:db8::7", "fe80::1%eth0");
         for (int i = 0; i < 50; i++) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.broker.topic.ConfigSource;
+import io.minikafka.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,7 +65,7 @@ final class SettingSourcesTest {
 
     @Test
     void theStrongestSourceCountsWhicheverNameItUses() throws IOException {
-        long seed = new Random().nextLong();
+        long seed = Seeds.one();
         Random random = new Random(seed);
         List<String> names = List.of("data.dir", "log.dirs", "log.dir");
         for (int sources = 1; sources < 64; sources++) {

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.minikafka.broker.filter.RecordFilter.Verdict;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.filter.Search;
+import io.minikafka.testing.Seeds;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -144,7 +145,7 @@ final class RecordFilterTest {
 
     @Test
     void randomConditionsMeanWhatJavaComputes() {
-        long seed = System.nanoTime();
+        long seed = Seeds.one();
         Random random = new Random(seed);
         for (int i = 0; i < 2000; i++) {
             int[] n = random.ints(4, -2, 3).toArray();
@@ -182,7 +183,7 @@ final class RecordFilterTest {
 
     @Test
     void damagedConditionsAndValuesAreRefusedOrAnswered() {
-        long seed = System.nanoTime();
+        long seed = Seeds.one();
         Random random = new Random(seed);
         List<String> conditions = TRUE.lines().toList();
         byte[] marks = bytes("\"'\\()[]{}.,!=-e9 \nü\u2003\0");

@@ -7,6 +7,7 @@ import io.minikafka.common.record.Header;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordBatchBuilder;
 import io.minikafka.common.record.RecordCursor;
+import io.minikafka.testing.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
@@ -29,7 +30,7 @@ final class TextSearchTest {
 
     @Test
     void aTextIsFoundWhereverItIs() {
-        long seed = System.nanoTime();
+        long seed = Seeds.one();
         Random random = new Random(seed);
         for (int i = 0; i < 20_000; i++) {
             String text = ofTwoLetters(random, 1 + random.nextInt(6));

@@ -3,6 +3,7 @@ package io.minikafka.broker.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.coordinator.StateRecord;
+import io.minikafka.testing.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -23,13 +25,10 @@ final class GroupCompactionTest {
 
     @Test
     void aCompactedLogGivesTheSameGroupsWhereverItWasCutAndWhateverHasComeSince() {
-        long first = Long.getLong("group.compaction.seed", new Random().nextInt());
-        int worlds = Long.getLong("group.compaction.seed") == null ? WORLDS : 1;
-        System.out.println("group compaction: " + worlds + " logs from seed " + first);
-        int compared = 0;
-        int taken = 0;
+        AtomicLong compared = new AtomicLong();
+        AtomicLong taken = new AtomicLong();
 
-        for (long seed = first; seed < first + worlds; seed++) {
+        Seeds.range(WORLDS).forEach(seed -> {
             GroupSimulation world = new GroupSimulation(seed);
             for (int step = 0; step < STEPS; step++) {
                 world.step();
@@ -43,18 +42,18 @@ final class GroupCompactionTest {
                     int end = log.cleanTo + random.nextInt(whole.size() - log.cleanTo + 1);
 
                     assertThat(groups(log.upTo(end), world.topics()))
-                            .as("with -Dgroup.compaction.seed=%s, compacted to %s of %s", seed, log.cleanTo, end)
+                            .as("compacted to %s of %s", log.cleanTo, end)
                             .isEqualTo(groups(whole.subList(0, end), world.topics()));
-                    compared++;
+                    compared.incrementAndGet();
                 }
-                taken += whole.size() - log.upTo(whole.size()).size();
+                taken.addAndGet(whole.size() - log.upTo(whole.size()).size());
             }
-        }
+        });
 
         System.out.println("group compaction: compared " + compared + " logs, " + taken + " records taken away");
-        assertThat(taken > 0 || worlds < WORLDS)
-                .as("compaction took records away")
-                .isTrue();
+        if (Seeds.areDefault()) {
+            assertThat(taken).as("compaction took records away").hasPositiveValue();
+        }
     }
 
     /** All that is known of all groups, as text. */

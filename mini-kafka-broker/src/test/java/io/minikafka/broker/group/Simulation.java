@@ -1,5 +1,6 @@
 package io.minikafka.broker.group;
 
+import io.minikafka.testing.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -9,7 +10,7 @@ import java.util.function.LongFunction;
 /** A broker, some processes and a bad network under a seed. What happens next is by chance, and checked after every step. */
 abstract class Simulation {
     static final int MAX_PROCESSES = 6;
-    private static final int RUNS = Integer.getInteger("group.simulation.seeds", 10);
+    private static final int RUNS = 10;
     private static final int CALM_ROUNDS = 600;
 
     final Random random;
@@ -23,13 +24,9 @@ abstract class Simulation {
         random = new Random(seed);
     }
 
-    /** Runs simulations with several seeds, or with the one that is set. Each must be well once the network is calm. */
+    /** Runs simulations with several seeds. Each must be well once the network is calm. */
     static <S extends Simulation> void run(int steps, LongFunction<S> start, Consumer<S> ended) {
-        Long given = Long.getLong("group.simulation.seed");
-        long first = given == null ? new Random().nextInt() : given;
-        long last = given == null ? first + RUNS - 1 : first;
-        System.out.println("group simulation: seeds " + first + " to " + last);
-        for (long seed = first; seed <= last; seed++) {
+        Seeds.range(RUNS).forEach(seed -> {
             S world = start.apply(seed);
             int step = 0;
             try {
@@ -39,11 +36,10 @@ abstract class Simulation {
                 world.calmDown();
                 require(world.unsettled().isEmpty(), world.unsettled());
             } catch (RuntimeException | AssertionError e) {
-                throw new AssertionError(
-                        "with -Dgroup.simulation.seed=" + seed + " in step " + step + ": " + e.getMessage(), e);
+                throw new AssertionError("in step " + step + ": " + e.getMessage(), e);
             }
             ended.accept(world);
-        }
+        });
     }
 
     /** Lets one thing happen, and checks the result. */

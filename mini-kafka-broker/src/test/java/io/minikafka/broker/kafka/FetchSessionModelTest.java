@@ -8,6 +8,7 @@ import io.minikafka.broker.topic.Partition;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.testing.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * A client of a session always knows the same as one that asks for every partition each time, while topics are written,
- * deleted, created and extended. One seed more with {@code -Dminikafka.seed=N}.
+ * deleted, created and extended.
  */
 final class FetchSessionModelTest {
     private static final String[] NAMES = {"orders", "payments"};
@@ -37,8 +38,7 @@ final class FetchSessionModelTest {
     private Path data;
 
     static LongStream seeds() {
-        return LongStream.concat(
-                LongStream.rangeClosed(1, 5), LongStream.of(Long.getLong("minikafka.seed", System.nanoTime())));
+        return Seeds.rangeFrom(1, 6).stream();
     }
 
     @ParameterizedTest(name = "seed {0}")

@@ -12,6 +12,7 @@ import io.minikafka.common.record.RecordBatchBuilder;
 import io.minikafka.common.record.RecordBatches;
 import io.minikafka.common.record.RecordCursor;
 import io.minikafka.common.record.TimestampType;
+import io.minikafka.testing.Seeds;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -44,9 +45,7 @@ final class OffsetCommitBatchesTest {
 
     @Test
     void aReaderGetsEachOffsetOnceAndReachesTheEndWhereverBatchesAreCut() {
-        long seed = new Random().nextLong();
-        System.out.println("seed " + seed);
-        Random random = new Random(seed);
+        Random random = new Random(Seeds.one());
         List<ByteBuffer> log = new ArrayList<>();
         List<Long> expected = new ArrayList<>();
         long end = 0;

@@ -13,6 +13,7 @@ import io.minikafka.broker.topic.Topics;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.record.RecordBatch;
+import io.minikafka.testing.Seeds;
 import io.netty.util.concurrent.DefaultEventExecutor;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
@@ -78,8 +79,7 @@ final class DamagedFilesTest {
 
     @Test
     void eachFileIsEmptiedCutAndDeletedInTurn() throws IOException {
-        long seed = Long.getLong("seed", System.nanoTime());
-        System.out.println("seed " + seed);
+        long seed = Seeds.one();
         Random random = new Random(seed);
         Path original = write(random);
         List<Path> files = disk.list(original.resolve("orders-0"));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -334,7 +335,7 @@ final class FlushPolicyTest {
 
     @Test
     void fewerStoredRecordsThanFlushMessagesAreUnsyncedAndNoAppendWaitsForever() {
-        long seed = new Random().nextLong();
+        long seed = Seeds.one();
         Random random = new Random(seed);
         int messages = 1 + random.nextInt(8);
         open(new FlushConfig(FlushPolicy.OS, FlushConfig.NO_LIMIT, messages));

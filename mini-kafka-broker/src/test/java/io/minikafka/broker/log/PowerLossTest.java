@@ -11,6 +11,7 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordBatches;
 import io.minikafka.common.record.TimestampType;
+import io.minikafka.testing.Seeds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -208,19 +209,19 @@ final class PowerLossTest {
     }
 
     @Test
-    void durableRecordsSurviveManyPowerCutsAndTheLogsContinue() throws IOException {
-        for (int seed = 1; seed <= SEEDS; seed++) {
+    void durableRecordsSurviveManyPowerCutsAndTheLogsContinue() {
+        Seeds.rangeFrom(1, SEEDS).forEach(seed -> {
             try (CapturedLog said = new CapturedLog()) {
                 try {
                     liveAndDie(seed);
                 } catch (AssertionError | RuntimeException e) {
-                    throw new AssertionError("seed " + seed + ": " + said.messages(), e);
+                    throw new AssertionError("logged " + said.messages(), e);
                 }
             }
-        }
+        });
     }
 
-    private void liveAndDie(int seed) throws IOException {
+    private void liveAndDie(long seed) throws IOException {
         random = new Random(seed);
         disk = new PowerLossDisk(seed, nextFolder());
         models.clear();

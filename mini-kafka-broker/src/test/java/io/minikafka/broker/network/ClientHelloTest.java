@@ -2,6 +2,7 @@ package io.minikafka.broker.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.testing.Seeds;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
@@ -45,7 +46,7 @@ final class ClientHelloTest {
 
     @Test
     void brokenOnesAreClients() throws Exception {
-        long seed = System.nanoTime();
+        long seed = Seeds.one();
         Random random = new Random(seed);
         byte[] valid = hello("http/1.1");
         for (int i = 0; i < 100_000; i++) {

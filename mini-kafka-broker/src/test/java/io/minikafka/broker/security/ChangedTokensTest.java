@@ -1,5 +1,6 @@
 package io.minikafka.broker.security;
 
+import io.minikafka.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -13,14 +14,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** Strangers send what they have seen of the logins of others again, cut, changed or in another order. Nobody gets in. */
 @Tag("slow")
 final class ChangedTokensTest {
-    private static final int ROUNDS = Integer.getInteger("minikafka.logins", 1_000);
+    private static final int ROUNDS = Seeds.rounds(1_000);
 
-    private final long seed = Long.getLong("minikafka.seed", System.nanoTime());
-    private final Random random = new Random(seed);
+    private final Random random = new Random(Seeds.one());
 
     @Test
     void nobodyGetsInWithThem(@TempDir Path folder) throws IOException, JoseException {
-        System.out.println("changed tokens with minikafka.seed=" + seed);
         RefusedLogins logins = new RefusedLogins(folder);
         List<byte[]> seen = logins.seen();
         for (int round = 0; round < ROUNDS; round++) {

@@ -11,6 +11,7 @@ import io.minikafka.broker.metadata.TopicNames;
 import io.minikafka.broker.simulation.Disks;
 import io.minikafka.broker.simulation.SilentLog;
 import io.minikafka.common.TopicPartition;
+import io.minikafka.testing.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -80,7 +81,7 @@ final class ClusterSimulation {
             world.run();
             return world.ledgers.values().stream().mapToInt(SimLedger::size).sum();
         } catch (AssertionError e) {
-            throw new AssertionError("with -Dcluster.simulation.seed=" + seed + " " + e.getMessage(), e);
+            throw new AssertionError("with " + Seeds.replay(seed) + " " + e.getMessage(), e);
         }
     }
 

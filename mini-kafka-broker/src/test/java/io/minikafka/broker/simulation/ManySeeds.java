@@ -2,6 +2,7 @@ package io.minikafka.broker.simulation;
 
 import io.minikafka.broker.sim.ClusterSeed;
 import io.minikafka.broker.transaction.TransactionSeed;
+import io.minikafka.testing.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -35,7 +36,7 @@ public final class ManySeeds {
         List<String> words = new ArrayList<>(List.of(args));
         LongConsumer simulation = words.remove("--transactions") ? new TransactionSeed() : new ClusterSeed();
         long seeds = words.isEmpty() ? 1_000_000 : Long.parseLong(words.get(0));
-        long first = words.size() > 1 ? Long.parseLong(words.get(1)) : System.nanoTime();
+        long first = words.size() > 1 ? Long.parseLong(words.get(1)) : Seeds.configured();
         new SilentLog(); // for good: simulations on other threads would switch it on again
         new ManySeeds(simulation, first, seeds).runAll();
     }

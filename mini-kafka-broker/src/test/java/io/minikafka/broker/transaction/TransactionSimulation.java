@@ -5,6 +5,7 @@ import io.minikafka.broker.simulation.Disks;
 import io.minikafka.broker.simulation.SilentLog;
 import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
+import io.minikafka.testing.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +51,7 @@ final class TransactionSimulation {
             try {
                 return world.run();
             } catch (AssertionError e) {
-                throw new AssertionError("with -Dtransaction.simulation.seed=" + seed + " " + e.getMessage(), e);
+                throw new AssertionError("with " + Seeds.replay(seed) + " " + e.getMessage(), e);
             } finally {
                 world.storage.close();
             }

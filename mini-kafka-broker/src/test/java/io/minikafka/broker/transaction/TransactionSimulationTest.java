@@ -1,24 +1,22 @@
 package io.minikafka.broker.transaction;
 
+import io.minikafka.testing.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** {@code -Dtransaction.simulation.seeds=1000000} runs as many, {@code -Dtransaction.simulation.seed=N} runs one. */
+/** A run with {@code -Dminikafka.seeds=1} prints a trace. */
 @Tag("slow")
 final class TransactionSimulationTest {
     private static final int SEEDS = 500;
 
     @Test
     void everyTransactionIsWholeOrInvisible() {
-        Long given = Long.getLong("transaction.simulation.seed");
-        long first = given == null ? System.nanoTime() : given;
-        long last = first + (given == null ? Long.getLong("transaction.simulation.seeds", SEEDS) : 1) - 1;
-        System.out.println("transaction simulation: seeds " + first + " to " + last);
+        Seeds seeds = Seeds.range(SEEDS);
+        boolean traced = seeds.count() == 1;
 
-        long copied = 0;
-        for (long seed = first; seed <= last; seed++) {
-            copied += TransactionSimulation.run(seed, given != null);
-        }
+        long copied = seeds.stream()
+                .map(seed -> TransactionSimulation.run(seed, traced))
+                .sum();
         System.out.println("copied " + copied + " records");
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.api.ReassignPartitions;
+import io.minikafka.testing.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -76,7 +77,7 @@ final class BalancePlanTest {
 
     @Test
     void eachPartitionEndsInAsManyRacksAsPossibleAndASecondPlanMovesNothing() {
-        long seed = System.nanoTime();
+        long seed = Seeds.one();
         Random random = new Random(seed);
         for (int round = 0; round < 200; round++) {
             List<Integer> brokers =

@@ -10,6 +10,7 @@ import io.minikafka.cli.failure.CliException;
 import io.minikafka.cli.failure.ExitCode;
 import io.minikafka.common.record.Header;
 import io.minikafka.producer.ProducerRecord;
+import io.minikafka.testing.Seeds;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -260,8 +261,7 @@ final class InputFormatTest {
     @Test
     @Tag("slow")
     void eachMixOfFormsGivesTheRecordsOfTheCleanFile() throws IOException {
-        long seed = new Random().nextLong();
-        System.out.println("seed " + seed);
+        long seed = Seeds.one();
         Random random = new Random(seed);
         for (int round = 0; round < 2000; round++) {
             List<String> clean = new ArrayList<>();

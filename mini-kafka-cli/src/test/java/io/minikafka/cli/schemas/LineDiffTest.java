@@ -2,6 +2,7 @@ package io.minikafka.cli.schemas;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.testing.Seeds;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,7 @@ final class LineDiffTest {
 
     @Test
     void bothTextsCanBeReadFromTheDifference() {
-        long seed = new Random().nextLong();
+        long seed = Seeds.one();
         Random random = new Random(seed);
         for (int round = 0; round < 500; round++) {
             List<String> before = random.ints(random.nextInt(4), 0, 3)

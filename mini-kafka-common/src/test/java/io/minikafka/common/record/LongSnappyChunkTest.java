@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.minikafka.testing.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -17,7 +18,7 @@ import org.xerial.snappy.Snappy;
 
 /** Decompressing piece by piece gives what the library gives at once. */
 final class LongSnappyChunkTest {
-    private final long seed = new Random().nextLong();
+    private final long seed = Seeds.one();
     private final Random random = new Random(seed);
 
     @Test

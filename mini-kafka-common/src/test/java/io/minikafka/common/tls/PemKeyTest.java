@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.minikafka.testing.Seeds;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -73,7 +74,7 @@ final class PemKeyTest {
     @ParameterizedTest
     @ValueSource(strings = {"ec-sec1.key", "ec-aes256.key", "ec-pkcs12.key"})
     void aDamagedKeyIsReadOrNamed(String name) throws Exception {
-        long seed = System.nanoTime();
+        long seed = Seeds.one();
         Random random = new Random(seed);
         Certificate certificate = certificate("ec");
         TlsFile.Block block = TlsFile.read(file(name)).blocks().stream()

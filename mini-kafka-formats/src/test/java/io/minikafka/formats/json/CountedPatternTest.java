@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.common.formats.FormatException;
 import io.minikafka.common.formats.Steps;
+import io.minikafka.testing.Seeds;
 import java.util.List;
 import java.util.Random;
 import java.util.regex.Pattern;
@@ -52,8 +53,7 @@ final class CountedPatternTest {
 
     @Test
     void itFindsWhatJavaFinds() {
-        long seed = Long.getLong("seed", System.nanoTime());
-        System.out.println("seed " + seed);
+        long seed = Seeds.one();
         Random random = new Random(seed);
         for (int i = 0; i < 20_000; i++) {
             String regex = join(random, PARTS, 7);

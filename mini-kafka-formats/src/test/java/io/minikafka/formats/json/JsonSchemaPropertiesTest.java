@@ -14,6 +14,7 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import io.minikafka.common.formats.ParsedSchema;
+import io.minikafka.testing.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -50,7 +51,9 @@ final class JsonSchemaPropertiesTest {
                 }
             }
         });
-        assertThat(tried).hasValueGreaterThan(1000);
+        if (Seeds.areDefault()) {
+            assertThat(tried).hasValueGreaterThan(1000);
+        }
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.minikafka.admin.NewTopic;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.producer.MiniKafkaProducer;
 import io.minikafka.producer.ProducerRecord;
+import io.minikafka.testing.Seeds;
 import io.netty.util.LeakPresenceDetector;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,7 +41,7 @@ final class GrowingTopicKillTest {
 
     @Test
     void theTopicHasTheOldNumberOrTheNewOneAndServesThemAll() throws Exception {
-        long seed = System.nanoTime();
+        long seed = Seeds.one();
         Random random = new Random(seed);
         try (RestartedBroker broker = new RestartedBroker(folder, "offsets.topic.num.partitions=1")) {
             broker.start();

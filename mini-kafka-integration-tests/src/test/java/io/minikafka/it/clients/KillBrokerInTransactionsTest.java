@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.minikafka.consumer.ConsumerRecord;
 import io.minikafka.producer.MiniKafkaProducer;
 import io.minikafka.producer.ProducerRecord;
+import io.minikafka.testing.Seeds;
 import io.netty.util.LeakPresenceDetector;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,9 +43,7 @@ final class KillBrokerInTransactionsTest {
 
     @Test
     void everyRecordIsCopiedOnce() throws Exception {
-        long seed = System.nanoTime();
-        System.out.println("killing the broker in transactions with seed " + seed);
-        Random random = new Random(seed);
+        Random random = new Random(Seeds.one());
         try (RestartedBroker broker = new RestartedBroker(folder)) {
             broker.start();
             try (Admin admin = new Admin(broker.address())) {

@@ -55,10 +55,10 @@ public final class TransactionalCopier implements AutoCloseable {
         thread.start();
     }
 
-    /** Copies until it is killed, or has failed: ADDRESS NAME FROM TO. */
+    /** Copies until it is killed, or has failed: ADDRESS NAME FROM TO SEED. */
     public static void main(String... args) throws InterruptedException {
-        TransactionalCopier copier =
-                new TransactionalCopier(new Clients(args[0]), args[1], args[2], args[3], new Random());
+        TransactionalCopier copier = new TransactionalCopier(
+                new Clients(args[0]), args[1], args[2], args[3], new Random(Long.parseLong(args[4])));
         copier.thread.join();
         copier.failures.forEach(Throwable::printStackTrace);
     }

@@ -2,6 +2,7 @@ package io.minikafka.it.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.testing.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,7 +31,7 @@ public final class Chaos {
 
     public static void main(String[] args) throws Exception {
         int kills = args.length > 0 ? Integer.parseInt(args[0]) : 10;
-        long seed = args.length > 1 ? Long.parseLong(args[1]) : System.nanoTime();
+        long seed = args.length > 1 ? Long.parseLong(args[1]) : Seeds.configured();
         System.err.println("chaos with seed " + seed);
         try (RunningBroker running = RunningBroker.start()) {
             System.out.println(new Chaos(running.broker(), seed).run(kills));

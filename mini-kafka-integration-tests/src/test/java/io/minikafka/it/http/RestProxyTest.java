@@ -7,6 +7,7 @@ import io.minikafka.doubles.RawClient;
 import io.minikafka.doubles.RawHttp;
 import io.minikafka.doubles.RawHttp.Response;
 import io.minikafka.it.HttpTestBase;
+import io.minikafka.testing.Seeds;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -94,9 +95,7 @@ final class RestProxyTest extends HttpTestBase {
     @Test
     void eachRecordIsWhereTheResponseSaysAndKeysAreWhereKafkaPutsThem() throws IOException {
         startWithOrders();
-        long seed = System.nanoTime();
-        System.out.println("seed " + seed);
-        Random random = new Random(seed);
+        Random random = new Random(Seeds.one());
         List<String> records = new ArrayList<>();
         Map<Integer, Integer> expected = new HashMap<>();
         for (int i = 0; i < 500; i++) {

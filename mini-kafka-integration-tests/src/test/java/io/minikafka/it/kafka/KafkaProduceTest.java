@@ -9,8 +9,8 @@ import io.minikafka.admin.NewTopic;
 import io.minikafka.broker.security.Access;
 import io.minikafka.common.acl.AclOperation;
 import io.minikafka.it.FaultyNetwork;
-import io.minikafka.it.NetworkFaults;
 import io.minikafka.it.NetworkFaults.Weather;
+import io.minikafka.testing.Seeds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.stream.Stream;
+import java.util.stream.LongStream;
 import java.util.zip.CRC32C;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -48,8 +48,8 @@ final class KafkaProduceTest extends KafkaTestBase {
     private static final int LAST_BYTE_OF_CRC_AT = 20;
     private static final int PARTITIONS = 3;
 
-    static Stream<Long> seeds() {
-        return NetworkFaults.seeds(2);
+    static LongStream seeds() {
+        return Seeds.range(2).stream();
     }
 
     @BeforeEach

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minikafka.common.sasl.ScramClient;
 import io.minikafka.common.sasl.ScramMechanism;
 import io.minikafka.doubles.RawClient;
+import io.minikafka.testing.Seeds;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -43,8 +44,7 @@ final class LoginFuzzTest extends KafkaTestBase {
 
     @Test
     void nobodyGetsInAndTheBrokerStaysWell() throws IOException, InterruptedException, ExecutionException {
-        long seed = Long.getLong("seed", System.nanoTime());
-        System.out.println("strangers with seed " + seed);
+        long seed = Seeds.one();
         byte[] stolen = proofOfAdmin();
         ExecutorService threads = Executors.newFixedThreadPool(THREADS);
         try (RawClient admin = new RawClient(broker().address())) {

@@ -14,6 +14,7 @@ import io.minikafka.doubles.RawClient;
 import io.minikafka.it.TestBatches;
 import io.minikafka.it.TestBroker;
 import io.minikafka.it.queue.TestQueue.Job;
+import io.minikafka.testing.Seeds;
 import io.netty.util.LeakPresenceDetector;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,8 +36,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Timeout(90)
 final class QueueFailuresTest {
-    private static final long SEED = System.nanoTime();
-
     @TempDir
     private Path folder;
 
@@ -62,8 +61,7 @@ final class QueueFailuresTest {
     }
 
     private PowerLossDisk startOnDisk(BrokerClock clock) throws IOException {
-        System.out.println("seed " + SEED);
-        return startOn(new PowerLossDisk(SEED, folder.resolve("life")), clock);
+        return startOn(new PowerLossDisk(Seeds.one(), folder.resolve("life")), clock);
     }
 
     private PowerLossDisk startOn(PowerLossDisk disk, BrokerClock clock) throws IOException {

@@ -10,6 +10,7 @@ import io.minikafka.it.BrokerTestBase;
 import io.minikafka.it.FaultyNetwork;
 import io.minikafka.it.NetworkFaults;
 import io.minikafka.it.NetworkFaults.Weather;
+import io.minikafka.testing.Seeds;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -46,8 +48,8 @@ final class FaultyNetworkRestartTest {
     private volatile InetSocketAddress address; // written by the test
     private volatile boolean collecting = true; // likewise
 
-    static Stream<Long> seeds() {
-        return NetworkFaults.seeds(1);
+    static LongStream seeds() {
+        return Seeds.range(1).stream();
     }
 
     @AfterEach

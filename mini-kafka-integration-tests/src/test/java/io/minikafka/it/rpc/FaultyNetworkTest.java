@@ -9,11 +9,12 @@ import io.minikafka.it.FaultyNetwork;
 import io.minikafka.it.NetworkFaults;
 import io.minikafka.it.NetworkFaults.Weather;
 import io.minikafka.it.TestBroker;
+import io.minikafka.testing.Seeds;
 import io.netty.util.LeakPresenceDetector;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;
-import java.util.stream.Stream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -23,8 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Producers write through a network that loses, repeats and delays requests and answers and cuts connections. More seeds
- * with {@code -Dminikafka.seeds=500}, from a given one on with {@code -Dminikafka.seed=N}.
+ * Producers write through a network that loses, repeats and delays requests and answers and cuts connections.
  */
 @Timeout(300)
 @Tag("slow")
@@ -37,8 +37,8 @@ final class FaultyNetworkTest {
 
     private static Broker broker;
 
-    static Stream<Long> seeds() {
-        return NetworkFaults.seeds(10);
+    static LongStream seeds() {
+        return Seeds.range(10).stream();
     }
 
     @BeforeAll

@@ -12,6 +12,7 @@ import io.minikafka.common.acl.AclPermission;
 import io.minikafka.common.acl.PatternMatch;
 import io.minikafka.common.acl.PatternType;
 import io.minikafka.common.acl.ResourceType;
+import io.minikafka.testing.Seeds;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -43,8 +44,7 @@ import org.junit.jupiter.api.Test;
 
 /** Asks our authorizer and Apache Kafka's the same questions about the same random ACLs. */
 final class AclRulesTest {
-    /** More of them with -Dminikafka.aclSeeds=…. */
-    private static final int SEEDS = Integer.getInteger("minikafka.aclSeeds", 300);
+    private static final int SEEDS = 300;
 
     private static final org.apache.kafka.common.resource.PatternType LITERAL =
             org.apache.kafka.common.resource.PatternType.LITERAL;
@@ -63,7 +63,7 @@ final class AclRulesTest {
         try (Metrics metrics = new Metrics();
                 StandardAuthorizer kafkas = new StandardAuthorizer()) {
             kafkas.withPluginMetrics(new PluginMetricsImpl(metrics, Map.of()));
-            for (int seed = 0; seed < SEEDS; seed++) {
+            Seeds.range(SEEDS).forEach(seed -> {
                 random = new Random(seed);
                 boolean allowsWithoutAcls = random.nextBoolean();
                 Set<Acl> acls = Stream.generate(this::randomAcl)
@@ -85,7 +85,7 @@ final class AclRulesTest {
                 for (int i = 0; i < QUESTIONS; i++) {
                     ask(ours, kafkas, state);
                 }
-            }
+            });
         }
     }
 
@@ -119,7 +119,7 @@ final class AclRulesTest {
 
     @Test
     void filtersFindWhatThoseOfKafkaFind() {
-        for (int seed = 0; seed < 100 * SEEDS; seed++) {
+        Seeds.range(100 * SEEDS).forEach(seed -> {
             random = new Random(seed);
             Acl acl = randomAcl();
             Acl wanted = randomAcl();
@@ -152,7 +152,7 @@ final class AclRulesTest {
             assertThat(filter.matches(acl))
                     .as("seed %d: %s finds %s", seed, kafkas, acl)
                     .isEqualTo(kafkas.matches(toKafka(acl).toBinding()));
-        }
+        });
     }
 
     private <T> Optional<T> sometimes(T value) {

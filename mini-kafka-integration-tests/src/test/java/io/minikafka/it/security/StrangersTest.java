@@ -6,6 +6,7 @@ import io.minikafka.broker.Broker;
 import io.minikafka.common.api.ApiMethod;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.it.TestBroker;
+import io.minikafka.testing.Seeds;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -36,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class StrangersTest {
     private static final String PASSWORD = "correct horse battery";
     private static final String HIDDEN = "salaries";
-    private static final int STRANGERS = Integer.getInteger("minikafka.strangers", 300);
+    private static final int STRANGERS = Seeds.rounds(300);
 
     @TempDir
     Path folder;
@@ -45,8 +46,7 @@ final class StrangersTest {
 
     @Test
     void learnNothing() throws Exception {
-        long seed = Long.getLong("minikafka.seed", System.nanoTime());
-        System.out.println("strangers with minikafka.seed=" + seed);
+        long seed = Seeds.one();
         broker = TestBroker.start(folder.resolve("data"), "authentication=required", "admin.password=" + PASSWORD);
         ExecutorService threads = Executors.newFixedThreadPool(8);
         try (RawClient admin = new RawClient(broker.address())) {

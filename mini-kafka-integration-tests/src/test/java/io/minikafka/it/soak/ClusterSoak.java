@@ -3,6 +3,7 @@ package io.minikafka.it.soak;
 import io.minikafka.common.api.Metadata;
 import io.minikafka.it.clients.Admin;
 import io.minikafka.it.soak.ClusterFaults.Fault;
+import io.minikafka.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +49,7 @@ public final class ClusterSoak {
             words.subList(0, 2).clear();
         }
         double minutes = words.isEmpty() ? 10 : Double.parseDouble(words.get(0));
-        long seed = words.size() > 1 ? Long.parseLong(words.get(1)) : System.nanoTime();
+        long seed = words.size() > 1 ? Long.parseLong(words.get(1)) : Seeds.configured();
         String missing = CutNetwork.missing();
         List<Fault> faults = words.stream().skip(2).map(Fault::valueOf).toList();
         if (faults.isEmpty()) {

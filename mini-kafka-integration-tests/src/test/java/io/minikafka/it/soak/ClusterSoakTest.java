@@ -3,6 +3,7 @@ package io.minikafka.it.soak;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.it.soak.ClusterFaults.Fault;
+import io.minikafka.testing.Seeds;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;
@@ -34,8 +35,7 @@ final class ClusterSoakTest {
     }
 
     private void assertNothingIsWrong(Optional<CutNetwork> network) throws Exception {
-        long seed = System.nanoTime();
-        System.out.println("cluster with seed " + seed);
+        long seed = Seeds.one();
         Iterator<Fault> plan = Stream.of(Fault.CUT_OFF_LEADER, Fault.KILL_CONTROLLER, Fault.KILL_ALL)
                 .filter(fault -> network.isPresent() || !fault.needsRoot())
                 .iterator();

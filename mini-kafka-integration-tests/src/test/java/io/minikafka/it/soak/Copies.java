@@ -83,7 +83,8 @@ final class Copies implements Workload {
                     address,
                     "native-copier",
                     INPUT,
-                    byMiniKafka.topic);
+                    byMiniKafka.topic,
+                    Long.toString(random.nextLong()));
             Numbers byStreams = output("counted-by-streams", admin); // the count of a key is the number of its record
             String state = folder.resolve("streams").toString();
             add(classPath(), CountingApplication.class, byStreams, address, INPUT, byStreams.topic, state);

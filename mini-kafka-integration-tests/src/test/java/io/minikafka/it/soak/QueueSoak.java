@@ -1,5 +1,6 @@
 package io.minikafka.it.soak;
 
+import io.minikafka.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +43,7 @@ public final class QueueSoak {
 
     public static void main(String[] args) throws Exception {
         double minutes = args.length > 0 ? Double.parseDouble(args[0]) : 10;
-        long seed = args.length > 1 ? Long.parseLong(args[1]) : System.nanoTime();
+        long seed = args.length > 1 ? Long.parseLong(args[1]) : Seeds.configured();
         List<Setup> setups = args.length > 2
                 ? List.of(args).subList(2, args.length).stream()
                         .map(Setup::valueOf)

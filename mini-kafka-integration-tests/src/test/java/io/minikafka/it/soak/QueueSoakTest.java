@@ -2,6 +2,7 @@ package io.minikafka.it.soak;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.testing.Seeds;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Timeout;
@@ -21,7 +22,7 @@ final class QueueSoakTest {
     @ParameterizedTest
     @EnumSource
     void eachJobEndsAcceptedOrDeadAlthoughBrokersAndWorkersFail(QueueSoak.Setup setup) throws Exception {
-        long seed = System.nanoTime();
+        long seed = Seeds.configured();
         System.out.println("queue, " + setup + ", with seed " + seed + " in " + folder);
 
         Findings findings = new QueueSoak(setup, folder, seed).run(Duration.ofMillis(500), done -> done < FAILURES);

@@ -3,6 +3,7 @@ package io.minikafka.it.soak;
 import io.minikafka.it.clients.Admin;
 import io.minikafka.it.clients.Clients;
 import io.minikafka.it.clients.RestartedBroker;
+import io.minikafka.testing.Seeds;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,7 +41,7 @@ public final class Soak {
         List<String> words = new ArrayList<>(List.of(args));
         boolean transactions = words.remove("--transactions");
         double minutes = words.isEmpty() ? 10 : Double.parseDouble(words.get(0));
-        long seed = words.size() > 1 ? Long.parseLong(words.get(1)) : System.nanoTime();
+        long seed = words.size() > 1 ? Long.parseLong(words.get(1)) : Seeds.configured();
         Path folder = Files.createTempDirectory("mini-kafka-soak");
         System.err.println("soak with seed " + seed + " for " + minutes + " minutes in " + folder);
         Soak soak = new Soak(transactions, seed, folder);

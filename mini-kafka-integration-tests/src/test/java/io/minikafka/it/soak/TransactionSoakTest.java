@@ -3,6 +3,7 @@ package io.minikafka.it.soak;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.it.clients.RestartedBroker;
+import io.minikafka.testing.Seeds;
 import java.nio.file.Path;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -20,8 +21,7 @@ final class TransactionSoakTest {
 
     @Test
     void allClientsCopyEachRecordOnceAlthoughTheyAndTheBrokerAreKilled() throws Exception {
-        long seed = System.nanoTime();
-        System.out.println("transactions with seed " + seed);
+        long seed = Seeds.one();
         Findings findings = new Findings();
         try (RestartedBroker broker = new RestartedBroker(folder, Soak.BROKER)) {
             broker.start();

@@ -8,6 +8,7 @@ import io.minikafka.doubles.BrokerProcess;
 import io.minikafka.doubles.RawClient;
 import io.minikafka.it.BrokerTestBase;
 import io.minikafka.it.TestBatches;
+import io.minikafka.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,8 +49,7 @@ final class CrashLoopTest {
 
     @Test
     void acknowledgedRecordsAreAtTheirOffsetsAfterEachKill() throws Exception {
-        long seed = System.nanoTime();
-        System.out.println("CrashLoopTest seed " + seed);
+        long seed = Seeds.one();
         Random random = new Random(seed);
         Path data = folder.resolve("data");
         for (int i = 0; i < PARTITIONS; i++) {

@@ -11,6 +11,7 @@ import io.minikafka.common.record.Compression;
 import io.minikafka.common.record.RecordBatch;
 import io.minikafka.common.record.RecordBatchBuilder;
 import io.minikafka.common.record.TimestampType;
+import io.minikafka.testing.Seeds;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -102,7 +103,7 @@ final class BatchComparisonTest {
 
     @Test
     void compactionAtDifferentTimesIsCountedExactlyAndIsNoDifference() {
-        long seed = new Random().nextLong();
+        long seed = Seeds.one();
         Random random = new Random(seed);
         for (int round = 0; round < 200; round++) {
             BitSet here = BitSet.valueOf(new long[] {random.nextInt(1 << 24) & random.nextInt()});

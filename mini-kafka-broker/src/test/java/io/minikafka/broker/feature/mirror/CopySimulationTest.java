@@ -2,35 +2,34 @@ package io.minikafka.broker.feature.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.testing.Seeds;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code -Dcopy.simulation.seeds=1000000} runs as many, {@code -Dcopy.simulation.seed=N} runs one. */
 @Tag("slow")
 final class CopySimulationTest {
     private static final int SEEDS = 300;
 
     @Test
     void allInvariantsHold() {
-        Long given = Long.getLong("copy.simulation.seed");
-        long first = given == null ? System.nanoTime() : given;
-        long last = first + (given == null ? Long.getLong("copy.simulation.seeds", SEEDS) : 1) - 1;
-        System.out.println("copy simulation: seeds " + first + " to " + last);
-        long copied = 0;
-        long stopped = 0;
+        AtomicLong copied = new AtomicLong();
+        AtomicLong stopped = new AtomicLong();
 
-        for (long seed = first; seed <= last; seed++) {
+        Seeds.range(SEEDS).forEach(seed -> {
             CopySimulation simulation = new CopySimulation(seed, CopySimulation.Mutant.NONE);
-            assertThat(simulation.run()).as("-Dcopy.simulation.seed=" + seed).isEmpty();
-            copied += simulation.copied();
-            stopped += simulation.isStopped() ? 1 : 0;
-        }
+            assertThat(simulation.run()).isEmpty();
+            copied.addAndGet(simulation.copied());
+            stopped.addAndGet(simulation.isStopped() ? 1 : 0);
+        });
 
-        assertThat(copied).isGreaterThanOrEqualTo(10 * (last - first));
-        assertThat(stopped).isGreaterThanOrEqualTo((last - first) / 20);
+        if (Seeds.areDefault()) {
+            assertThat(copied).hasValueGreaterThanOrEqualTo(10 * (SEEDS - 1L));
+            assertThat(stopped).hasValueGreaterThanOrEqualTo((SEEDS - 1L) / 20);
+        }
     }
 
     @ParameterizedTest

@@ -7,6 +7,7 @@ import io.minikafka.common.acl.AclOperation;
 import io.minikafka.common.acl.AclPermission;
 import io.minikafka.common.acl.PatternType;
 import io.minikafka.common.acl.ResourceType;
+import io.minikafka.testing.Seeds;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -44,9 +45,7 @@ final class HiddenTopicsTest {
 
     @Test
     void aUserWhoPassesAllProbesSeesEveryMatchingTopic() {
-        long seed = new Random().nextLong();
-        System.out.println("seed " + seed);
-        Random random = new Random(seed);
+        Random random = new Random(Seeds.one());
         for (int round = 0; round < 5_000; round++) {
             String pattern = random.ints(random.nextInt(4), 0, PIECES.size())
                     .mapToObj(PIECES::get)

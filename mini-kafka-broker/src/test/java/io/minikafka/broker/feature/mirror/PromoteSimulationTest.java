@@ -9,6 +9,7 @@ import io.minikafka.broker.group.OffsetOrigin;
 import io.minikafka.common.OffsetAndMetadata;
 import io.minikafka.common.TopicPartition;
 import io.minikafka.common.mirror.MirrorState;
+import io.minikafka.testing.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,22 +23,12 @@ import org.junit.jupiter.api.Test;
 
 /**
  * A source with producers and a group, leaders that copy and fail, an operator who changes his mind, and two mirror controllers that
- * crash between any two steps. {@code -Dpromote.simulation.seeds=1000000} runs as many, {@code -Dpromote.simulation.seed=N} runs one.
+ * crash between any two steps.
  */
 final class PromoteSimulationTest {
     @Test
     void nothingIsLostAndNoGroupIsAheadOfTheRecords() {
-        Long given = Long.getLong("promote.simulation.seed");
-        long first = given == null ? new Random().nextInt(Integer.MAX_VALUE) : given;
-        long last = first + (given == null ? Long.getLong("promote.simulation.seeds", 500) : 1) - 1;
-        System.out.println("promote simulation: seeds " + first + " to " + last);
-        for (long seed = first; seed <= last; seed++) {
-            try {
-                new World(seed).run();
-            } catch (AssertionError found) {
-                throw new AssertionError("-Dpromote.simulation.seed=" + seed + " " + found.getMessage(), found);
-            }
-        }
+        Seeds.range(500).forEach(seed -> new World(seed).run());
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.minikafka.broker.feature.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.testing.Seeds;
 import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -9,9 +10,7 @@ import org.junit.jupiter.api.Test;
 final class WriteTimesTest {
     @Test
     void theLongestPauseIsThatOfAllPartitionsTogetherInTheirLast64Seconds() {
-        long seed = System.nanoTime();
-        System.out.println("write times: seed " + seed);
-        Random random = new Random(seed);
+        Random random = new Random(Seeds.one());
         for (int run = 0; run < 5_000; run++) {
             WriteTimes[] partitions = {WriteTimes.NONE, WriteTimes.NONE};
             TreeSet<Integer> seconds = new TreeSet<>();

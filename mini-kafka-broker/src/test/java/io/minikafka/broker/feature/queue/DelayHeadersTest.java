@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minikafka.broker.feature.queue.core.QueueSettings;
 import io.minikafka.common.record.Header;
+import io.minikafka.testing.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
@@ -45,7 +46,7 @@ final class DelayHeadersTest {
 
     @Test
     void noValueOrTimestampThrowsOrOverflows() {
-        long seed = System.nanoTime();
+        long seed = Seeds.one();
         Random random = new Random(seed);
         String letters = "0123456789-+:TZ. é";
         for (int i = 0; i < 2000; i++) {

@@ -2,32 +2,31 @@ package io.minikafka.broker.feature.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.testing.Seeds;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code -Dschema.simulation.seeds=1000000} runs as many, {@code -Dschema.simulation.seed=N} runs one. */
 @Tag("slow")
 final class SchemaSimulationTest {
     private static final int SEEDS = 200;
 
     @Test
     void allInvariantsHold() {
-        Long given = Long.getLong("schema.simulation.seed");
-        long first = given == null ? System.nanoTime() : given;
-        long last = first + (given == null ? Long.getLong("schema.simulation.seeds", SEEDS) : 1) - 1;
-        System.out.println("schema simulation: seeds " + first + " to " + last);
-        long registered = 0;
+        AtomicLong registered = new AtomicLong();
 
-        for (long seed = first; seed <= last; seed++) {
+        Seeds.range(SEEDS).forEach(seed -> {
             SchemaSimulation simulation = new SchemaSimulation(seed, SchemaSimulation.Mutant.NONE);
-            assertThat(simulation.run()).as("-Dschema.simulation.seed=" + seed).isEmpty();
-            registered += simulation.registered();
-        }
+            assertThat(simulation.run()).isEmpty();
+            registered.addAndGet(simulation.registered());
+        });
 
-        assertThat(registered).isGreaterThan(last - first);
+        if (Seeds.areDefault()) {
+            assertThat(registered).hasValueGreaterThan(SEEDS - 1L);
+        }
     }
 
     @ParameterizedTest

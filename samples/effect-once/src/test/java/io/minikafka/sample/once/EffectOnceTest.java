@@ -36,8 +36,8 @@ class EffectOnceTest {
     @ParameterizedTest
     @ValueSource(classes = {PaymentConsumer.class, PaymentWorker.class})
     void killedTenTimesItHasBookedEachPaymentOnce(Class<?> program) throws Exception {
-        long seed = Long.getLong("seed", System.nanoTime());
-        System.out.println("seed " + seed);
+        long seed = Long.getLong("minikafka.seed", 0);
+        System.out.println("Running with -Dminikafka.seed=" + seed);
         Random random = new Random(seed);
         Map<String, Long> paid = new HashMap<>();
         try (MiniKafka kafka = MiniKafka.start().createTopic("payments", 3);

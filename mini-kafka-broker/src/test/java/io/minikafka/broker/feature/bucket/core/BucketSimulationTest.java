@@ -2,13 +2,12 @@ package io.minikafka.broker.feature.bucket.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.testing.Seeds;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** {@code -Dbucket.simulation.seeds=100000} runs as many, {@code -Dbucket.simulation.seed=N} runs one. */
 final class BucketSimulationTest {
     /** These seeds together reach every situation. A change of the model or the core may need other ones. */
     private static final List<Long> QUICK_SEEDS = List.of(19L, 21L, 25L, 40L);
@@ -23,12 +22,7 @@ final class BucketSimulationTest {
     @Test
     @Tag("slow")
     void everyRestorePointRestoresAStateOfTheCluster() {
-        Long given = Long.getLong("bucket.simulation.seed");
-        long first = given == null ? System.nanoTime() : given;
-        long seeds = given == null ? Long.getLong("bucket.simulation.seeds", SEEDS) : 1;
-        System.out.println("bucket simulation: seeds " + first + " to " + (first + seeds - 1));
-
-        run(LongStream.range(first, first + seeds).boxed().toList());
+        Seeds.range(SEEDS).forEach(new BucketSimulation()::accept);
     }
 
     private static Set<Situation> run(List<Long> seeds) {
@@ -37,7 +31,7 @@ final class BucketSimulationTest {
             try {
                 simulation.accept(seed);
             } catch (AssertionError found) {
-                throw new AssertionError("-Dbucket.simulation.seed=" + seed + " " + found.getMessage(), found);
+                throw new AssertionError("with " + Seeds.replay(seed) + " " + found.getMessage(), found);
             }
         }
         return simulation.reached;

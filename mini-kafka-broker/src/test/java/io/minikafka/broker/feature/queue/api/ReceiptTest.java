@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.minikafka.common.error.BrokerException;
+import io.minikafka.testing.Seeds;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
@@ -12,9 +13,7 @@ import org.junit.jupiter.api.Test;
 final class ReceiptTest {
     @Test
     void aReceiptIsReadAsItWasWrittenAndNoDamagedOneIs() {
-        long seed = Long.getLong("minikafka.seed", System.nanoTime());
-        System.out.println("receipts with minikafka.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(Seeds.one());
         for (int i = 0; i < 200; i++) {
             Receipt receipt = new Receipt(
                     new UUID(random.nextLong(), random.nextLong()),

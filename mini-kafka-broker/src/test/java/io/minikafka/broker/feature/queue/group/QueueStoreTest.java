@@ -44,6 +44,7 @@ import io.minikafka.common.error.BrokerException;
 import io.minikafka.common.error.ErrorCode;
 import io.minikafka.common.rpc.Json;
 import io.minikafka.common.rpc.JsonObject;
+import io.minikafka.testing.Seeds;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -469,9 +470,7 @@ final class QueueStoreTest {
 
     @Test
     void theWholeLogAndTheCompactedOneGiveWhatWasWrittenLast() {
-        long seed = Long.getLong("queue.store.seed", new Random().nextInt());
-        System.out.println("queue store: -Dqueue.store.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(Seeds.one());
         SortedMap<Integer, Page> pages = new TreeMap<>();
         for (int step = 0; step < 100; step++) {
             if (random.nextInt(10) == 0) {

@@ -2,6 +2,7 @@ package io.minikafka.broker.feature.streams.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minikafka.testing.Seeds;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -40,11 +41,10 @@ final class TaskAssignorTest {
 
     @Test
     void everyAssignmentIsCompleteBalancedAndStable() {
-        long seed = Long.getLong("assignor.seed", System.nanoTime());
-        System.out.println("-Dassignor.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(Seeds.one());
         Map<String, TaskRoles> roles = Map.of();
-        for (int round = 0; round < Integer.getInteger("assignor.rounds", 500); round++) {
+        int rounds = Seeds.rounds(500);
+        for (int round = 0; round < rounds; round++) {
             List<String> ids = Stream.generate(() -> (char) ('a' + random.nextInt(4)) + "-" + random.nextInt(3))
                     .limit(1 + random.nextInt(9))
                     .distinct()
