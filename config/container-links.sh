@@ -1,15 +1,13 @@
 #!/bin/sh
-# Links the commands of other images of Kafka to the scripts of this one. The Dockerfile runs it: container-links.sh [ROOT]
+# Links the commands of other images of Kafka to the scripts of this one. The Dockerfile runs it.
 set -euf
-
-root=${1:-}
 
 link() {
     target=/opt/mini-kafka/$1
     shift
     for path; do
-        mkdir -p "$root${path%/*}"
-        ln -s "$target" "$root$path"
+        mkdir -p "$(dirname "$path")"
+        ln -s "$target" "$path"
     done
 }
 
